@@ -21,9 +21,10 @@ static bool may_have_body(const struct http_client_attempt *attempt, uint16_t st
     return !attempt->message->is_head && status != 204 && status != 304;
 }
 
+/* Only an answer that was compressed unasked stays so. */
 static bool is_encoded(const struct http_client_attempt *attempt)
 {
-    const char *encoding = header(attempt, "Content-Encoding");
+    const char *encoding = attempt->message->unpacks ? NULL : header(attempt, "Content-Encoding");
     return encoding != NULL && encoding[0] != '\0' && !text_equal_caseless(encoding, "identity");
 }
 

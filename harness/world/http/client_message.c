@@ -125,6 +125,7 @@ void http_client_message_init(struct http_client_message *message, struct arena 
         message->method = http_method_word(request->method);
         message->path = request->path;
         message->is_head = request->method == METHOD_HEAD;
+        message->unpacks = has_header(request, "Accept-Encoding");
         message->sends_body =
             !message->is_head && (request->body != NULL || method_has_body(request->method));
         /* An idle connection may die at the moment it is used, and then nobody can tell whether the

@@ -32,6 +32,7 @@ struct http_client_message {
     bool is_head;
     bool sends_body;     /* perhaps an empty one, so that Content-Length goes along */
     bool own_connection; /* a new one, closed afterwards */
+    bool unpacks;        /* it asks for a compressed answer, as a browser does */
     bool keyed;          /* the attempt adds an Idempotency-Key */
 };
 
