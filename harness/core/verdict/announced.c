@@ -45,16 +45,16 @@ static bool has_other_trouble(const struct scenario_result *result)
     return false;
 }
 
-/* True if nobody knows whether an announced expectation failed, or if there is more harm than was
-   announced. */
+/* True if nobody knows whether an expectation was kept, announced or not, or if there is more harm
+   than was announced. */
 static bool is_in_doubt(const struct scenario_result *result)
 {
-    const struct scenario *scenario = result->scenario;
-
-    for (size_t i = 0; i < scenario->known_fails_count; i++) {
-        const char *name = scenario->known_fails[i];
-        if (!has_come_out(result, name, VERDICT_FAIL) &&
-            has_come_out(result, name, VERDICT_INCONCLUSIVE)) {
+    for (size_t i = 0; i < result->result_count; i++) {
+        const struct expectation_result *own = &result->results[i];
+        const char *name = own->expectation->name;
+        bool is_known_to_fail =
+            is_announced(result->scenario, name) && has_come_out(result, name, VERDICT_FAIL);
+        if (own->verdict == VERDICT_INCONCLUSIVE && !is_known_to_fail) {
             return true;
         }
     }
