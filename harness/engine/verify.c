@@ -20,12 +20,8 @@ bool engine_verify_acknowledges(const struct engine *engine, uint32_t request, u
     const struct right_answer *right =
         &engine->scenario->traffic.requests[engine->requests[request].mix].right;
 
-    for (size_t i = 0; (status == 302 || status == 303) && i < right->status_count; i++) {
-        if (right->statuses[i] == status) {
-            return true;
-        }
-    }
-    return status < 300;
+    return status < 300 ||
+           ((status == 302 || status == 303) && scenario_right_names_status(right, status));
 }
 
 static bool is_acknowledged_write(const struct engine *engine, uint32_t request)
@@ -140,11 +136,7 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     if (engine->verifications[place].request == REQUEST_NONE) {
         return; /* it was given up */
     }
-    if (engine->verifications[place].is_early) {
-        conclude(engine, place, seen);
-        return;
-    }
-    if (!is_direct(engine)) {
+    if (!is_direct(engine) && !engine->verifications[place].is_early) {
         engine->deaf[seen->node] = seen->looked_up.status == 0;
     }
     engine->verifications[place].unheard |= seen->looked_up.status == 0;
@@ -202,8 +194,19 @@ static void give_up(struct engine *engine)
     }
 }
 
+/* Stubs begin empty. */
+static bool may_keep_old_writes(const struct scenario *scenario)
+{
+    for (size_t node = 0; node < scenario->node_count; node++) {
+        if (scenario->nodes[node].kind != NODE_STUB) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
-   since the earlier run may have been shorter. Stubs begin empty. */
+   since the earlier run may have been shorter. */
 void engine_verify_init(struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
@@ -217,7 +220,7 @@ void engine_verify_init(struct engine *engine)
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         engine->verifications[place].request = REQUEST_NONE;
     }
-    while (scenario->nodes[0].kind != NODE_STUB && engine->verifying < LOOKUPS_EARLY &&
+    while (may_keep_old_writes(scenario) && engine->verifying < LOOKUPS_EARLY &&
            pacer_due(&ahead) != NANOS_NEVER) {
         bool is_due =
             pacer_due(&ahead) >= scenario->duration >> (LOOKUPS_EARLY - engine->verifying);

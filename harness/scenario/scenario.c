@@ -9,6 +9,16 @@
 #define GRAY_STATUS   503
 #define CORRUPT_RATIO 10000 /* 1% of the bytes spares hardly an answer */
 
+bool scenario_right_names_status(const struct right_answer *right, uint16_t status)
+{
+    for (uint8_t i = 0; i < right->status_count; i++) {
+        if (right->statuses[i] == status) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *scenario_header(const struct traffic_request *request, const char *name)
 {
     for (size_t i = 0; i < request->header_count; i++) {

@@ -256,6 +256,9 @@ const struct traffic_request *scenario_common_get(const struct traffic *traffic)
 /* Does it write something that its number tells from all others, so that it can be read back? */
 bool scenario_request_is_numbered_write(const struct traffic_request *request);
 
+/* Is the status one of those that `right` lists? */
+bool scenario_right_names_status(const struct right_answer *right, uint16_t status);
+
 /* The value of a header that the scenario gives the request, whatever its case, or NULL. */
 const char *scenario_header(const struct traffic_request *request, const char *name);
 

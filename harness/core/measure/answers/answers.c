@@ -10,21 +10,11 @@ static const struct traffic_request *entry_of(const struct measure_state *m, uin
     return mix < m->scenario->traffic.request_count ? &m->scenario->traffic.requests[mix] : &any;
 }
 
-static bool names_status(const struct right_answer *right, uint16_t status)
-{
-    for (uint8_t i = 0; i < right->status_count; i++) {
-        if (right->statuses[i] == status) {
-            return true;
-        }
-    }
-    return false;
-}
-
 enum service measure_answers_judge_status(const struct traffic_request *entry, uint16_t status)
 {
     const struct right_answer *right = &entry->right;
-    bool is_right =
-        right->status_count > 0 ? names_status(right, status) : status >= 200 && status < 300;
+    bool is_right = right->status_count > 0 ? scenario_right_names_status(right, status)
+                                            : status >= 200 && status < 300;
 
     if (is_right) {
         return SERVICE_RIGHT;
