@@ -1,5 +1,6 @@
 /* Accounts. An id follows from the login, and so does the role of whoever has not registered here:
-   a person who logged in at one node is the same person at every other. Any password will do. */
+   a person who logged in at one node is the same person at every other. Any password will do.
+   What the answer to a login holds is a shape in api_routes.c. */
 #include "backends-stub/rules/api_parts.h"
 
 #include "base/text.h"

@@ -7,7 +7,8 @@
      callers    x x x x x x ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
                         ^ new_leader    ^ recovered      ^ back
 
-   A fault whose cue does not come leaves no event. The verdict misses it (core/verdict/cues.c). */
+   A fault whose cue does not come leaves no event.
+   core/verdict/doubt/cues.c finds that it is missing. */
 #include "engine/parts.h"
 
 /* What has become of one fault so far. The events are counted over all targets and phases. */

@@ -1,5 +1,5 @@
-/* What `bascule run` shows while it goes on and at its end: rows of a table as they come and a live
-   line on a terminal, one plain line a scenario elsewhere. */
+/* Decides when `bascule run` shows what: rows of a table as they come and a live line on a
+   terminal, plain lines elsewhere. What stands in them is written by report/text/terminal.c. */
 #ifndef BASCULE_CLI_RUN_VIEW_H
 #define BASCULE_CLI_RUN_VIEW_H
 

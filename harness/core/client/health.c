@@ -16,7 +16,8 @@
    requests with 5xx while its health endpoint is fine would be back at once, and hurt callers each
    time (probes_can_tell).
 
-   health_enter alone changes the belief. docs/scenarios.md lists the settings. */
+   health_enter alone changes the belief. docs/scenarios.md lists the settings, and
+   scenario/defaults.c has their defaults. */
 #include "core/client/health.h"
 
 #include "base/check.h"

@@ -6,7 +6,8 @@
      resilient_hedge.c    a second attempt beside one that takes long
      resilient_blame.c    what an ending says about a node; moving requests off an ejected one
      resilient_stale.c    what was reset with a kept connection
-     resilient_probe.c    health checks */
+     resilient_probe.c    health checks
+     health.c             when a node is ejected, for how long, and how it comes back */
 #ifndef BASCULE_CORE_CLIENT_RESILIENT_H
 #define BASCULE_CORE_CLIENT_RESILIENT_H
 

@@ -1,29 +1,29 @@
 /* What the files of this folder share; nobody else includes it. Pure. Each of them answers a
    question:
 
-     run.c            did one run keep its expectations, and may that be believed?
-       doubt.c          what speaks against trusting the run at all?
-         baseline.c       did it work before the first fault?
-         checks.c         could the client's health checks ever pass?
-         deaths.c         who ended a node that died?
-         doubt_answers.c  did a client program make its answers up?
-         doubt_faults.c   did every fault come in time, take effect and meet traffic?
-       hollow.c         does a run that kept every bound prove anything?
-         answers.c        are callers answered differently since the first fault?
-         unended.c        was a bound kept only because the run ended?
-         backlog.c        was a queue still growing then?
-         unfelt.c         did a fault leave untried what it is there to try?
-         hidden.c         was anybody harmed in a way that no expectation bounds?
-           waits.c          ... by waiting, or by a stream that said nothing?
-           bounds.c         which expectations bound which harm?
-       cues.c, operations.c   did each fault that waits come, and each operation end well?
-       page.c, register.c     what is asked besides of a page, and of a register?
-       notes.c, disks.c       what has a reader to know, whatever the verdict?
-       shown.c          what cannot be asked of a client from the command line?
-     scenario.c       what do all runs of a scenario say together?
-       pool.c           which figure stands for several runs?
-       announced.c      did it come out as the scenario had announced?
-     verdict.c        does one figure keep one bound? and the words of all sentences */
+     run.c                 did one run keep its expectations, and may that be believed?
+       doubt/doubt.c         what speaks against trusting the run at all?
+         baseline.c            did it work before the first fault?
+         health_checks.c       could the client's health checks ever pass?
+         deaths.c              who ended a node that died?
+         invented_answers.c    did a client program make its answers up?
+         faults.c              did every fault come in time, take effect and meet traffic?
+         cues.c, operations.c  did each fault that waits come, and each operation end well?
+       proof/proof.c         does a run that kept every bound prove anything?
+         changed_answers.c     are callers answered differently since the first fault?
+         cut_waits.c           was a bound kept only because the run ended?
+         growing_queue.c       was a queue still growing then?
+         untried_faults.c      did a fault leave untried what it is there to try?
+         unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
+         unbounded_waits.c     ... by waiting, or by a stream that said nothing?
+         bounds.c              which expectations bound which harm?
+       page.c, register.c    what is asked besides of a page, and of a register?
+       notes.c, disk_notes.c what has a reader to know, whatever the verdict?
+       not_shown.c           what cannot be asked of a client from the command line?
+     scenario.c            what do all runs of a scenario say together?
+       pool.c                which figure stands for several runs?
+       announced.c           did it come out as the scenario had announced?
+     verdict.c             does one figure keep one bound? and how figures read in sentences */
 #ifndef BASCULE_CORE_VERDICT_PARTS_H
 #define BASCULE_CORE_VERDICT_PARTS_H
 
@@ -105,7 +105,7 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance);
 
-/* ---- doubt.c and its parts: each adds the reasons that it finds ---- */
+/* ---- doubt/: each adds the reasons that it finds ---- */
 
 /* What broke after the first fault. A run is there to find that, so it is no reason to doubt the
    run. */
@@ -142,7 +142,7 @@ void verdict_doubt_faults(const struct review *review);
 /* Returns true if the client began to make answers up after the first fault. */
 bool verdict_doubt_answers(const struct review *review, const struct journal *journal);
 
-/* ---- hollow.c and its parts ---- */
+/* ---- proof/ ---- */
 
 /* Adds the reason for which a pass of this run would prove nothing. Returns false if there is
    none. */
@@ -187,7 +187,7 @@ bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_
    or those who were not? */
 bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served);
 
-/* ---- shown.c ---- */
+/* ---- not_shown.c ---- */
 
 /* Did the client come from the command line? Then the scenario was not written for it. */
 bool verdict_is_visitor(const struct scenario *scenario);
@@ -222,10 +222,10 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
 void verdict_apply_known_issue(struct arena *arena, struct scenario_result *result);
 void verdict_apply_must(struct arena *arena, struct scenario_result *result);
 
-/* operations.c: adds what went wrong with operations, and returns whether anything did. */
+/* doubt/operations.c: adds what went wrong with operations, and returns whether anything did. */
 bool verdict_doubt_operations(const struct review *review);
 
-/* cues.c: returns whether a fault waited in vain. */
+/* doubt/cues.c: returns whether a fault waited in vain. */
 bool verdict_doubt_cues(const struct review *review);
 
 #endif

@@ -1,6 +1,6 @@
 /* Did one run keep its expectations, and may that be believed?
 
-   First everything is gathered that speaks against trusting the run (doubt.c). Then each
+   First everything is gathered that speaks against trusting the run (doubt/). Then each
    expectation is judged by its figure; an expectation on disturbances by the worst of those that it
    is about:
 
@@ -14,7 +14,7 @@
    becomes inconclusive, unless noise cannot have caused it. The worst of its expectations is the
    verdict of the run, with three exceptions: with a doubt left it is no pass, a client that died or
    broke the protocol has failed, and a run that would pass must prove something and hide nothing
-   (hollow.c). If nothing but noise speaks against it (scenario/reasons.def), it asks for a rerun.
+   (proof/). If nothing but noise speaks against it (scenario/reasons.def), it asks for a rerun.
 
    docs/metrics.md, "When a run may pass", states the rules. */
 #include "core/verdict/page.h"

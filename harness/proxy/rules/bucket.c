@@ -1,3 +1,4 @@
+/* The token bucket behind `throttle`. It begins full, and holds the bytes of BURST_TIME. */
 #include "proxy/rules/bucket.h"
 
 #include "base/check.h"

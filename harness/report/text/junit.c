@@ -1,4 +1,4 @@
-/* First all cases are collected, since a suite begins with their numbers. */
+/* Writes JUnit XML. All cases are collected first, since a suite begins with their numbers. */
 #include "report/text/junit.h"
 
 #include "base/text.h"

@@ -1,4 +1,7 @@
-/* Tables and paragraphs within 80 columns. */
+/* Writes the result of a scenario as a row of a table or as one line, and its reasons as paragraphs
+   within 80 columns. The figures are those of `struct headline` (story.h):
+
+     PASS frozen  switchover 1.571 s  downtime 1.080 s  worst latency 1.553 s  failed 0 */
 #include "report/text/terminal.h"
 
 #include "base/text.h"

@@ -2,7 +2,8 @@
    and on the first screen of a page. They are macros, so that the compiler holds each format
    against what it is given. A file of the same names in another language may stand in the place of
    this one; "%2$s" takes the second text first. The words of verdicts are in told.c, those of
-   faults, clients and metrics in glossary.c. */
+   faults, clients and metrics in glossary.c. Why a run is no pass is worded where that is found, in
+   core/verdict/, since those sentences are stored in the report. */
 #ifndef BASCULE_REPORT_WORDS_TEXTS_H
 #define BASCULE_REPORT_WORDS_TEXTS_H
 

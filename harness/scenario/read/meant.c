@@ -1,4 +1,6 @@
-/* Finds what somebody meant who wrote a word that does not exist, for the end of a complaint. */
+/* Finds what somebody meant who wrote a word that does not exist, for the end of a complaint.
+   Synonyms of faults and metrics stand in their rows (scenario/fault_kinds.def, metrics.def), those
+   of keys in meant_keys.def. */
 #include "scenario/read/meant.h"
 
 #include "base/text.h"

@@ -1,6 +1,7 @@
 /* Does a run that kept every bound prove anything? It does not if nothing worked in it, if it
-   worked badly although no fault came, if nothing was done to the client, or if callers were harmed
-   in a way that nobody had asked about. A run that fails is not asked. */
+   worked badly although no fault came, or if nothing was done to the client. The other files of
+   this folder have one more such question each, and are asked from here, in the order in which
+   their reasons help most. A run that fails is not asked. */
 #include "core/verdict/parts.h"
 #include "core/verdict/register.h"
 
