@@ -5,6 +5,7 @@
 #include "backends-stub/clock.h"
 #include "base/check.h"
 #include "base/request_form.h"
+#include "base/request_id.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -114,6 +115,7 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
     struct node *node = request->http->node;
     nanos delay = 0;
     uint64_t wording = 0;
+    const char *twin = header_of(request, REQUEST_ID_TWIN);
     int arguments = MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND,
                                               add_argument, &wording);
 
@@ -123,7 +125,7 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
                      .path = url,
                      .query_wording = wording,
                      .has_query = arguments > 0,
-                     .id = header_of(request, "X-Request-Id"),
+                     .id = twin != NULL ? twin : header_of(request, REQUEST_ID_HEADER),
                      .key = strcmp(method, "POST") == 0
                                 ? MHD_lookup_connection_value(request->connection, MHD_HEADER_KIND,
                                                               "Idempotency-Key")

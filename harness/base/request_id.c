@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-static const char name[] = "x-request-id:";
-
 /* Reads digits up to the stop character. Returns what follows it, or NULL if there is no such
    number. */
 static const char *number_parse(const char *text, char stop, uint32_t *ret)
@@ -51,9 +49,13 @@ static void go_to(struct request_id_search *search, enum request_id_part part)
 static bool take(struct request_id_search *search, char letter)
 {
     if (search->part == REQUEST_ID_NAME) {
-        if (small(letter) != name[search->length]) {
+        if (search->length == 0) {
+            search->is_twin = small(letter) == small(REQUEST_ID_TWIN[0]);
+        }
+        const char *name = search->is_twin ? REQUEST_ID_TWIN ":" : REQUEST_ID_HEADER ":";
+        if (small(letter) != small(name[search->length])) {
             go_to(search, letter == '\n' ? REQUEST_ID_NAME : REQUEST_ID_REST);
-        } else if (++search->length == sizeof name - 1) {
+        } else if (name[++search->length] == '\0') {
             go_to(search, REQUEST_ID_VALUE);
         }
         return false;
@@ -87,7 +89,11 @@ bool request_id_next(struct request_id_search *search, const char **bytes, const
             go_to(search, REQUEST_ID_NAME);
         } else if (take(search, *(*bytes)++) &&
                    request_id_parse(search->value, ret_run, ret_number)) {
-            return true;
+            uint64_t before = search->last;
+            search->last = ((uint64_t)*ret_run << 32 | *ret_number) + 1;
+            if (search->last != before) {
+                return true;
+            }
         }
     }
     *bytes = end;

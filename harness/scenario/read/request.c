@@ -1,4 +1,5 @@
 /* One kind of request in the traffic: method, path, headers, body. */
+#include "base/request_id.h"
 #include "scenario/own_writers.h"
 #include "scenario/read/body_json.h"
 #include "scenario/read/reader.h"
@@ -59,7 +60,7 @@ static bool is_field_value(const char *text)
 static bool is_ours(const char *name)
 {
     static const char *const ours[] = {"Connection", "Content-Length", "Transfer-Encoding",
-                                       "X-Request-Id"};
+                                       REQUEST_ID_HEADER, REQUEST_ID_TWIN};
     for (size_t i = 0; i < sizeof(ours) / sizeof(ours[0]); i++) {
         if (strcasecmp(name, ours[i]) == 0) {
             return true;
@@ -162,7 +163,7 @@ const struct setting request_keys[] = {
     KEY("path", PATH, path, .required = true, .about = "at most 2,000 bytes of ASCII without blanks and `#`; it may have a query"),
     KEY("node", TEXT, node, .form = "name", .definition = "node_name", .about = "with `profile: none` the node that is asked; all entries name one then, take turns, and have a `downtime` each"),
     KEY("weight", COUNT, weight, .min = 1, .max = WEIGHT_MAX, .about = "its share of the mix"),
-    SETTING_LIKE_NONE("headers", .read = read_headers, .write = write_headers, .form = "mapping of names to text", .about = "not `Connection`, `Content-Length`, `Transfer-Encoding`, `X-Request-Id`, which bascule sets"),
+    SETTING_LIKE_NONE("headers", .read = read_headers, .write = write_headers, .form = "mapping of names to text", .about = "not `Connection`, `Content-Length`, `Transfer-Encoding`, `X-Request-Id`, `Bascule-Request-Id`, which bascule sets"),
     KEY("body", TEXT, body, .read = read_body, .form = "text, or any value", .definition = "body", .about = "a mapping or list is sent as JSON; `$(request)` is the request's number"),
     KEY("idempotent", BOOL, idempotent, .about = "the client may send it again after it may have been executed; of POST and PATCH `false` unless given"),
     SETTING_OF_PARTS("right", right_keys, .offset = offsetof(struct traffic_request, right), .read = read_right, .form = "status, text or mapping", .definition = "right", .about = "[what a right answer is](#right-answers); any 2xx unless given"),

@@ -2,6 +2,7 @@
 #include "world/exec/protocol.h"
 
 #include "base/check.h"
+#include "base/request_id.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -77,8 +78,9 @@ struct http_client_body exec_protocol_request(struct arena *arena,
         arena,
         arena_printf(arena,
                      "{\"op\":\"request\",\"id\":$(request),\"method\":\"%s\",\"path\":%s,"
-                     "\"headers\":{\"X-Request-Id\":\"%u-$(request)\"%s}%s%s}\n",
-                     http_method_word(request->method), quoted(arena, request->path), run,
+                     "\"headers\":{\"" REQUEST_ID_HEADER "\":\"%u-$(request)\","
+                     "\"" REQUEST_ID_TWIN "\":\"%u-$(request)\"%s}%s%s}\n",
+                     http_method_word(request->method), quoted(arena, request->path), run, run,
                      headers_of(arena, request), body, wants_body ? ",\"want\":\"body\"" : ""));
 }
 

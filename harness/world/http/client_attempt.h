@@ -4,6 +4,7 @@
 #define BASCULE_WORLD_HTTP_CLIENT_ATTEMPT_H
 
 #include "base/arena.h"
+#include "base/request_id.h"
 #include "core/journal/journal.h"
 #include "world/http/answer_body.h"
 #include "world/http/client_list.h"
@@ -54,7 +55,9 @@ struct http_client_attempt {
     char *complaint; /* of libcurl; only with TLS */
     EVP_MD_CTX *digest;
     struct curl_slist id_line;
-    char id_text[sizeof "X-Request-Id: 4294967295-4294967295"];
+    char id_text[sizeof REQUEST_ID_HEADER ": " + REQUEST_ID_MAX];
+    struct curl_slist twin_line;
+    char twin_text[sizeof REQUEST_ID_TWIN ": " + REQUEST_ID_MAX];
     struct curl_slist key_line;
     char key_text[sizeof "Idempotency-Key: 4294967295-4294967295"];
     char *body; /* body_max bytes once they are needed */

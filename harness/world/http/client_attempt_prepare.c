@@ -105,7 +105,7 @@ static void set_lines(struct http_client_attempt *attempt)
         SET(attempt->easy, CURLOPT_HTTPHEADER, lines);
         return;
     }
-    int length = snprintf(attempt->id_text, sizeof attempt->id_text, "X-Request-Id: %u-%u",
+    int length = snprintf(attempt->id_text, sizeof attempt->id_text, REQUEST_ID_HEADER ": %u-%u",
                           attempt->ground->run, attempt->what.request);
     CHECK(length > 0 && (size_t)length < sizeof attempt->id_text);
     if (attempt->message->keyed) {
@@ -115,7 +115,10 @@ static void set_lines(struct http_client_attempt *attempt)
         attempt->key_line = (struct curl_slist){.data = attempt->key_text, .next = lines};
         lines = &attempt->key_line;
     }
-    attempt->id_line = (struct curl_slist){.data = attempt->id_text, .next = lines};
+    (void)stpcpy(stpcpy(attempt->twin_text, REQUEST_ID_TWIN),
+                 attempt->id_text + strlen(REQUEST_ID_HEADER));
+    attempt->twin_line = (struct curl_slist){.data = attempt->twin_text, .next = lines};
+    attempt->id_line = (struct curl_slist){.data = attempt->id_text, .next = &attempt->twin_line};
     SET(attempt->easy, CURLOPT_HTTPHEADER, &attempt->id_line);
 }
 

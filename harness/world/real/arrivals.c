@@ -12,7 +12,8 @@
        packet 1, bytes 100 to 179   "... X-Reque"         kept for byte 180
        packet 2, bytes 180 to 240   "st-Id: 0-17 ..."     found: request 17
 
-   Packets that come in another order, or were lost to us, cost an arrival and break nothing. */
+   Packets that come in another order, or were lost to us, cost an arrival and break nothing. One
+   that TCP sends again is no second arrival: a request comes only once over one connection. */
 #include "world/real/arrivals.h"
 
 #include "base/request_form.h"
@@ -40,6 +41,7 @@ enum {
     PACKETS_A_CALL = 16,
     CALLS_A_PASS = 4,      /* so that a flood holds nobody back */
     CUT_LINES_MAX = 32,    /* connections whose last packet ended inside a line that matters */
+    RECENT_MAX = 4096,     /* requests of which it is known over which connection they came */
     FILTER_PORT_STEPS = 2, /* of the filter, for each node */
     FILTER_OTHER_STEPS = 24,
 };
@@ -73,7 +75,8 @@ struct arrival_reader {
     struct arrivals_settings settings;
     struct cut_line cut_lines[CUT_LINES_MAX];
     size_t next_cut;
-    uint32_t *hidden; /* by node: so many faults hide it */
+    struct packet_flow recent[RECENT_MAX]; /* by request, which stands in place of the sequence */
+    uint32_t *hidden;                      /* by node: so many faults hide it */
     nanos began;
     uint64_t packets;    /* to all nodes ... */
     bool any_number;     /* ... and did any of them bring the number of a request? */
@@ -259,6 +262,18 @@ static bool is_like_traffic(const struct scenario *scenario, const char *bytes, 
     return false;
 }
 
+/* Takes note of the arrival. */
+static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow flow,
+                            uint32_t request)
+{
+    struct packet_flow *recent = &arrivals->recent[request % RECENT_MAX];
+
+    flow.sequence = request;
+    bool is_same = same_flow(recent, &flow);
+    *recent = flow;
+    return is_same;
+}
+
 static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow, const char *bytes,
                        size_t size, nanos at)
 {
@@ -274,7 +289,9 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     while (request_id_next(&search, &bytes, end, &run, &request)) {
         if (run == arrivals->settings.run) {
             arrivals->any_number = true;
-            tell(arrivals, flow.node, request, form, at);
+            if (!has_come_before(arrivals, flow, request)) {
+                tell(arrivals, flow.node, request, form, at);
+            }
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
         }
     }

@@ -77,6 +77,14 @@ TEST(found_in_requests_that_follow_each_other)
            4, numbers);
 }
 
+TEST(the_twin_counts_once_and_also_alone)
+{
+    static const uint32_t numbers[] = {1, 2};
+    expect("GET /a HTTP/1.1\r\nX-Request-Id: 3-1\r\nBascule-Request-Id: 3-1\r\n\r\n"
+           "GET /b HTTP/1.1\r\nX-Request-Id: 5f0c8f3a\r\nbascule-request-id: 3-2\r\n\r\n",
+           2, numbers);
+}
+
 TEST(what_is_no_number_of_ours_is_passed_over)
 {
     static const uint32_t one[] = {8};

@@ -119,6 +119,7 @@ static int requests_are_seen_on_their_way(void)
     say(FIRST, "GET / HTTP/1.1\r\nHost: a\r\nX-Request-Id: 2-1\r\n\r\n");
     expect(FIRST, 1);
     WANT(fixture.told[0].at >= before);
+    say(FIRST, "Bascule-Request-Id: 2-1\r\n\r\n"); /* It has come once over that connection. */
     /* Requests do not count if they belong to another run or to none, or go to a node that keeps
        its own log. */
     say(FIRST, "GET / HTTP/1.1\r\nX-Request-Id: 1-2\r\n\r\nGET /health HTTP/1.1\r\n\r\n");
