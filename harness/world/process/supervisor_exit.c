@@ -69,6 +69,15 @@ static bool has_connections(const struct process *process)
     return has;
 }
 
+/* Does somebody else listen or answer there, now that the process is gone? A service may have no
+   port at all. */
+static bool is_port_served(const struct process *process)
+{
+    return process_port(process) != 0 &&
+           (port_ask(process_address(process), process_port(process)) == PORT_ACCEPTS ||
+            has_connections(process));
+}
+
 /* The whole group is gone: the process counts as ended. */
 static void process_over(struct process *process)
 {
@@ -87,17 +96,15 @@ static void process_over(struct process *process)
                                        process_log_tail(process)));
     }
     process_note_memory(supervisor);
-    process_tell(process, (struct process_event){
-                              .at = at,
-                              .kind = PROCESS_EVENT_EXITED,
-                              .was_ready = was_ready,
-                              .port_is_served = port_ask(process_address(process),
-                                                         process_port(process)) == PORT_ACCEPTS ||
-                                                has_connections(process),
-                              .signal = process->exit_signal,
-                              .out_of_memory = process->exit_signal == SIGKILL &&
-                                               supervisor->memory_kills > memory_kills,
-                              .text = process->exit_text});
+    process_tell(process,
+                 (struct process_event){.at = at,
+                                        .kind = PROCESS_EVENT_EXITED,
+                                        .was_ready = was_ready,
+                                        .port_is_served = is_port_served(process),
+                                        .signal = process->exit_signal,
+                                        .out_of_memory = process->exit_signal == SIGKILL &&
+                                                         supervisor->memory_kills > memory_kills,
+                                        .text = process->exit_text});
 }
 
 void process_look_for_group(struct process *process, nanos now)

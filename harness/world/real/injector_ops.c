@@ -78,7 +78,8 @@ static bool ops_is_used(void *context, uint16_t service)
         return real_contained(real, service)->is_used;
     }
     nanos ready_for = loop_clock() - supervisor_ready_at(real->supervisor, service);
-    return port_is_used(real->places.own[service].port,
+    return real->places.own[service].port != 0 &&
+           port_is_used(real->places.own[service].port,
                         nanos_max(0, nanos_min(lately, ready_for - question_ends)));
 }
 
