@@ -129,13 +129,13 @@ PY
     report silent.reports/silent.json '.runs[-1].disturbances[0] | .recovered and .switchover_ms >= 150'
 }
 
-# The fault comes between two requests, so that one pooled connection waits for the next of them.
+# Each of five clients keeps a connection, so that one is idle when the fault comes, even if the node is late.
 one_way() { # one_way NAME DIRECTION
     scenario "$1" <<YAML
 seed: 5
 warmup: 300ms
 duration: 1500ms
-client: {profile: none, attempt_timeout: 2s, request_deadline: 2s}
+client: {profile: none, attempt_timeout: 2s, request_deadline: 2s, instances: 5}
 traffic: {rate: 50/s}
 faults:
   - {at: 310ms, for: 600ms, blackhole: primary, direction: $2}

@@ -218,6 +218,8 @@ TEST(signals_come_through_the_loop)
     static const int taken[] = {SIGUSR1, SIGUSR2};
     struct error error = {0};
 
+    /* Whoever started the test may have left them ignored, as perf does. */
+    assert_true(signal(SIGUSR1, SIG_DFL) != SIG_ERR && signal(SIGUSR2, SIG_DFL) != SIG_ERR);
     assert_int_equal(loop_signal(*state), 0);
     assert_int_equal(loop_take_signals(*state, taken, 1, &error), 0);
     assert_int_equal(loop_take_signals(*state, taken + 1, 1, &error), 0);
