@@ -68,6 +68,7 @@ struct verification {
     uint16_t asked;   /* so often */
     uint16_t first;   /* the node that was asked first */
     bool unheard;     /* a node gave no answer at all */
+    bool stays;       /* the first node serves callers and made an error: no other may answer */
     bool is_early;    /* it is asked before the write is made */
 };
 

@@ -65,13 +65,13 @@ static void ask(struct engine *engine, uint32_t place)
 {
     struct verification *verification = &engine->verifications[place];
     size_t nodes = engine->scenario->node_count;
+    size_t node = (verification->first + (verification->stays ? 0U : verification->asked)) % nodes;
     const struct world_lookup lookup = {
         .question = &engine->scenario->verify.question,
         .limit = engine->ops->now(engine->world) + LOOKUP_LIMIT,
         .lookup = place,
         .request = verification->request,
-        .node = (uint16_t)(is_direct(engine) ? NODE_NONE
-                                             : (verification->first + verification->asked) % nodes),
+        .node = is_direct(engine) ? NODE_NONE : (uint16_t)node,
     };
 
     verification->asked++;
@@ -89,6 +89,16 @@ static bool is_answer(const struct engine *engine, const struct world_event *see
 
     return is_success(seen) ||
            (is_missing && (is_direct(engine) || is_serving(engine, seen->node)));
+}
+
+/* Many a server makes an error of what it does not find. One that is busy, or takes no such
+   question at all, says nothing of the write. */
+static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
+{
+    uint16_t status = seen->looked_up.status;
+
+    return is_serving(engine, seen->node) && status >= 400 && status != 405 && status != 429 &&
+           status != 503;
 }
 
 static void record(struct engine *engine, uint32_t request, const struct world_event *seen)
@@ -138,6 +148,7 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     }
     if (!is_direct(engine) && !engine->verifications[place].is_early) {
         engine->deaf[seen->node] = seen->looked_up.status == 0;
+        engine->verifications[place].stays |= may_lack_write(engine, seen);
     }
     engine->verifications[place].unheard |= seen->looked_up.status == 0;
     if (!is_answer(engine, seen) && has_more_to_ask(engine, &engine->verifications[place])) {
