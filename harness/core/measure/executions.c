@@ -154,12 +154,38 @@ static struct counts count_all(const struct measure_state *m)
     return counts;
 }
 
-/* Servers that keep no log do not tell what they executed. But a write that must not be repeated,
-   and whose bytes came to two of them, may have been executed by both. */
-static uint64_t count_writes_sent_twice(const struct measure_state *m)
+/* Did a built-in client send the request twice? A node that turned it away has not executed it. */
+static bool was_attempted_twice(const struct measure_state *m, size_t record)
+{
+    unsigned count = 0;
+
+    for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
+        const struct attempt *attempt = &m->attempts[id];
+        count += attempt->sent && attempt->status != 503 && attempt->status / 100 != 4;
+    }
+    return count > 1;
+}
+
+static uint64_t count_attempted_twice(const struct measure_state *m)
+{
+    uint64_t count = 0;
+
+    if (measure_arrivals_testify(m)) {
+        return 0;
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        count += !entry_of(m, &m->ret->requests[i])->idempotent && was_attempted_twice(m, i);
+    }
+    return count;
+}
+
+/* The same by what came to the nodes. A second time to the same node counts unless that was usual
+   before the first fault, as it is where a node asks for a password first. */
+static uint64_t count_arrived_twice(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
+    bool is_usual = false;
     uint64_t count = 0;
 
     for (size_t i = 0; i < arrived->count; i++) {
@@ -169,9 +195,10 @@ static uint64_t count_writes_sent_twice(const struct measure_state *m)
             entry_of(m, &m->ret->requests[m->record_of[request]])->idempotent) {
             continue;
         }
+        is_usual |= places[request] == place && arrived->events[i]->at < m->ret->first_fault;
         if (places[request] == 0) {
             places[request] = place;
-        } else if (places[request] != place && places[request] != UINT16_MAX) {
+        } else if (places[request] != UINT16_MAX && (places[request] != place || !is_usual)) {
             places[request] = UINT16_MAX; /* counted */
             count++;
         }
@@ -186,7 +213,11 @@ void measure_executions_fill(struct measure_state *m)
     if (m->scenario->verify.enabled) {
         metrics[METRIC_LOST] = count_unverified(m);
     }
-    m->ret->writes_sent_twice = count_writes_sent_twice(m);
+    /* Servers that keep no log do not tell what they executed. But a write that must not be
+       repeated, and whose bytes came to them twice, may have been executed twice. */
+    m->ret->writes_sent_twice = scenario_client_is_seen(&m->scenario->client)
+                                    ? count_attempted_twice(m)
+                                    : count_arrived_twice(m);
     if (!measure_arrivals_testify(m)) {
         return;
     }

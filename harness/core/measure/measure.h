@@ -261,7 +261,8 @@ struct measurement {
     const struct answer_change *answer_changes; /* by entry */
     size_t answer_change_count;
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
-    uint64_t writes_sent_twice; /* came to two nodes that keep no log, and may not be repeated */
+    uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
+    uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right ... */
     uint16_t unjudged_mix;      /* ... the first of them to this entry */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
@@ -272,7 +273,7 @@ struct measurement {
                             long; 0 */
     nanos stream_lag;    /* so far a stream fell behind without any silence that was too long ... */
     nanos stream_lag_at_end;    /* ... and so far one was behind in the end */
-    bool stream_is_blind;       /* one ended on a node that gave it no number, as another had */
+    bool stream_is_blind;       /* the events of one went on, but their numbers had stopped */
     bool verify_is_unanswered;  /* of some write no node could tell */
     bool verify_finds_anything; /* `verify` found even a write that never was */
     bool overload_before_fault; /* a request could not be sent before the first fault */

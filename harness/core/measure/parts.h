@@ -9,6 +9,7 @@
        shutdown.c           when did a program cease to serve that was told to end?
      ability.c            when was each node able, impaired or unable?
      answers/answers.c    was a caller served?
+       answers/damage.c     did callers take for good what a fault had changed?
      streams.c            when was a stream silent for too long?
      dark.c               when could no node have answered, whatever a client did?
      totals.c             how many, how often and how fast, over the whole run?
@@ -73,6 +74,7 @@ struct attempt {
     uint8_t outcome; /* OUTCOME_UNFINISHED without an end */
     bool known;      /* false: no attempt has this id */
     bool has_hash;   /* body_hash is that of the answer as it came to the client */
+    bool sent;       /* the request may have reached the node; of built-in clients only */
     bool cut;        /* its node did not send the whole answer */
 };
 
@@ -306,6 +308,9 @@ enum service measure_answers_judge_status(const struct traffic_request *entry, u
    cut off. */
 void measure_answers_judge_redirects(struct measure_state *m);
 void measure_answers_judge_cut(struct measure_state *m);
+/* By request: the node that it came to last; NODE_NONE if nobody knows. */
+const uint16_t *measure_answers_servers(const struct measure_state *m);
+void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);
 /* Compares answers with those before the first fault, where the scenario does not say what is
    right. */

@@ -204,6 +204,25 @@ struct stream_tally {
     bool any;
 };
 
+/* Did the numbers stop for good, while events went on? On the same node that may be a lull between
+   signs of life, unless it is three times as long as any before the first fault. */
+static bool have_numbers_stopped(const struct measure_state *m, uint32_t index,
+                                 const struct event *numbered)
+{
+    const struct event_list *all = &m->callers[index].events;
+    const struct event *last = all->events[all->count - 1];
+    nanos since = all->events[0]->at;
+    nanos lull = 0;
+
+    for (size_t i = 0; i < all->count && all->events[i]->at < m->ret->first_fault; i++) {
+        lull = nanos_max(lull, all->events[i]->at - since);
+        since = all->events[i]->stream.number > 0 ? all->events[i]->at : since;
+    }
+    nanos allowed = last->node == numbered->node ? 3 * lull : 0;
+    return is_too_long(m, index,
+                       (struct stream_silence){.from = numbered->at + allowed, .to = last->at});
+}
+
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
     const struct caller *caller = &m->callers[index];
@@ -222,9 +241,7 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
     if (numbered == NULL) {
         return;
     }
-    const struct event *last = caller->events.events[caller->events.count - 1];
-    const struct stream_silence unnumbered = {.from = numbered->at, .to = last->at};
-    m->ret->stream_is_blind |= last->node != numbered->node && is_too_long(m, index, unnumbered);
+    m->ret->stream_is_blind |= have_numbers_stopped(m, index, numbered);
     stats_sort(numbers, count);
     for (size_t i = 1; i < count; i++) {
         distinct += numbers[i] != numbers[i - 1];

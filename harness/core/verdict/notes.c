@@ -25,6 +25,18 @@ static bool hides_callers(const struct scenario *scenario, uint16_t node)
            (scenario->nodes[node].url.is_tls || scenario->nodes[node].kind == NODE_CONTAINER);
 }
 
+static bool has_met_request(const struct measurement *measurement,
+                            const struct fault_record *record)
+{
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->due < record->cleared && request->ended >= record->applied) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -45,6 +57,12 @@ static void note_fault(struct arena *arena, struct run_result *run,
                record->disturbance != DISTURBANCE_NONE &&
                !measurement->disturbances[record->disturbance].was_active) {
         what = "met no caller, so no time of it is judged";
+    } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
+        what = "stopped no packet: the nodes did not try to reach each other";
+    } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&
+               !run->scenario->client.page.given && fault->kind != FAULT_RUN &&
+               run->verdict == VERDICT_PASS && !has_met_request(measurement, record)) {
+        what = "came and went between two requests: only kept connections can have felt it";
     }
     if (what != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "fault",

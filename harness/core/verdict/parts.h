@@ -183,6 +183,9 @@ struct gaps verdict_find_gaps(const struct review *review);
 /* Does an expectation on that metric cover what happened in that disturbance? An expectation of the
    run covers everything, one of a fault only the disturbance of that fault. */
 bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_t disturbance);
+/* Are there streams, and would a bound tell what became of them? Then they have met a fault that
+   came between two requests. */
+bool verdict_are_streams_judged(const struct scenario *scenario);
 /* Is there a bound on how long the callers of that disturbance waited who were served in the end,
    or those who were not? */
 bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served);

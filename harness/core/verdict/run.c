@@ -249,6 +249,9 @@ static const char *need_text(enum metric metric)
         return "; of writes it needs one that a node is known to have accepted, and one since the "
                "first fault";
     }
+    if (metric == METRIC_STREAM_LOST || metric == METRIC_STREAM_DUPLICATED) {
+        return "; it needs events that have numbers, {\"event\":N}, up to the end";
+    }
     return metric == METRIC_SWITCH_TIME ? "; it needs an order that the client takes, to a node "
                                           "that does not serve it already"
                                         : "";
@@ -267,7 +270,8 @@ static const char *not_measured_text(const struct review *review,
         return arena_printf(
             review->arena,
             "'%s' was not measured: for some write 'verify' got no answer that settles it; check "
-            "its path, and bring back the nodes that are down ('for')",
+            "its path, have the serving node say 404 for what it lacks, and bring back the nodes "
+            "that are down ('for')",
             expectation->name);
     }
     if (!verdict_is_per_disturbance(expectation->metric, expectation->fault)) {
@@ -433,6 +437,7 @@ static void conclude(const struct review *review, struct run_result *run, enum r
     if ((doubt != REASONS || run->went_wrong) && run->verdict == VERDICT_PASS) {
         run->verdict = VERDICT_INCONCLUSIVE;
     }
+    run->went_wrong |= reason_list_has(&run->reasons, REASON_FAULT_UNCONFIRMED);
     if (breakage.client) {
         run->verdict = VERDICT_FAIL;
     }

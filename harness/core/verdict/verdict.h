@@ -59,7 +59,7 @@ struct run_result {
     uint64_t seed;
     const struct scenario *scenario; /* with the chaos of this run's seed resolved */
     enum verdict verdict;
-    bool went_wrong; /* a node ended by itself, an operation failed, or a fault never came */
+    bool went_wrong; /* a node ended by itself, an operation failed, or a fault did nothing */
     bool hollow;     /* it kept every bound, but a pass would prove nothing; fails stand */
     bool idle;       /* since its random faults met nobody, while those of another run did */
     struct reason_list reasons;

@@ -7,7 +7,7 @@ from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from .attempts import Attempt
-from .journal import MS, NOBODY, S, Event, Run, never
+from .journal import MS, NEVER, NOBODY, S, Event, Run, never
 from .requests import ANSWERED, FAILED, RIGHT, UNJUDGED, Request
 
 if TYPE_CHECKING:
@@ -121,14 +121,36 @@ def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
     return places
 
 
+def plainly_short(run: Run, requests: list[Request]) -> set[int]:
+    """Answers that a proxy may have ended properly although they were cut."""
+    if run.has_logs or (run.looked_into and len(run.processes) == len(run.nodes)):
+        return set()
+    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    told = [r for r in requests if r.success and r.facts.get("length") is not None]
+    usual = defaultdict(list)
+    for request in told:
+        if request.ended < first_fault:
+            usual[request.mix].append(request.facts["length"])
+    below = {mix: 2 * min(lengths) - max(lengths) - min(lengths) // 50 - 2
+             for mix, lengths in usual.items() if len(lengths) >= 10}
+    return {r.number for r in told if r.facts["length"] < below.get(r.mix, 0)}
+
+
+def endings(run: Run, effects: list[Effect]) -> set[tuple[int, int, int]]:
+    """(node, from, to): it had been told to end, and may have dropped its callers or served them."""
+    return {(e.node, e.fault.applied, min(e.fault.effective, run.drain_end)) for e in effects
+            if e.fault and e.fault.may_drain and e.fault.applied >= 0}
+
+
 def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
               effects: list[Effect]) -> None:
     """Such an answer has failed if its node was cut off meanwhile, unless another caller of the entry
     got the same body whole. Where nobody knows who served, nobody knows whether it was cut."""
-    open_ended = [r for r in requests if r.success and r.facts.get("open_ended")]
+    short = plainly_short(run, requests)
+    open_ended = [r for r in requests if r.success and (r.facts.get("open_ended") or r.number in short)]
     if not open_ended:
         return
-    cut_off, places = cuts(run, effects), last_places(run, requests)
+    cut_off, ending, places = cuts(run, effects), endings(run, effects), last_places(run, requests)
     doubtful: dict[int, str] = {}
     for request in open_ended:
         start = request.started
@@ -136,10 +158,12 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
             start = attempts[request.answer].start
         hit = {node for node, since, until in cut_off if since <= request.ended and until >= start}
         place = places[request.number]
-        through = run.scenario["profile"] == "direct" and any(n >= len(run.nodes) for n in hit)
+        through = ((run.scenario["profile"] == "direct" or request.number in short)
+                   and any(node >= len(run.nodes) for node in hit))
+        may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
         if place in hit or through:
             doubtful[request.number] = FAILED
-        elif place == NOBODY and any(node < len(run.nodes) for node in hit):
+        elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
     whole = {(r.mix, r.told) for r in requests
              if r.success and r.number not in doubtful and r.told is not None}

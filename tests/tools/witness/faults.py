@@ -121,6 +121,11 @@ class Fault:
             return self.of == WHOLE
         return self.ratio == WHOLE or self.kind == "gray"
 
+    @property
+    def may_drain(self) -> bool:
+        """Is its target told to end, so that it may serve on for a while?"""
+        return self.kind in MAY_DRAIN
+
     def disables(self) -> bool:
         """Does it leave its targets unable as a whole?"""
         return self.path is None and self.blocks(ANY_REQUEST)

@@ -103,12 +103,17 @@ def disturbed(run: Run, callers: list[Caller], dark: list[list[Interval]],
 
 
 def is_blind(run: Run, caller: Caller) -> bool:
-    """Did its numbers stop for good when it came to another node?"""
+    """Did its numbers stop for good? On the same node they may pause as they did before, three times over."""
     numbered = [event for event in caller.events if event[1] > 0]
     if not numbered:
         return False
     (since, _, before), (until, _, after) = numbered[-1], caller.events[-1]
-    return before != after and until - since > run.slow + caller.interval
+    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    lull, latest = 0, caller.events[0][0]
+    for time, number, _ in caller.events:
+        if time < first_fault and before == after:
+            lull, latest = max(lull, time - latest), time if number > 0 else latest
+    return until - since > 3 * lull + run.slow + caller.interval
 
 
 def metrics(run: Run, callers: list[Caller]) -> dict[str, Figure]:

@@ -78,6 +78,7 @@ void measure_answers_judge(struct measure_state *m)
     measure_answers_judge_redirects(m);
     measure_answers_judge_cut(m);
     fill_records(m);
+    measure_answers_count_unproven(m);
 }
 
 bool measure_answers_served(const struct measure_state *m, const struct event *request_end)

@@ -312,21 +312,39 @@ static bool is_injected(const struct measure_state *m, const struct answer_kind 
     return false;
 }
 
+/* Nor does it explain that one address gives a page for people where it has always given data. */
+static bool is_new_type(const struct entry_answers *entry, const struct answer_kind *kind)
+{
+    const struct answer_kind *usual = &entry->kinds[entry->usual];
+
+    for (size_t i = 0; i < entry->kind_count; i++) {
+        const struct answer_kind *other = &entry->kinds[i];
+        if (other->before > 0 && answer_is_2xx(other->status) &&
+            !text_equal(other->media_type, usual->media_type)) {
+            return false;
+        }
+    }
+    return usual->before > 0 && kind->status == usual->status && kind->media_type != NULL &&
+           usual->media_type != NULL && !text_equal(kind->media_type, usual->media_type);
+}
+
 static void compare_entry(struct answer_survey *survey, uint16_t mix)
 {
     const struct entry_answers *entry = &survey->entries[mix];
     uint32_t refusals = 0;
     uint32_t others = 0;
+    bool is_one_entry = mix < survey->m->scenario->traffic.request_count;
     bool any_injected = false;
+    bool any_new_type = false;
 
     for (size_t i = 0; i < entry->kind_count; i++) {
         if (!answer_is_2xx(entry->kinds[i].status)) {
             refusals |= UINT32_C(1) << i;
             any_injected |= is_injected(survey->m, &entry->kinds[i]);
         } else if (i != entry->usual && !is_fuller(&entry->kinds[i], &entry->kinds[entry->usual]) &&
-                   (mix < survey->m->scenario->traffic.request_count ||
-                    !is_usual_somewhere(survey, &entry->kinds[i]))) {
+                   (is_one_entry || !is_usual_somewhere(survey, &entry->kinds[i]))) {
             others |= UINT32_C(1) << i;
+            any_new_type |= is_one_entry && is_new_type(entry, &entry->kinds[i]);
         }
     }
     if (any_injected || is_plainly_refused(survey, mix)) {
@@ -334,7 +352,11 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
     } else {
         ask_about(survey, mix, refusals);
     }
-    ask_about(survey, mix, others);
+    if (any_new_type) {
+        add_change(survey, mix, others);
+    } else {
+        ask_about(survey, mix, others);
+    }
 }
 
 static void compare_nodes(struct answer_survey *survey, uint16_t mix)

@@ -6,7 +6,9 @@
        node      ────────────────────────────x killed
        answer            ├──── 200 ──────────┤        failed: nobody else ever got this body
        answer      ├── 200 ──┤                        whole
- */
+
+   A proxy that got such a part passes it on with a proper end, as nginx does by default. So behind
+   one the same holds for an answer that is plainly shorter than those before the first fault. */
 #include "core/measure/parts.h"
 
 #include "core/stats.h"
@@ -16,6 +18,9 @@
 
 /* The end of a process is seen a little later than that of its connections. */
 #define SEEN_WITHIN_NS (10 * NANOS_PER_MS)
+
+/* So many answers tell how long those of an entry are. */
+#define LENGTHS_MIN 10
 
 /* A time in which connections to the node, or service, were cut. */
 struct cut {
@@ -126,8 +131,7 @@ static nanos start_of(const struct measure_state *m, const struct event *end)
     return record == RECORD_NONE ? end->at : m->ret->requests[record].started;
 }
 
-/* Finds by request which node it came to last; NODE_NONE if nobody knows. */
-static uint16_t *find_servers(const struct measure_state *m)
+const uint16_t *measure_answers_servers(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     uint16_t *servers = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
@@ -152,7 +156,7 @@ struct search {
     size_t next;
     nanos *until;        /* by node or service: the end of the latest cut that has begun ... */
     nanos *may_be_until; /* ... and of one that may have been */
-    uint16_t *servers;
+    const uint16_t *servers;
 };
 
 static struct search search_new(const struct measure_state *m)
@@ -162,7 +166,7 @@ static struct search search_new(const struct measure_state *m)
         .cuts = collect_cuts(m),
         .until = ARENA_ARRAY(m->scratch, nanos, m->scenario->process_count + 1),
         .may_be_until = ARENA_ARRAY(m->scratch, nanos, m->scenario->process_count + 1),
-        .servers = find_servers(m),
+        .servers = measure_answers_servers(m),
     };
 
     for (size_t node = 0; node < m->scenario->process_count; node++) {
@@ -184,7 +188,7 @@ static nanos latest(const nanos *until, size_t from, size_t to)
 
 /* Returns SERVICE_RIGHT if the answer was not cut. If nobody knows who served it, nobody knows
    whether it was. The answers to a client with one URL come through the services. */
-static enum service judge_ending(struct search *search, const struct event *end)
+static enum service judge_ending(struct search *search, const struct event *end, bool is_short)
 {
     const struct measure_state *m = search->m;
     size_t nodes = m->scenario->node_count;
@@ -198,7 +202,7 @@ static enum service judge_ending(struct search *search, const struct event *end)
         until[cut->node] = nanos_max(until[cut->node], cut->to);
     }
     if ((server != NODE_NONE && search->until[server] >= start) ||
-        (m->scenario->client.profile == PROFILE_DIRECT &&
+        ((is_short || m->scenario->client.profile == PROFILE_DIRECT) &&
          latest(search->until, nodes, m->scenario->process_count) >= start)) {
         return SERVICE_FAILED;
     }
@@ -252,15 +256,67 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
     }
 }
 
+/* Of the answers that served the callers of an entry before the first fault. */
+struct usual_lengths {
+    uint32_t least, most;
+    size_t count;
+};
+
+static bool has_length(const struct measure_state *m, const struct event *end)
+{
+    return (end->request_end.answer.flags & ANSWER_TOLD) != 0 && measure_answers_served(m, end);
+}
+
+/* Returns them by entry, or NULL if there is nothing between nodes and callers. */
+static const struct usual_lengths *find_usual_lengths(const struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+
+    if (scenario_client_is_seen(&m->scenario->client) &&
+        m->scenario->process_count == m->scenario->node_count) {
+        return NULL;
+    }
+    struct usual_lengths *all =
+        ARENA_ARRAY(m->scratch, struct usual_lengths, m->scenario->traffic.request_count + 1);
+    for (size_t i = 0; i < ends->count && ends->events[i]->at < m->ret->first_fault; i++) {
+        const struct event *end = ends->events[i];
+        if (has_length(m, end)) {
+            struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
+            uint32_t length = end->request_end.answer.length;
+            usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
+            usual->most = length > usual->most ? length : usual->most;
+        }
+    }
+    return all;
+}
+
+/* Is it farther below the shortest usual one than that is below the longest? The log of a stub
+   knows better what it sent. */
+static bool is_plainly_short(const struct measure_state *m, const struct usual_lengths *all,
+                             const struct event *end)
+{
+    if (all == NULL || !has_length(m, end) || measure_arrivals_testify(m)) {
+        return false;
+    }
+    const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
+    uint64_t length = end->request_end.answer.length;
+
+    /* Nor is one short that is only a digit or a letter shorter. */
+    return usual->count >= LENGTHS_MIN &&
+           length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
+}
+
 void measure_answers_judge_cut(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const struct usual_lengths *usual = find_usual_lengths(m);
     struct search search;
     uint8_t *judged = NULL; /* by request, once one is in doubt */
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        if ((end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 ||
+        bool is_short = is_plainly_short(m, usual, end);
+        if (((end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 && !is_short) ||
             !measure_answers_served(m, end)) {
             continue;
         }
@@ -269,7 +325,7 @@ void measure_answers_judge_cut(struct measure_state *m)
             judged = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
             memset(judged, SERVICE_RIGHT, m->request_ids);
         }
-        judged[end->request_end.request] = (uint8_t)judge_ending(&search, end);
+        judged[end->request_end.request] = (uint8_t)judge_ending(&search, end, is_short);
     }
     if (judged != NULL) {
         fail_cut_answers(m, judged);

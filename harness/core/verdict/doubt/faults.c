@@ -165,13 +165,12 @@ static void find_missing_fault(const struct review *review, uint32_t index)
     }
 }
 
-/* A fault proves nothing if no request was under way while it held. Streams are under way all the
-   time. */
+/* A fault proves nothing if no request was under way while it held. */
 static void find_untouched_disturbances(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (review->scenario->traffic.stream_count > 0) {
+    if (verdict_are_streams_judged(review->scenario)) {
         return;
     }
     for (size_t i = 0; i < measurement->disturbance_count; i++) {

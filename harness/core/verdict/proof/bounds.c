@@ -87,3 +87,16 @@ bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbanc
             is_any_bounded(review, of_the_slow, sizeof of_the_slow / sizeof of_the_slow[0],
                            disturbance));
 }
+
+bool verdict_are_streams_judged(const struct scenario *scenario)
+{
+    bool is_judged = scenario->expectation_count == 0 || scenario->traffic.request_count == 0;
+
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        enum metric metric = scenario->expectations[i].metric;
+        is_judged |= metric == METRIC_SWITCHOVER || metric == METRIC_STREAM_SWITCHOVER ||
+                     metric == METRIC_STREAM_GAP || metric == METRIC_STREAM_LOST ||
+                     metric == METRIC_STREAM_DUPLICATED;
+    }
+    return is_judged && scenario->traffic.stream_count > 0;
+}

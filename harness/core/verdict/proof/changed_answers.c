@@ -124,7 +124,7 @@ bool verdict_find_wrong_answers(const struct review *review)
             entry_name(review, measurement->unjudged_mix),
             review->scenario->traffic.requests[measurement->unjudged_mix].right.given
                 ? "nobody told what their bodies hold, or they came compressed"
-                : "they tell no length, and connections were cut meanwhile");
+                : "they tell no length or are too short, and connections were cut meanwhile");
         return true;
     }
     for (size_t i = 0; i < measurement->answer_change_count; i++) {

@@ -148,6 +148,25 @@ static const char *unmoved_text(const struct review *review)
                : NULL;
 }
 
+/* Was the client only told to move to where it was? Returns NULL if that is not so. */
+static const char *needless_order_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        if (review->scenario->faults[measurement->faults[i].fault].kind != FAULT_SWITCH_TO) {
+            return NULL;
+        }
+    }
+    return measurement->fault_count > 0 && measurement->servers_known &&
+                   measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_ABSENT &&
+                   measurement->request_count > 0 && review->scenario->expectation_count > 0 &&
+                   !verdict_is_bounded(review, METRIC_SWITCH_TIME, DISTURBANCE_NONE)
+               ? "'switch_to' named the node that served already, and nothing else was done; name "
+                 "another one"
+               : NULL;
+}
+
 /* Does the scenario only count what its traffic does not have? Returns NULL if it asks for more. */
 static const char *unmissable_text(const struct review *review)
 {
@@ -196,6 +215,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review)) ||
         verdict_find_wrong_answers(review) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, unmoved_text(review)) ||
+        add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_order_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_unended_wait(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unverified_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||

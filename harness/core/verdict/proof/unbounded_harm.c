@@ -198,29 +198,21 @@ static const char *unreached_text(const struct review *review)
                                      (unsigned long long)count);
 }
 
-/* A fault changed bytes of answers, and nobody can compare the bodies with what the node had
-   sent. */
+/* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.
+   `right` does not help: it looks at a few bytes of each. */
 static const char *damage_text(const struct review *review)
 {
-    const struct scenario *scenario = review->scenario;
     const struct measurement *measurement = review->measurement;
-    bool is_told = measurement->metrics[METRIC_CORRUPTED].state != FIGURE_ABSENT;
 
-    for (uint16_t i = 0; i < scenario->traffic.request_count && !is_told; i++) {
-        is_told = knows_body(review, i);
-    }
-    for (size_t i = 0; i < measurement->fault_count && !is_told; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        const struct fault *fault = &scenario->faults[record->fault];
-        if (fault->kind == FAULT_CORRUPT && record->hits > 0 && record->was_met) {
-            return arena_printf(
-                review->arena,
-                "'%s' changed bytes of answers, and nobody can tell who got them; "
-                "that takes requests which say what is right: 'right: {has: \"TEXT\"}'",
-                fault->id);
-        }
-    }
-    return NULL;
+    return measurement->unproven_bodies == 0 ||
+                   measurement->metrics[METRIC_CORRUPTED].state != FIGURE_ABSENT
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "%llu callers took a body for good while 'corrupt' changed bytes, and "
+                     "nobody got the same at another time; if these were whole, show it "
+                     "with answers that never change (a client program tells 'body_sha256')",
+                     (unsigned long long)measurement->unproven_bodies);
 }
 
 static const char *sent_twice_text(const struct review *review)
@@ -229,8 +221,8 @@ static const char *sent_twice_text(const struct review *review)
 
     return count == 0 ? NULL
                       : arena_printf(review->arena,
-                                     "%llu writes reached two nodes, and nobody knows whether both "
-                                     "executed them; if that does no harm, say so at the request: "
+                                     "%llu writes reached the nodes twice, and may have been "
+                                     "executed twice; if that does no harm, say so at the request: "
                                      "'idempotent: true'",
                                      count);
 }
@@ -242,8 +234,9 @@ static const char *unnumbered_text(const struct review *review)
     return count == 0
                ? NULL
                : arena_printf(review->arena,
-                              "at least %llu writes reached a node without their X-Request-Id, and "
-                              "may have been executed twice; pass that header on with each attempt",
+                              "at least %llu writes reached a node without their number, and may "
+                              "have been executed twice; pass X-Request-Id or Bascule-Request-Id "
+                              "on with each attempt",
                               count);
 }
 

@@ -216,8 +216,8 @@ static const char *lag_text(const struct review *review)
     const struct measurement *measurement = review->measurement;
 
     if (measurement->stream_is_blind) {
-        return "the events of a stream had numbers, and on the next node they have none; see "
-               "whether it sends errors in their place";
+        return "the events of a stream had numbers, and in the end they have none; see "
+               "whether the node sends errors or signs of life in their place";
     }
     if (measurement->stream_lag <= VERDICT_PATIENCE_NS &&
         measurement->stream_lag_at_end <= 2 * NANOS_PER_S) {

@@ -6,13 +6,13 @@
 /* Dark time that is shorter may be there only to end all connections. */
 #define BLINK_NS (100 * NANOS_PER_MS)
 
-/* Did all nodes fail between two requests, or after the last? Streams are there all the time. */
+/* Did all nodes fail between two requests, or after the last? */
 static bool is_dark_unseen(const struct review *review, const struct fault_record *record)
 {
     const struct measurement *measurement = review->measurement;
 
     if (!record->opens || record->disturbance == DISTURBANCE_NONE ||
-        review->scenario->traffic.stream_count > 0) {
+        verdict_are_streams_judged(review->scenario)) {
         return false;
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];

@@ -1,0 +1,68 @@
+/* Did callers take for good what the fault `corrupt` had changed? Servers that keep no log do not
+   tell what they sent. But a body is whole if somebody got the same one where no byte was changed:
+
+     corrupt            ├──────────────┤
+     bodies    a   a      a   b   a        a      b is not proven to be whole
+ */
+#include "core/measure/parts.h"
+
+#include "core/stats.h"
+
+/* Under TLS a changed byte ends the connection, and reaches no caller. */
+static bool was_exposed(const struct measure_state *m, const struct request_record *record,
+                        uint16_t server)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if (m->scenario->faults[fault->fault].kind != FAULT_CORRUPT || fault->hits == 0 ||
+            record->ended < fault->applied || record->started > fault->cleared) {
+            continue;
+        }
+        for (size_t k = 0; k < fault->target_count; k++) {
+            uint16_t node = fault->targets[k];
+            if ((server == NODE_NONE || server == node) && !m->scenario->nodes[node].url.is_tls) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool has_corrupt(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind == FAULT_CORRUPT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void measure_answers_count_unproven(struct measure_state *m)
+{
+    if (!has_corrupt(m->scenario)) {
+        return;
+    }
+    const uint16_t *servers = measure_answers_servers(m);
+    bool *is_exposed = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    int64_t *whole = ARENA_ARRAY(m->scratch, int64_t, m->request_ids + 1);
+    size_t count = 0;
+
+    for (uint32_t request = 0; request < m->request_ids; request++) {
+        uint32_t record = m->record_of[request];
+        is_exposed[request] =
+            record != RECORD_NONE && was_exposed(m, &m->ret->requests[record], servers[request]);
+        if (!is_exposed[request] && m->replies[request].has_body_hash) {
+            whole[count++] = (int64_t)m->replies[request].body_hash;
+        }
+    }
+    stats_sort(whole, count);
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct reply *reply = &m->replies[record->request];
+        size_t place = stats_below(whole, count, (int64_t)reply->body_hash);
+        bool is_whole =
+            reply->has_body_hash && place < count && whole[place] == (int64_t)reply->body_hash;
+        m->ret->unproven_bodies += record->success && is_exposed[record->request] && !is_whole;
+    }
+}
