@@ -106,7 +106,7 @@ questions() {
     [[ $(questions a) =~ ^R{5,21}N*R$ ]]
     [[ $(questions b) =~ ^N{5,21}$ ]]
     [[ $(questions c) =~ ^N*W{3,21}R$ ]]
-    is_valid journal ending.reports/ending.journal.jsonl 5000 1
+    is_valid journal ending.reports/ending.journal.jsonl
 }
 
 @test "commands: behind the proxy, and in networks of their own" {

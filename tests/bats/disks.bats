@@ -53,7 +53,7 @@ failing_over='{attempt_timeout: 700ms, request_deadline: 2s, retry: {attempts: 6
     [ "$(cat bad.reports/bad.logs/a*.log | grep -c ^ENOSPC)" = "$(hits disk-2)" ]
     tail -n 1 bad.reports/bad.logs/a.log | grep ^kept
     is_valid report "$json"
-    is_valid journal bad.reports/bad.journal.jsonl 5000 1
+    is_valid journal bad.reports/bad.journal.jsonl
 }
 
 @test "disks: a sync that hangs or is slow waits, and then succeeds" {

@@ -357,7 +357,7 @@ sealed() {
     "$python" "$root/tests/tools/seal.py" "$file" && cat "$file"
 }
 
-# is_valid KIND FILE [FIRST LAST]: fits the schema that the program prints.
+# is_valid KIND FILE: fits the schema that the program prints.
 # is_valid report FILE...: each has its digest, too. They are looked at together, as Python starts slowly.
 is_valid() {
     local kind=$1
@@ -367,8 +367,8 @@ is_valid() {
         "$python" "$root/tests/tools/validate.py" "$kind.schema" "$@"
         return
     fi
-    jq -c . "$@" >reports.lines
-    "$python" "$root/tests/tools/validate.py" report.schema reports.lines $# 1 &&
+    jq -c . "$@" >reports.jsonl
+    "$python" "$root/tests/tools/validate.py" report.schema reports.jsonl &&
         "$python" "$root/tests/tools/seal.py" --check "$@"
 }
 

@@ -98,7 +98,7 @@ YAML
         | unique == ["misnamed", "picky", "stranger"]'
     is_valid report out/bad.json
     grep handshake_failed out/bad.journal.jsonl >told.jsonl
-    is_valid journal told.jsonl 1 1
+    is_valid journal told.jsonl
 }
 
 @test "https: a WebSocket checks certificates as a request does" {

@@ -68,7 +68,7 @@ END
     are_busy real || report real/surge.json '.runs[-1].metrics | .requests == 220 and .failed_requests > 50'
     witnessed real/surge
     is_valid report real/surge.json
-    is_valid journal simulated/surge.journal.jsonl 3 1
+    is_valid journal simulated/surge.journal.jsonl
     grep -q 'Requests at a changing rate for 3 s' real/surge.html
 }
 

@@ -49,6 +49,6 @@ logs_confirm() {
 
 witness_agrees() { # witness_agrees NAME
     is_valid report "reports/$1.json"
-    is_valid journal "reports/$1.journal.jsonl" 1000 1000
+    is_valid journal "reports/$1.journal.jsonl"
     "$python" "$root/tests/tools/recompute.py" "reports/$1.json" "reports/$1.journal.jsonl"
 }

@@ -49,7 +49,7 @@ real() { # real SCENARIO ARGUMENT...: the report has to tell how it ended
     says out 'm.stale_reads > 10 and m.lost == 0 and m.diverged == 0 and m.staleness > 150
         and tells("^request [0-9]+ read the value of request [0-9]+ at .green., which had been overwritten for 1")'
     is_valid report out/stubs.json
-    is_valid journal out/stubs.journal.jsonl 9999 1
+    is_valid journal out/stubs.journal.jsonl
     simulated 0 "${old_copy[@]}" --set 'expect={staleness: 200ms, failed_requests: 5}'
     simulated 3 "${old_copy[@]}" --set 'expect={failed_requests: 5}'
     says out 'codes == ["unbounded_harm"] and tells("stale_reads: 0")'

@@ -54,7 +54,7 @@ YAML
     start told --journal --repeat 2 --port-base "$(free_ports 3)" told.yaml
     finish told 0
     local journal=told.reports/told.journal.jsonl file=told.reports/told.json
-    is_valid journal "$journal" 1000 1000
+    is_valid journal "$journal"
     "$python" - "$journal" "$file" <<'PY'
 import json, sys
 with open(sys.argv[1], encoding="utf-8") as file:

@@ -24,7 +24,7 @@ PY
     run -1 is_valid report empty.json
     [[ $output == *"required"* ]]
     echo '{"at": 1, "seq": "x", "event": "fault"}' >line.jsonl
-    run -1 is_valid journal line.jsonl 1 1
+    run -1 is_valid journal line.jsonl
     echo '{"name": "x", "durations": "3s"}' >scenario.json
     run -1 is_valid scenario scenario.json
     echo '{"schema": "bascule/history/1", "scenarios": [{"name": "x"}]}' >history.json
@@ -56,8 +56,8 @@ PY
     local words
     mapfile -t words < <(sed -n 's/^REASON([A-Z0-9_]*, "\([a-z0-9_]*\)".*/\1/p' "$root/harness/scenario/reasons.def")
     [ "${#words[@]}" -gt 15 ]
-    printf '{"name": "x", "must": "inconclusive:%s"}\n' "${words[@]}" >must.lines
-    is_valid scenario must.lines "${#words[@]}" 1
+    printf '{"name": "x", "must": "inconclusive:%s"}\n' "${words[@]}" >must.jsonl
+    is_valid scenario must.jsonl
     { echo "name: x"; echo "expect:"; } >metrics.yaml
     sed -nE 's/^METRIC\([A-Z0-9_]*, ("share)"/METRIC(SHARE, \1.a"/
         s/^METRIC\([A-Z0-9_]*, "([a-z0-9_.]*)", NANOS.*/  \1: == 0s/p

@@ -66,7 +66,7 @@ first_failing() { # first_failing FILE: the seed that its line names
     run -0 bascule simulate --journal -o both calm.yaml
     [ "$(ls both)" = $'calm.journal.jsonl\ncalm.json' ]
     is_valid report both/calm.json
-    is_valid journal both/calm.journal.jsonl 1000 100
+    is_valid journal both/calm.journal.jsonl
     report both/calm.json '.environment.isolation == "simulation" and .started_at == null and .wall_ms == null'
     head -n 1 both/calm.journal.jsonl | jq -e '.t0_realtime == null and .t0_monotonic == null'
     # As fast as it was, the figures follow from the journal.

@@ -112,7 +112,7 @@ YAML
         any(.notes[]; .kind == "failed" and .at_ms >= 3000 and (.text | startswith("POST /api/auth/login at primary")))
         and any(.notes[]; .kind == "console" and .text == "Error: The service cannot be reached.")'
     is_valid report "$result"
-    is_valid journal "$journal" 1000 1
+    is_valid journal "$journal"
     jq '.runs[].page |= (.notes[].text = "<i>note" | .pictures[].jpeg += "\"><i>jpeg")' "$result" | sealed >odd.json
     bascule render --format html odd.json >odd.html
     [ "$(grep -c 'src="data:image/jpeg;base64,/9j/' odd.html)" -ge 3 ]

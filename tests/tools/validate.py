@@ -1,17 +1,28 @@
 #!/usr/bin/python3
-"""validate.py SCHEMA FILE [FIRST LAST]: is FILE valid against the JSON Schema in SCHEMA?
+"""validate.py SCHEMA FILE: is FILE valid against the JSON Schema in SCHEMA?
 
 A FILE that ends in .yaml is read as YAML; then exit status 77 means that python3-yaml is missing.
-With FIRST and LAST the file is JSON Lines, of which the first FIRST and the last LAST are looked
-at. Prints the first mistake and exits 1 if there is one."""
+A FILE that ends in .jsonl has a document a line; of events that differ only in their digits one is
+looked at. Prints the first mistake and exits 1 if there is one."""
 
 import json
+import re
 import sys
 
 import jsonschema
 
+HASH = re.compile('"[0-9a-f]{16}"')
+SAME_DIGITS = str.maketrans("23456789", "11111111")
 
-def documents(path, limits):
+
+def shape(line):
+    """Of an event: a 0 stays one, and other numbers keep their sign and length."""
+    if not line.startswith('{"at":'):
+        return line
+    return re.sub("1[01]*", lambda digits: "1" * len(digits[0]), HASH.sub("#", line).translate(SAME_DIGITS))
+
+
+def documents(path):
     with open(path, encoding="utf-8") as file:
         if path.endswith(".yaml"):
             try:
@@ -19,14 +30,12 @@ def documents(path, limits):
             except ImportError:
                 sys.exit(77)
             return [(path, yaml.safe_load(file))]
-        if not limits:
+        if not path.endswith(".jsonl"):
             return [(path, json.load(file))]
-        lines = file.readlines()
-    first, last = limits
-    chosen = sorted(set(range(len(lines))[:first]) | set(range(len(lines))[-last:]))
+        chosen = {shape(line): (number, line) for number, line in enumerate(file, 1)}
     if not chosen:
         sys.exit(f"{path} is empty")
-    return [(f"{path}:{i + 1}", json.loads(lines[i])) for i in chosen]
+    return [(f"{path}:{number}", json.loads(line)) for number, line in chosen.values()]
 
 
 def by_event(schema):
@@ -47,7 +56,7 @@ def main():
     kind.check_schema(schema)
     whole = kind(schema)
     parts = {event: kind(part) for event, part in by_event(schema).items()}
-    for place, document in documents(sys.argv[2], [int(limit) for limit in sys.argv[3:5]]):
+    for place, document in documents(sys.argv[2]):
         event = document.get("event") if isinstance(document, dict) else None
         validator = parts.get(event, whole)
         mistake = jsonschema.exceptions.best_match(validator.iter_errors(document))
