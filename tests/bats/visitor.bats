@@ -45,7 +45,7 @@ unwrap() {
 
 @test "visitor: a scenario that needs what the client cannot do has shown nothing of it" {
     rm gate/open.yaml
-    scenario switch 'failed_requests: 0' 'faults: [{at: 500ms, switch_to: primary}]'
+    scenario switch 'failed_requests: 0' 'faults: [{at: 500ms, switch_to: backup-1}]'
     scenario reset 'failed_requests: 0' 'faults: [{at: 500ms, reset_failed: true}]'
     scenario streams 'stream_lost: 0'
     sed -i 's/rate: .*/rate: 20\/s, streams: [{kind: sse, path: \/api\/metrics\/raft\/events\/stream, interval: 100ms}]}/' gate/streams.yaml

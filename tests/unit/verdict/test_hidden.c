@@ -263,6 +263,7 @@ TEST(damage_that_nobody_can_see)
         fixture_init();
         fixture.faults[0].kind = FAULT_CORRUPT;
         fixture.records[0].hits = 7;
+        fixture.run.measurement.unproven_bodies = 7;
         fixture.run.measurement.metrics[METRIC_CORRUPTED] =
             is_told ? figure_of(0) : (struct figure){.state = FIGURE_ABSENT};
         expect_anything(METRIC_FAILED_REQUESTS);

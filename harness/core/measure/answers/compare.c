@@ -312,8 +312,10 @@ static bool is_injected(const struct measure_state *m, const struct answer_kind 
     return false;
 }
 
-/* Nor does it explain that one address gives a page for people where it has always given data. */
-static bool is_new_type(const struct entry_answers *entry, const struct answer_kind *kind)
+/* Nor does it explain that one address gives a page for people where it has always given data. A
+   type in which `corrupt` has flipped a bit is no new one. */
+static bool is_new_type(const struct measure_state *m, const struct entry_answers *entry,
+                        const struct answer_kind *kind)
 {
     const struct answer_kind *usual = &entry->kinds[entry->usual];
 
@@ -324,8 +326,9 @@ static bool is_new_type(const struct entry_answers *entry, const struct answer_k
             return false;
         }
     }
-    return usual->before > 0 && kind->status == usual->status && kind->media_type != NULL &&
-           usual->media_type != NULL && !text_equal(kind->media_type, usual->media_type);
+    return !scenario_has_fault(m->scenario, FAULT_CORRUPT) && usual->before > 0 &&
+           kind->status == usual->status && kind->media_type != NULL && usual->media_type != NULL &&
+           !text_equal(kind->media_type, usual->media_type);
 }
 
 static void compare_entry(struct answer_survey *survey, uint16_t mix)
@@ -344,7 +347,7 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
         } else if (i != entry->usual && !is_fuller(&entry->kinds[i], &entry->kinds[entry->usual]) &&
                    (is_one_entry || !is_usual_somewhere(survey, &entry->kinds[i]))) {
             others |= UINT32_C(1) << i;
-            any_new_type |= is_one_entry && is_new_type(entry, &entry->kinds[i]);
+            any_new_type |= is_one_entry && is_new_type(survey->m, entry, &entry->kinds[i]);
         }
     }
     if (any_injected || is_plainly_refused(survey, mix)) {

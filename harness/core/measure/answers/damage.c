@@ -28,19 +28,9 @@ static bool was_exposed(const struct measure_state *m, const struct request_reco
     return false;
 }
 
-static bool has_corrupt(const struct scenario *scenario)
-{
-    for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind == FAULT_CORRUPT) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void measure_answers_count_unproven(struct measure_state *m)
 {
-    if (!has_corrupt(m->scenario)) {
+    if (!scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
         return;
     }
     const uint16_t *servers = measure_answers_servers(m);

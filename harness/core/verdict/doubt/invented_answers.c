@@ -32,12 +32,8 @@ static bool logs_testify(const struct review *review)
    changed bytes. */
 static bool statuses_testify(const struct scenario *scenario)
 {
-    for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind == FAULT_CORRUPT) {
-            return false;
-        }
-    }
-    return scenario->process_count == scenario->node_count;
+    return !scenario_has_fault(scenario, FAULT_CORRUPT) &&
+           scenario->process_count == scenario->node_count;
 }
 
 /* A client may say by a 5xx of its own that it failed. That counts as a failure in any case. */
