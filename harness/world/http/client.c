@@ -22,8 +22,8 @@ struct http_client {
     struct http_client_attempt *newest;   /* of all that were ever made */
     struct http_client_message *messages; /* one for each of traffic.requests, then a probe's */
     struct http_client_message events;    /* of a stream */
-    struct http_client_message questions[2][2];  /* with a body or not, fresh or not */
-    struct http_client_message read_backs[2][2]; /* the same with the headers of the register */
+    /* By whose headers they have, with a body or not, fresh or not. */
+    struct http_client_message questions[QUESTION_HEADERS][2][2];
     struct http_client_targets targets;
     size_t process_count;
     size_t message_count;
@@ -95,6 +95,17 @@ static void make_questions(struct http_client *client, struct http_client_messag
     }
 }
 
+static void make_all_questions(struct http_client *client)
+{
+    static const struct traffic_request nobody;
+    const struct scenario *scenario = client->settings.scenario;
+    const struct traffic_request *get = scenario_common_get(&scenario->traffic);
+
+    make_questions(client, client->questions[HEADERS_OF_NOBODY], &nobody);
+    make_questions(client, client->questions[HEADERS_OF_REGISTER], &scenario->registers.common);
+    make_questions(client, client->questions[HEADERS_OF_COMMON_GET], get != NULL ? get : &nobody);
+}
+
 struct http_client *http_client_new(const struct http_client_settings *settings,
                                     struct error *reterr)
 {
@@ -131,8 +142,7 @@ struct http_client *http_client_new(const struct http_client_settings *settings,
     CHECK(client->ground.sha256 != NULL);
     make_messages(client);
     make_events_message(client);
-    make_questions(client, client->questions, &(struct traffic_request){.header_count = 0});
-    make_questions(client, client->read_backs, &settings->scenario->registers.common);
+    make_all_questions(client);
     return http_client_targets_init(&client->targets, scenario, settings->places, &client->arena,
                                     reterr) < 0
                ? http_client_free(client)
@@ -238,7 +248,7 @@ nanos http_client_start(struct http_client *client, const struct world_attempt *
     attempt->sink = NULL;
     attempt->is_question = false;
     attempt->own_body = NULL;
-    attempt->last_event = 0;
+    attempt->last_id_line = NULL;
     http_client_attempt_prepare(attempt, what, message_of(client, what->what),
                                 http_client_targets_seen(&client->targets, what->node));
     id_map_add(&client->under_way, what->ref.id, attempt);
@@ -307,7 +317,7 @@ struct http_client_attempt *http_client_open(struct http_client *client,
 
     attempt->sink = opening->sink;
     attempt->is_question = question != NULL;
-    attempt->last_event = opening->last_event;
+    attempt->last_id_line = opening->last_id_line;
     attempt->own_body = question != NULL ? question->body : NULL;
     if (question == NULL) {
         http_client_attempt_prepare(attempt, &what, &client->events,
@@ -316,9 +326,7 @@ struct http_client_attempt *http_client_open(struct http_client *client,
         bool posts = question->method == METHOD_POST;
         attempt->path = NULL; /* another one may stand where the last one stood */
         http_client_attempt_prepare(attempt, &what,
-                                    &(question->is_of_register
-                                          ? client->read_backs
-                                          : client->questions)[posts][question->fresh],
+                                    &client->questions[question->headers][posts][question->fresh],
                                     http_client_targets_own(&client->targets, what.node));
     }
     client->in_flight++;

@@ -50,17 +50,25 @@ struct http_client_sink {
 /* Under TLS nobody can read that, so their packets have a time to live that no system uses. */
 #define HTTP_CLIENT_TTL   99
 
+/* Whose headers a question has, beside our own. */
+enum question_headers {
+    HEADERS_OF_NOBODY,
+    HEADERS_OF_REGISTER,
+    HEADERS_OF_COMMON_GET, /* scenario_common_get */
+    QUESTION_HEADERS
+};
+
 /* A question of the harness's own, instead of a stream of events. */
 struct http_client_question {
     enum http_method method; /* GET or POST */
     const char *body;        /* POST: stays where it is until it has ended */
     bool fresh;              /* not over a connection that was used before */
-    bool is_of_register;     /* it has its headers */
+    enum question_headers headers;
 };
 
 struct http_client_opening {
     const char *path;    /* stays where it is until it has ended */
-    uint64_t last_event; /* for Last-Event-ID; 0: none */
+    char *last_id_line;  /* "Last-Event-ID: ...", which stays too; NULL: none */
     nanos connect_limit; /* CLOCK_MONOTONIC; NANOS_NEVER: none */
     uint16_t client;
     uint16_t node;

@@ -72,7 +72,7 @@ struct http_client_attempt {
     struct world_attempt what;
     const struct http_client_sink *sink; /* NULL: the body is only hashed */
     const char *own_body;                /* instead of the message's, NULL: none */
-    uint64_t last_event;                 /* for Last-Event-ID; 0: none */
+    char *last_id_line;                  /* of a stream that is resumed, NULL: none */
     int fd;                              /* of the connection that it opened, -1: none */
     bool sent;                           /* the request may have left */
     const char *refusal;                 /* why its handshake failed, or NULL */

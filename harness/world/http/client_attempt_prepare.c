@@ -94,11 +94,8 @@ struct curl_slist *http_client_attempt_lines(struct arena *arena,
 static void set_lines(struct http_client_attempt *attempt)
 {
     struct curl_slist *lines = attempt->message->list;
-    if (attempt->last_event != 0) {
-        int length = snprintf(attempt->key_text, sizeof attempt->key_text, "Last-Event-ID: %llu",
-                              (unsigned long long)attempt->last_event);
-        CHECK(length > 0 && (size_t)length < sizeof attempt->key_text);
-        attempt->key_line = (struct curl_slist){.data = attempt->key_text, .next = lines};
+    if (attempt->last_id_line != NULL) {
+        attempt->key_line = (struct curl_slist){.data = attempt->last_id_line, .next = lines};
         lines = &attempt->key_line;
     }
     if (attempt->what.request == REQUEST_NONE) {

@@ -20,7 +20,7 @@ struct http_question_what {
     uint16_t node;    /* or service */
     bool fresh;       /* over a connection of its own */
     bool status_only; /* over as soon as the status is known */
-    bool is_of_register;
+    enum question_headers headers;
 };
 
 /* It must stay where it is in memory while it is under way. All zero before the first use. */

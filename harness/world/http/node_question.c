@@ -78,6 +78,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
         .path = what->path,
         .limit = what->limit,
         .node = what->node,
+        .headers = what->headers,
         .fresh = true,
         .status_only = true,
     };

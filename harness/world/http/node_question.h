@@ -17,8 +17,9 @@ struct node_question_what {
     struct http_client *http;       /* with a path */
     const struct node_place *place; /* where the process listens */
     const char *path;               /* NULL: a connection is enough */
-    uint16_t node;                  /* whose place it is */
-    nanos limit;                    /* CLOCK_MONOTONIC; no answer later than that */
+    enum question_headers headers;
+    uint16_t node; /* whose place it is */
+    nanos limit;   /* CLOCK_MONOTONIC; no answer later than that */
 };
 
 /* It must stay where it is in memory while it is under way. All zero before the first use. */

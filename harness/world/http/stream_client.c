@@ -14,9 +14,10 @@
 #include <string.h>
 #include <strings.h>
 
-#define BUFFER_BYTES (SSE_DATA_MAX + 1)
-#define GREETING_MAX 64
-#define STATUS_OK    200
+#define BUFFER_BYTES   (SSE_DATA_MAX + 1)
+#define GREETING_MAX   64
+#define STATUS_OK      200
+#define LAST_ID_HEADER "Last-Event-ID: "
 
 _Static_assert(BUFFER_BYTES >= WEBSOCKET_MESSAGE_MAX, "one buffer does for either kind");
 
@@ -31,6 +32,7 @@ struct channel {
     struct http_client_attempt *attempt; /* of an event stream */
     struct http_client_sink sink;
     struct sse_parser parser;
+    char last_id_line[sizeof LAST_ID_HEADER + SSE_ID_MAX];
     uint16_t status;
     const char *why;
 
@@ -41,8 +43,9 @@ struct channel {
 
 struct stream_client {
     struct stream_client_settings settings;
-    const char **targets;      /* by entry of the traffic: path with the interval */
-    struct channel **channels; /* by the stream's number; NULL: not open */
+    const char **targets;             /* by entry of the traffic: path with the interval */
+    struct channel **channels;        /* by the stream's number; NULL: not open */
+    char (*last_ids)[SSE_ID_MAX + 1]; /* likewise: the last `id` of a server of the user's */
     struct channel *in_use;
     struct channel *free;
     uint64_t opened;
@@ -174,6 +177,9 @@ static bool sse_body(void *context, const char *bytes, size_t length)
             break;
         }
         any = true;
+        if (!is_stub(channel) && event.id[0] != '\0') {
+            (void)stpcpy(channel->client->last_ids[channel->what.ref.stream], event.id);
+        }
         report(channel, now, WORLD_EVENT_STREAM_EVENT, event_number(channel, &event));
     }
     if (!any) {
@@ -190,6 +196,26 @@ static void sse_ended(void *context, enum outcome outcome, nanos at)
     report_end(channel, at, refused ? OUTCOME_ANSWER : outcome, channel->why);
 }
 
+/* A server gets its `id` back as it came. Where it gave none a browser sends none, and only
+   `resilient` makes one of the event's number. Returns NULL if there is none to send. */
+static char *last_id_line(struct channel *channel)
+{
+    const struct stream_client *client = channel->client;
+    const char *id = client->last_ids[channel->what.ref.stream];
+    char *value = stpcpy(channel->last_id_line, LAST_ID_HEADER);
+
+    if (!is_stub(channel) && id[0] != '\0') {
+        (void)stpcpy(value, id);
+    } else if (channel->what.last_event != 0 &&
+               (is_stub(channel) ||
+                client->settings.scenario->client.profile == PROFILE_RESILIENT)) {
+        (void)snprintf(value, SSE_ID_MAX, "%llu", (unsigned long long)channel->what.last_event);
+    } else {
+        return NULL;
+    }
+    return channel->last_id_line;
+}
+
 static nanos open_sse(struct channel *channel, const char *target)
 {
     nanos started = 0;
@@ -198,7 +224,7 @@ static nanos open_sse(struct channel *channel, const char *target)
         .headers = sse_headers, .body = sse_body, .ended = sse_ended, .context = channel};
     const struct http_client_opening opening = {
         .path = target,
-        .last_event = channel->what.last_event,
+        .last_id_line = last_id_line(channel),
         .connect_limit = channel->what.connect_limit,
         .client = channel->what.client,
         .node = channel->what.node,
@@ -300,6 +326,8 @@ struct stream_client *stream_client_new(const struct stream_client_settings *set
 
     client->settings = *settings;
     client->channels = ARENA_ARRAY(arena, struct channel *, scenario_stream_callers(traffic) + 1);
+    client->last_ids =
+        arena_alloc(arena, (scenario_stream_callers(traffic) + 1) * sizeof *client->last_ids);
     client->targets = ARENA_ARRAY(arena, const char *, traffic->stream_count + 1);
     for (size_t i = 0; i < traffic->stream_count; i++) {
         const struct traffic_stream *stream = &traffic->streams[i];

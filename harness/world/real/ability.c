@@ -156,6 +156,7 @@ static void ask(struct ability_asker *ability, uint16_t node, nanos now)
         .http = settings->http,
         .place = &settings->places->own[node],
         .path = ability->path != NULL ? ability->path : ready_path,
+        .headers = HEADERS_OF_COMMON_GET,
         .node = node,
         .limit = nanos_add(now, settings->scenario->traffic.slow),
     };
