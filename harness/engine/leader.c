@@ -131,18 +131,39 @@ void engine_leader_hear(struct engine *engine, const struct world_event *seen)
     }
 }
 
+/* After a fault an old leader may not know yet that it is none. Before any, several that say so
+   show that the question is the wrong one. */
+static void doubt_claims(struct engine *engine, uint32_t fault, unsigned claims)
+{
+    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
+        if (i != fault && engine->faults[i].nodes != NULL) {
+            return;
+        }
+    }
+    if (claims > 1) {
+        engine_record_problem(
+            engine, engine->now, NODE_NONE, REASON_FAULT_UNCONFIRMED,
+            arena_printf(engine->settings->journal->arena,
+                         "%u nodes said that they lead, so '%s' may have hit a follower; give "
+                         "'leader' a field in which only one has that text",
+                         claims, engine->scenario->faults[fault].id));
+    }
+}
+
 uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
 {
     uint16_t found = NODE_NONE;
+    unsigned claims = 0;
 
     for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
          node++) {
         nanos at = engine->leaders[node].at;
-        if (engine_leader_claims(engine, node, INT64_MIN) &&
-            (found == NODE_NONE || at > engine->leaders[found].at)) {
-            found = node;
+        if (engine_leader_claims(engine, node, INT64_MIN)) {
+            claims++;
+            found = found == NODE_NONE || at > engine->leaders[found].at ? node : found;
         }
     }
+    doubt_claims(engine, fault, claims);
     if (found != NODE_NONE) {
         engine_leader_record(engine, found, fault);
     }

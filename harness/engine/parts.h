@@ -67,6 +67,7 @@ struct verification {
     uint32_t request; /* REQUEST_NONE: the place is free */
     uint16_t asked;   /* so often */
     uint16_t first;   /* the node that was asked first */
+    uint16_t lacking; /* so many nodes said at once that they do not have it */
     bool unheard;     /* a node gave no answer at all */
     bool stays;       /* the first node serves callers and made an error: no other may answer */
     bool is_early;    /* it is asked before the write is made */

@@ -5,6 +5,7 @@
    are looked for before they are made, too: if they are there, finding them later proves nothing.
  */
 #include "base/check.h"
+#include "base/text.h"
 #include "engine/parts.h"
 
 /* So many questions at a time. All may go to one node, and fit into a short accept queue. */
@@ -83,12 +84,25 @@ static bool is_success(const struct world_event *seen)
     return seen->looked_up.status >= 200 && seen->looked_up.status < 300;
 }
 
-static bool is_answer(const struct engine *engine, const struct world_event *seen)
+static bool is_missing(const struct world_event *seen)
 {
-    bool is_missing = seen->looked_up.status == 404 || seen->looked_up.status == 410;
+    return seen->looked_up.status == 404 || seen->looked_up.status == 410;
+}
 
+/* Where any node may have the write, it is gone once each has said so. */
+static bool is_answer(const struct engine *engine, const struct verification *verification,
+                      const struct world_event *seen)
+{
     return is_success(seen) ||
-           (is_missing && (is_direct(engine) || is_serving(engine, seen->node)));
+           (is_missing(seen) && (is_direct(engine) || is_serving(engine, seen->node) ||
+                                 verification->lacking == engine->scenario->node_count));
+}
+
+/* A 0 holds nothing, unless it is the very number of the request. */
+static bool is_found(uint32_t request, const struct world_event *seen)
+{
+    return is_success(seen) &&
+           (seen->looked_up.holds || (request == 0 && text_equal(seen->looked_up.value, "0")));
 }
 
 /* Many a server makes an error of what it does not find. One that is busy, or takes no such
@@ -101,17 +115,16 @@ static bool may_lack_write(const struct engine *engine, const struct world_event
            status != 503;
 }
 
-static void record(struct engine *engine, uint32_t request, const struct world_event *seen)
+static void record(struct engine *engine, uint32_t request, const struct world_event *seen,
+                   bool answered)
 {
-    bool answered = is_answer(engine, seen);
-
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = answered ? seen->node : NODE_NONE,
                                          .kind = EVENT_VERIFIED,
                                          .verified = {
                                              .request = request,
                                              .status = answered ? seen->looked_up.status : 0,
-                                             .found = is_success(seen) && seen->looked_up.holds,
+                                             .found = is_found(request, seen),
                                          }});
 }
 
@@ -120,10 +133,10 @@ static void conclude(struct engine *engine, uint32_t place, const struct world_e
     uint32_t request = engine->verifications[place].request;
 
     if (!engine->verifications[place].is_early) {
-        record(engine, request, seen);
+        record(engine, request, seen, is_answer(engine, &engine->verifications[place], seen));
     } else if (is_success(seen) && seen->looked_up.holds &&
                engine->requests[request].state == REQUEST_STATE_TO_COME) {
-        record(engine, (uint32_t)scenario_request_count(engine->scenario), seen);
+        record(engine, (uint32_t)scenario_request_count(engine->scenario), seen, true);
     }
     engine->verifications[place].request = REQUEST_NONE;
     engine->verifying--;
@@ -143,15 +156,19 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     uint32_t place = seen->looked_up.lookup;
 
     CHECK(place < LOOKUPS_AT_ONCE);
-    if (engine->verifications[place].request == REQUEST_NONE) {
+    struct verification *verification = &engine->verifications[place];
+    if (verification->request == REQUEST_NONE) {
         return; /* it was given up */
     }
-    if (!is_direct(engine) && !engine->verifications[place].is_early) {
+    if (!is_direct(engine) && !verification->is_early) {
         engine->deaf[seen->node] = seen->looked_up.status == 0;
-        engine->verifications[place].stays |= may_lack_write(engine, seen);
+        verification->stays |= may_lack_write(engine, seen);
     }
-    engine->verifications[place].unheard |= seen->looked_up.status == 0;
-    if (!is_answer(engine, seen) && has_more_to_ask(engine, &engine->verifications[place])) {
+    verification->unheard |= seen->looked_up.status == 0;
+    if (is_missing(seen) && verification->asked <= engine->scenario->node_count) {
+        verification->lacking++;
+    }
+    if (!is_answer(engine, verification, seen) && has_more_to_ask(engine, verification)) {
         ask(engine, place);
         return;
     }
@@ -279,7 +296,7 @@ void engine_verify(struct engine *engine)
         if (!wait_for(engine, LOOKUPS_AT_ONCE, limit)) {
             /* If one write cannot be checked, the result as a whole is unknown. */
             const struct world_event nobody = nobody_answered(engine);
-            record(engine, (uint32_t)request, &nobody);
+            record(engine, (uint32_t)request, &nobody, false);
             break;
         }
         begin(engine, (uint32_t)request);

@@ -46,6 +46,7 @@ unwrap() {
 @test "visitor: a scenario that needs what the client cannot do has shown nothing of it" {
     rm gate/open.yaml
     scenario switch 'failed_requests: 0' 'faults: [{at: 500ms, switch_to: backup-1}]'
+    sed -i 's/^nodes: 1/nodes: 2/' gate/switch.yaml
     scenario reset 'failed_requests: 0' 'faults: [{at: 500ms, reset_failed: true}]'
     scenario streams 'stream_lost: 0'
     sed -i 's/rate: .*/rate: 20\/s, streams: [{kind: sse, path: \/api\/metrics\/raft\/events\/stream, interval: 100ms}]}/' gate/streams.yaml
@@ -65,4 +66,14 @@ unwrap() {
     unwrap
     [[ $output == *$'\nmissed, and not all of it has a known cause\n  a  answered_4xx: 0, expected >= 1\n  b  answered_4xx: 0, expected >= 2\n  c  latency.p50: '* ]]
     [[ $output == *$'\n1 kept, 3 broken, 1 not shown; reports in reports/' ]]
+}
+
+# shellcheck disable=SC2016 # bascule replaces $(request)
+@test "visitor: what verify cannot tell is no fault of the client's, and is not set aside" {
+    scenario unverified 'failed_requests: 0, lost: 0' \
+        $'asks: [failed_requests]\nverify: {get: "/nowhere/$(request)", field: id}'
+    sed -i 's|rate: .*|rate: 20/s, requests: [{method: POST, path: /nowhere, body: {id: "$(request)"}, right: 404}]}|' \
+        gate/unverified.yaml
+    run -3 bascule run --client "$client" gate/unverified.yaml
+    report reports/unverified.json '[.expectations[].verdict] == ["pass", "inconclusive"]'
 }

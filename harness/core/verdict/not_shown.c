@@ -57,6 +57,9 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
         result->reason != REASON_NOT_MEASURED) {
         return NULL;
     }
+    if (result->expectation->metric == METRIC_LOST && scenario->verify.enabled) {
+        return NULL; /* The nodes are asked for that, not the client. */
+    }
     const struct expectation *expectation = result->expectation;
     const char *word = missing_word(expectation->metric);
 
