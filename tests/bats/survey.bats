@@ -37,6 +37,12 @@ YAML
         ([.expectations[].metric] | sort) == ["failed_requests", "latency.max"]'
 }
 
+@test "survey: a load that rises after its faults is named as not tried" {
+    scenario rising <<<'traffic: {rate: [10/s, {at: 9s, rate: 20/s}]}'
+    run -0 bascule survey --quick --simulate --only kill rising.yaml
+    says 'the higher load: not tried'
+}
+
 @test "survey: the worst come first, with the figures of their reports and scenarios that fail again" {
     local file twice cured
     documented

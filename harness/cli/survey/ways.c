@@ -3,6 +3,7 @@
 #include "cli/survey/parts.h"
 
 #include "base/text.h"
+#include "scenario/rate.h"
 
 #include <string.h>
 
@@ -151,6 +152,11 @@ void survey_add_ways(struct survey_command *survey)
     const char *late = arena_printf(survey->arena, "by: %s",
                                     nanos_text(LATE_TIMES * survey->frame.traffic.slow, time));
 
+    if (rate_first_rise(&survey->frame.traffic) != NANOS_NEVER) {
+        survey_note(&survey->table,
+                    "not tried (faults begin in the first seconds; use --set traffic.rate=RATE)",
+                    "the higher load");
+    }
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         bool is_done = !fault_kind_opens(kind) || !fault_kind_takes(kind, FAULT_KEY_FOR);
         if (kind == FAULT_CORRUPT && !survey->left_out[kind] &&
