@@ -89,6 +89,16 @@ bool measure_has_writes(const struct traffic *traffic)
     return false;
 }
 
+bool measure_has_single_writes(const struct traffic *traffic)
+{
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        if (!traffic->requests[i].idempotent) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Counts acknowledged writes that were not found after the run. If one write cannot be checked, the
    result as a whole is unknown. One question is about a write that never was: if that is found as
    well, finding the others proves nothing. */

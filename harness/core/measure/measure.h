@@ -35,6 +35,8 @@ static inline bool measure_is_write(enum http_method method)
 }
 
 bool measure_has_writes(const struct traffic *traffic);
+/* Is there one that must not be repeated? */
+bool measure_has_single_writes(const struct traffic *traffic);
 
 /* A program that is told to end by such a fault may go on to serve for a while. */
 static inline bool measure_may_drain(enum fault_kind kind)
@@ -273,6 +275,7 @@ struct measurement {
                             long; 0 */
     nanos stream_lag;    /* so far a stream fell behind without any silence that was too long ... */
     nanos stream_lag_at_end;    /* ... and so far one was behind in the end */
+    nanos stream_unnumbered;    /* for so long the events of one had lost their numbers */
     bool stream_is_blind;       /* the events of one went on, but their numbers had stopped */
     bool verify_is_unanswered;  /* of some write no node could tell */
     bool verify_finds_anything; /* `verify` found even a write that never was */

@@ -136,13 +136,37 @@ static nanos first_lost_stream(const struct measure_state *m, uint16_t node, nan
     return NANOS_NEVER;
 }
 
+/* When was the first event due that the node left out for too long? */
+static nanos first_silent_stream(const struct measure_state *m, uint16_t node, nanos signal)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
+    uint32_t count = scenario_stream_callers(traffic);
+    const struct event **last = ARENA_ARRAY(m->scratch, const struct event *, count + 1);
+    nanos first = NANOS_NEVER;
+
+    for (size_t i = 0; i < events->count; i++) {
+        const struct event *event = events->events[i];
+        uint32_t stream = event->stream.stream;
+        if (stream >= count) {
+            continue;
+        }
+        if (last[stream] != NULL && last[stream]->node == node && event->at > signal) {
+            nanos due = nanos_add(last[stream]->at, scenario_stream(traffic, stream)->interval);
+            first = took_long(m, due, event->at) ? nanos_min(first, due) : first;
+        }
+        last[stream] = event;
+    }
+    return nanos_max(first, signal);
+}
+
 nanos measure_shutdown_onset(const struct measure_state *m, uint16_t node, nanos signal, nanos exit)
 {
     nanos refused = nanos_min(
         first_bad_question(m, node, signal),
         nanos_min(first_bad_attempt(m, node, signal), first_lost_stream(m, node, signal)));
 
-    return nanos_min(refused, exit);
+    return nanos_min(nanos_min(refused, first_silent_stream(m, node, signal)), exit);
 }
 
 nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nanos signal,

@@ -204,13 +204,9 @@ struct stream_tally {
     bool any;
 };
 
-/* Did the numbers stop for good, while events went on? On the same node that may be a lull between
-   signs of life, unless it is three times as long as any before the first fault. */
-static bool have_numbers_stopped(const struct measure_state *m, uint32_t index,
-                                 const struct event *numbered)
+/* The longest time without a number before the first fault: signs of life may have filled it. */
+static nanos usual_lull(const struct measure_state *m, const struct event_list *all)
 {
-    const struct event_list *all = &m->callers[index].events;
-    const struct event *last = all->events[all->count - 1];
     nanos since = all->events[0]->at;
     nanos lull = 0;
 
@@ -218,15 +214,36 @@ static bool have_numbers_stopped(const struct measure_state *m, uint32_t index,
         lull = nanos_max(lull, all->events[i]->at - since);
         since = all->events[i]->stream.number > 0 ? all->events[i]->at : since;
     }
-    nanos allowed = last->node == numbered->node ? 3 * lull : 0;
-    return is_too_long(m, index,
-                       (struct stream_silence){.from = numbered->at + allowed, .to = last->at});
+    return lull;
+}
+
+/* Finds for how long events went on without numbers, and whether they did to the end. On one node
+   three times the usual lull is allowed. */
+static void find_unnumbered(struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].events;
+    const struct event *numbered = NULL; /* the last one that is */
+    nanos allowed = 3 * usual_lull(m, all);
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        numbered = event->stream.number > 0 ? event : numbered;
+        if (numbered == NULL) {
+            continue;
+        }
+        if (event->at - numbered->at > allowed) {
+            m->ret->stream_unnumbered =
+                nanos_max(m->ret->stream_unnumbered, event->at - numbered->at);
+        }
+        const struct stream_silence since = {
+            .from = numbered->at + (event->node == numbered->node ? allowed : 0), .to = event->at};
+        m->ret->stream_is_blind |= i + 1 == all->count && is_too_long(m, index, since);
+    }
 }
 
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
     const struct caller *caller = &m->callers[index];
-    const struct event *numbered = NULL; /* the last one that is */
     int64_t *numbers = ARENA_ARRAY(m->scratch, int64_t, caller->events.count + 1);
     size_t count = 0;
     int64_t distinct = 1;
@@ -235,13 +252,12 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
         uint64_t number = caller->events.events[i]->stream.number;
         if (number > 0 && number <= INT64_MAX) {
             numbers[count++] = (int64_t)number;
-            numbered = caller->events.events[i];
         }
     }
-    if (numbered == NULL) {
+    if (count == 0) {
         return;
     }
-    m->ret->stream_is_blind |= have_numbers_stopped(m, index, numbered);
+    find_unnumbered(m, index);
     stats_sort(numbers, count);
     for (size_t i = 1; i < count; i++) {
         distinct += numbers[i] != numbers[i - 1];

@@ -1,5 +1,5 @@
-/* What a reader has to know of a run, whatever its verdict: which fault tried nothing and, over
-   TLS, what was not checked, what could not be seen, and why handshakes failed. */
+/* What a reader has to know of a run, whatever its verdict: which fault tried nothing, what could
+   not be seen and, over TLS, what was not checked and why handshakes failed. */
 #include "core/verdict/register.h"
 #include "core/verdict/verdict.h"
 
@@ -16,13 +16,6 @@ static void note_handshake(struct arena *arena, const struct event *event, struc
 
     add(arena, run,
         arena_printf(arena, "a TLS handshake with '%s' failed: %s", who, event->handshake.why));
-}
-
-static bool hides_callers(const struct scenario *scenario, uint16_t node)
-{
-    return !scenario_client_is_seen(&scenario->client) && node < scenario->node_count &&
-           scenario->nodes[node].kind != NODE_STUB &&
-           (scenario->nodes[node].url.is_tls || scenario->nodes[node].kind == NODE_CONTAINER);
 }
 
 static bool has_met_request(const struct measurement *measurement,
@@ -70,41 +63,71 @@ static void note_fault(struct arena *arena, struct run_result *run,
     }
 }
 
+static const char *blind_text(struct arena *arena, const struct scenario_node *node)
+{
+    if (node->url.is_tls) {
+        return arena_printf(arena, "TLS hides whether callers were at '%s' when a fault hit it",
+                            node->name);
+    }
+    return arena_printf(arena,
+                        node->kind == NODE_CONTAINER
+                            ? "its container hides whether callers were at '%s' when a fault hit "
+                              "it: seeing that takes root, and X-Request-Id passed on"
+                            : "nobody saw whether callers were at '%s' when a fault hit it: that "
+                              "takes HTTP/1.1 to its port, X-Request-Id passed on, and a network "
+                              "of the run's own or root",
+                        node->name);
+}
+
+/* Tells what was not seen of the requests of a client that nobody can look into. */
+static void note_blind_spots(struct arena *arena, const struct journal *journal,
+                             struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+    bool *hit = ARENA_ARRAY(arena, bool, scenario->node_count);
+    bool *watched = ARENA_ARRAY(arena, bool, scenario->node_count);
+    bool any_arrival = false;
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->node < scenario->node_count) {
+            hit[event->node] |= event->kind == EVENT_FAULT_APPLIED;
+            watched[event->node] |= event->kind == EVENT_ARRIVED;
+            any_arrival |= event->kind == EVENT_EXECUTED ||
+                           (event->kind == EVENT_ARRIVED && event->arrived.request != REQUEST_NONE);
+        }
+    }
+    for (size_t node = 0; node < scenario->node_count; node++) {
+        if (hit[node] && !watched[node] && scenario->nodes[node].kind != NODE_STUB) {
+            add(arena, run, blind_text(arena, &scenario->nodes[node]));
+        }
+    }
+    if (!any_arrival && run->verdict == VERDICT_PASS &&
+        measure_has_single_writes(&scenario->traffic)) {
+        add(arena, run,
+            "no write was seen to reach a node, so one that was sent twice would not show");
+    }
+}
+
 void verdict_take_notes(struct arena *arena, const struct journal *journal, struct run_result *run)
 {
     const struct scenario *scenario = run->scenario;
+    bool has_tls = scenario_has_tls_stub(scenario) || scenario_has_tls_server(scenario);
+
     verdict_register_notes(arena, run);
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         note_fault(arena, run, &run->measurement.faults[i]);
     }
-    if (!scenario_has_tls_stub(scenario) && !scenario_has_tls_server(scenario) &&
-        !scenario_has_node(scenario, NODE_CONTAINER)) {
-        return;
-    }
-    bool *hit = ARENA_ARRAY(arena, bool, scenario->node_count);
-    bool *watched = ARENA_ARRAY(arena, bool, scenario->node_count);
-    if (scenario->tls.trusts_anybody) {
+    if (has_tls && scenario->tls.trusts_anybody) {
         add(arena, run,
             "certificates were not checked (verify: false): callers who check them may fare worse");
     }
-    for (size_t i = 0; i < journal->count; i++) {
-        const struct event *event = journal_at(journal, i);
-        if (event->kind == EVENT_HANDSHAKE_FAILED) {
-            note_handshake(arena, event, run);
-        } else if (hides_callers(scenario, event->node)) {
-            hit[event->node] |= event->kind == EVENT_FAULT_APPLIED;
-            watched[event->node] |= event->kind == EVENT_ARRIVED;
+    for (size_t i = 0; has_tls && i < journal->count; i++) {
+        if (journal_at(journal, i)->kind == EVENT_HANDSHAKE_FAILED) {
+            note_handshake(arena, journal_at(journal, i), run);
         }
     }
-    for (size_t node = 0; node < scenario->node_count; node++) {
-        if (hit[node] && !watched[node]) {
-            add(arena, run,
-                arena_printf(arena, "%s hides whether callers were at '%s' when a fault hit it%s",
-                             scenario->nodes[node].url.is_tls ? "TLS" : "its container",
-                             scenario->nodes[node].name,
-                             scenario->nodes[node].url.is_tls
-                                 ? ""
-                                 : ": seeing that takes root, and X-Request-Id passed on"));
-        }
+    if (!scenario_client_is_seen(&scenario->client) && !scenario->client.page.given) {
+        note_blind_spots(arena, journal, run);
     }
 }

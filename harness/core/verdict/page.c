@@ -78,9 +78,7 @@ bool verdict_page_misbehaved(const struct review *review, bool is_in_doubt)
 
 static bool is_harm_bounded(const struct review *review, const struct request_record *record)
 {
-    bool is_judged = record->disturbance != DISTURBANCE_NONE &&
-                     review->measurement->disturbances[record->disturbance].was_active;
-    uint32_t disturbance = is_judged ? record->disturbance : DISTURBANCE_NONE;
+    uint32_t disturbance = verdict_judged_in(review->measurement, record);
 
     if (verdict_is_bounded(review, METRIC_PAGE_WELL, disturbance)) {
         return true;
@@ -92,6 +90,17 @@ static bool is_harm_bounded(const struct review *review, const struct request_re
     return verdict_is_bounded(review, METRIC_PAGE_WAIT, disturbance) ||
            verdict_is_bounded(review, METRIC_SWITCHOVER, disturbance) ||
            verdict_is_bounded(review, METRIC_WORST_LATENCY, disturbance);
+}
+
+static const char *waiting_text(const struct review *review)
+{
+    nanos wait = review->measurement->metrics[METRIC_PAGE_WAIT].value;
+    nanos bound = nanos_max(VERDICT_PATIENCE_NS, (wait / NANOS_PER_S + 1) * NANOS_PER_S);
+
+    return arena_printf(review->arena,
+                        "people waited for longer than 'slow', and nothing bounds that; if it is "
+                        "allowed, add to expect: 'page_wait: under %s'",
+                        verdict_nanos_text(review->arena, bound));
 }
 
 bool verdict_page_find_hollow(const struct review *review)
@@ -110,8 +119,7 @@ bool verdict_page_find_hollow(const struct review *review)
             add_once(review, REASON_UNBOUNDED_HARM,
                      record->failed ? "people saw an error or had to reload, and nothing bounds "
                                       "that; add to expect: 'page_well: at least 95%'"
-                                    : "people waited for longer than 'slow', and nothing bounds "
-                                      "that; add to expect: 'page_wait: under 5s'");
+                                    : waiting_text(review));
         }
     }
     if (measurement->met_nobody) {

@@ -180,6 +180,10 @@ struct gaps {
 
 struct gaps verdict_find_gaps(const struct review *review);
 
+/* The disturbance by whose figures a request is judged. One that met nobody has none that count, so
+   what comes in it or after it is DISTURBANCE_NONE. */
+uint32_t verdict_judged_in(const struct measurement *measurement,
+                           const struct request_record *record);
 /* Does an expectation on that metric cover what happened in that disturbance? An expectation of the
    run covers everything, one of a fault only the disturbance of that fault. */
 bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_t disturbance);

@@ -82,7 +82,7 @@ struct arrival_reader {
     bool any_number;     /* ... and did any of them bring the number of a request? */
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
-    bool *called;        /* by node that speaks TLS: bytes came that were no question of ours */
+    bool *called;        /* by node: bytes came that were no question of ours */
     struct letter letters[PACKETS_A_CALL];
     struct mmsghdr messages[PACKETS_A_CALL];
 };
@@ -242,13 +242,16 @@ static void tell(const struct arrival_reader *arrivals, uint16_t node, uint32_t 
                                                     .arrived = {.request = request, .form = form}});
 }
 
-/* "GET /items HTTP/1.1", up to what is replaced by a number, and no question of our own. */
-static bool is_like_traffic(const struct scenario *scenario, const char *bytes, size_t size)
+static bool is_our_question(const char *bytes, size_t size)
 {
     static const char ours[] = "User-Agent: " HTTP_CLIENT_AGENT "\r\n";
-    if (memmem(bytes, size, ours, sizeof ours - 1) != NULL) {
-        return false;
-    }
+
+    return memmem(bytes, size, ours, sizeof ours - 1) != NULL;
+}
+
+/* "GET /items HTTP/1.1", up to what is replaced by a number. */
+static bool is_like_traffic(const struct scenario *scenario, const char *bytes, size_t size)
+{
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         const struct traffic_request *request = &scenario->traffic.requests[i];
         const char *method = http_method_word(request->method);
@@ -281,10 +284,12 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     uint32_t run;
     uint32_t request;
     struct request_id_search search = take_search(arrivals, &flow);
-    bool is_nameless = is_like_traffic(arrivals->settings.scenario, bytes, size);
+    bool is_ours = is_our_question(bytes, size);
+    bool is_nameless = !is_ours && is_like_traffic(arrivals->settings.scenario, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
     uint32_t form = request_form_of_head(bytes, size);
     arrivals->packets++;
+    arrivals->called[flow.node] |= !is_ours;
     arrivals->nameless[flow.node] += is_nameless;
     while (request_id_next(&search, &bytes, end, &run, &request)) {
         if (run == arrivals->settings.run) {
@@ -433,7 +438,8 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
 }
 
 /* Of requests without numbers it is only known that they are not at a node to which none like them
-   came; of requests under TLS, that they are not at a node to which nothing came. */
+   came; of requests under TLS or in another protocol, that they are not at a node to which nothing
+   came. */
 void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answers)
 {
     const struct arrivals_settings *settings = &arrivals->settings;
@@ -444,9 +450,9 @@ void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answe
     }
     for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
         bool is_known =
-            settings->places->own[node].is_tls
-                ? !arrivals->called[node]
-                : are_numbered || (2 * nameless >= answers && arrivals->nameless[node] == 0);
+            !arrivals->called[node] ||
+            (!settings->places->own[node].is_tls &&
+             (are_numbered || (2 * nameless >= answers && arrivals->nameless[node] == 0)));
         if (is_watched(settings, node) && is_known) {
             tell(arrivals, node, REQUEST_NONE, REQUEST_FORM_UNKNOWN, arrivals->began);
         }

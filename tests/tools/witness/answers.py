@@ -123,7 +123,7 @@ def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
 
 def plainly_short(run: Run, requests: list[Request]) -> set[int]:
     """Answers that a proxy may have ended properly although they were cut."""
-    if run.has_logs or (run.looked_into and len(run.processes) == len(run.nodes)):
+    if run.has_logs:
         return set()
     first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
     told = [r for r in requests if r.success and r.facts.get("length") is not None]
@@ -142,12 +142,20 @@ def endings(run: Run, effects: list[Effect]) -> set[tuple[int, int, int]]:
             if e.fault and e.fault.may_drain and e.fault.applied >= 0}
 
 
+def is_in_operation(run: Run, start: int, end: int) -> bool:
+    cleared = {event["fault"]: event["at"] for event in run.events["fault_cleared"]}
+    return any(run.scenario["faults"][event["fault"]]["kind"] == "run" and event["at"] <= end
+               and start <= cleared.get(event["fault"], NEVER) for event in run.events["fault_applied"])
+
+
 def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
               effects: list[Effect]) -> None:
     """Such an answer has failed if its node was cut off meanwhile, unless another caller of the entry
     got the same body whole. Where nobody knows who served, nobody knows whether it was cut."""
     short = plainly_short(run, requests)
-    open_ended = [r for r in requests if r.success and (r.facts.get("open_ended") or r.number in short)]
+    has_proxy = not run.looked_into or len(run.processes) > len(run.nodes)
+    open_ended = [r for r in requests
+                  if r.success and (r.facts.get("open_ended") or (has_proxy and r.number in short))]
     if not open_ended:
         return
     cut_off, ending, places = cuts(run, effects), endings(run, effects), last_places(run, requests)
@@ -161,7 +169,9 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         through = ((run.scenario["profile"] == "direct" or request.number in short)
                    and any(node >= len(run.nodes) for node in hit))
         may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
-        if place in hit or through:
+        operated = (request.number in short and request.facts.get("open_ended")
+                    and is_in_operation(run, start, request.ended))
+        if place in hit or through or operated:
             doubtful[request.number] = FAILED
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED

@@ -3,6 +3,9 @@ from when to when was one of them unable? docs/metrics.md, "Faults" and "Able, i
 
 from __future__ import annotations
 
+from itertools import pairwise
+
+from . import streams
 from .answers import judge_status
 from .attempts import Attempt
 from .journal import NEVER, Event, Run, never
@@ -57,7 +60,17 @@ class Asked:
         found += [event["at"] for event in self.run.events["stream_end"]
                   if self.run.node(event) == self.node and event["at"] >= signal
                   and event["outcome"] in STREAM_ENDS]
+        for caller in streams.read_callers(self.run):
+            found += [max(time + caller.interval, signal)
+                      for (time, node), (following, _) in pairwise(self.heard(caller))
+                      if node == self.node and following > signal
+                      and self.is_late(time + caller.interval, following)]
         return min(found + [exited])
+
+    def heard(self, caller: streams.Caller) -> list[tuple[int, int]]:
+        """(time, node) of its events, also of those that the client knew already."""
+        return [(event["at"], self.run.node(event)) for event in self.run.events["stream_event"]
+                if event["stream"] == caller.number]
 
     def unable(self, signal: int, exited: int) -> int:
         """The later of the signal and the last right answer before its exit. Never, if it serves on."""

@@ -8,7 +8,8 @@
        answer      ├── 200 ──┤                        whole
 
    A proxy that got such a part passes it on with a proper end, as nginx does by default. So behind
-   one the same holds for an answer that is plainly shorter than those before the first fault. */
+   one the same holds for an answer that is plainly shorter than those before the first fault.
+   One that is both, short and without a length, has failed at any moment of an operation. */
 #include "core/measure/parts.h"
 
 #include "core/stats.h"
@@ -267,13 +268,18 @@ static bool has_length(const struct measure_state *m, const struct event *end)
     return (end->request_end.answer.flags & ANSWER_TOLD) != 0 && measure_answers_served(m, end);
 }
 
-/* Returns them by entry, or NULL if there is nothing between nodes and callers. */
+static bool may_have_proxy(const struct scenario *scenario)
+{
+    return !scenario_client_is_seen(&scenario->client) ||
+           scenario->process_count > scenario->node_count;
+}
+
+/* Returns them by entry, or NULL if they are not needed. */
 static const struct usual_lengths *find_usual_lengths(const struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
 
-    if (scenario_client_is_seen(&m->scenario->client) &&
-        m->scenario->process_count == m->scenario->node_count) {
+    if (!may_have_proxy(m->scenario) && !scenario_has_fault(m->scenario, FAULT_RUN)) {
         return NULL;
     }
     struct usual_lengths *all =
@@ -306,6 +312,19 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
            length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
 }
 
+/* Nobody knows whom an operation ends, or when. */
+static bool is_in_operation(const struct measure_state *m, const struct event *end)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if (m->scenario->faults[fault->fault].kind == FAULT_RUN && fault->applied <= end->at &&
+            start_of(m, end) <= fault->cleared) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void measure_answers_judge_cut(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -316,7 +335,8 @@ void measure_answers_judge_cut(struct measure_state *m)
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         bool is_short = is_plainly_short(m, usual, end);
-        if (((end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 && !is_short) ||
+        bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
+        if (!(is_open || (is_short && may_have_proxy(m->scenario))) ||
             !measure_answers_served(m, end)) {
             continue;
         }
@@ -325,7 +345,9 @@ void measure_answers_judge_cut(struct measure_state *m)
             judged = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
             memset(judged, SERVICE_RIGHT, m->request_ids);
         }
-        judged[end->request_end.request] = (uint8_t)judge_ending(&search, end, is_short);
+        judged[end->request_end.request] = is_open && is_short && is_in_operation(m, end)
+                                               ? SERVICE_FAILED
+                                               : (uint8_t)judge_ending(&search, end, is_short);
     }
     if (judged != NULL) {
         fail_cut_answers(m, judged);

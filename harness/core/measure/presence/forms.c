@@ -72,16 +72,6 @@ static void mark_altered(struct measure_state *m, const struct event_list *arriv
     }
 }
 
-static bool has_single_writes(const struct traffic *traffic)
-{
-    for (size_t i = 0; i < traffic->request_count; i++) {
-        if (!traffic->requests[i].idempotent) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_form_of_single_write(const struct measure_state *m,
                                     const struct event_list *arrivals, uint32_t form)
 {
@@ -100,7 +90,7 @@ static uint64_t count_unnumbered(const struct measure_state *m, const struct eve
     uint64_t count = 0;
 
     if (arrivals->count == 0) { /* No request kept its number, so these are the callers' own. */
-        return has_single_writes(&m->scenario->traffic) ? writes->count : 0;
+        return measure_has_single_writes(&m->scenario->traffic) ? writes->count : 0;
     }
     for (size_t i = 0; i < writes->count; i++) {
         const struct event *write = writes->events[i];

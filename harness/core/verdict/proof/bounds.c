@@ -3,6 +3,15 @@
    latencies: half of the callers may wait for ever behind it. */
 #include "core/verdict/parts.h"
 
+uint32_t verdict_judged_in(const struct measurement *measurement,
+                           const struct request_record *record)
+{
+    bool is_judged = record->disturbance != DISTURBANCE_NONE &&
+                     measurement->disturbances[record->disturbance].was_active;
+
+    return is_judged ? record->disturbance : DISTURBANCE_NONE;
+}
+
 static bool has_disturbance(const struct review *review, uint32_t disturbance, uint32_t fault)
 {
     return disturbance != DISTURBANCE_NONE &&

@@ -76,7 +76,8 @@ static const char *avoidable_text(const struct review *review)
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         count += record->failed && !record->unavoidable &&
-                 !verdict_is_bounded(review, METRIC_FAILED_REQUESTS, record->disturbance);
+                 !verdict_is_bounded(review, METRIC_FAILED_REQUESTS,
+                                     verdict_judged_in(measurement, record));
     }
     return count == 0 ? NULL : count_text(review, count, "failed", "failed_requests");
 }
@@ -122,8 +123,7 @@ static const char *failures_text(const struct review *review)
    for longer than `slow` was not served, and neither was one who gave up in a disturbance. */
 static bool has_given_up(const struct measurement *measurement, const struct request_record *record)
 {
-    bool is_in_disturbance = record->disturbance != DISTURBANCE_NONE &&
-                             measurement->disturbances[record->disturbance].was_active;
+    bool is_in_disturbance = verdict_judged_in(measurement, record) != DISTURBANCE_NONE;
 
     return record->cancelled && record->ended >= measurement->first_fault &&
            (record->disturbed || is_in_disturbance);

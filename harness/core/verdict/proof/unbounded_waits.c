@@ -78,7 +78,8 @@ static const char *waiting_text(const struct review *review)
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         nanos wait = record->ended - record->due;
-        uint32_t counted_in = record->unavoidable ? DISTURBANCE_NONE : record->disturbance;
+        uint32_t counted_in =
+            record->unavoidable ? DISTURBANCE_NONE : verdict_judged_in(measurement, record);
         if (wait <= VERDICT_PATIENCE_NS || wait <= longest ||
             verdict_is_waiting_bounded(review, counted_in, record->success)) {
             continue;
@@ -108,7 +109,8 @@ static struct slowness find_slowness(const struct measurement *measurement, uint
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->disturbance == disturbance && record->disturbed && !record->failed) {
+        if (record->disturbed && !record->failed &&
+            verdict_judged_in(measurement, record) == disturbance) {
             first = first == NULL ? record : first;
             last = record;
             found.count++;
@@ -166,10 +168,10 @@ static const char *outside_text(const struct review *review)
         bool is_count = bound->metric == METRIC_SLOW_REQUESTS;
         if ((is_count || bound->metric == METRIC_WORST_LATENCY) && bound->fault == FAULT_NONE &&
             (is_count ? (int64_t)found.count : found.slowest) > bound->limit) {
-            const char *who = arena_printf(
-                review->arena,
-                "'%s' leaves out %zu slow callers whom no fault of a node had met; one waited",
-                bound->name, found.count);
+            const char *who = arena_printf(review->arena,
+                                           "'%s' leaves out %zu slow callers outside of the "
+                                           "disturbances that count; one waited",
+                                           bound->name, found.count);
             return wait_text(review, who, found.slowest, "latency.max");
         }
     }
@@ -215,8 +217,8 @@ static const char *lag_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (measurement->stream_is_blind) {
-        return "the events of a stream had numbers, and in the end they have none; see "
+    if (measurement->stream_is_blind || measurement->stream_unnumbered > VERDICT_PATIENCE_NS) {
+        return "the events of a stream had numbers, and then for long they had none; see "
                "whether the node sends errors or signs of life in their place";
     }
     if (measurement->stream_lag <= VERDICT_PATIENCE_NS &&

@@ -129,7 +129,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                "see whether they can follow";
     }
     if (fault->kind == FAULT_UPGRADE && are_all_turns_shunned(review->measurement, record->fault)) {
-        return "no caller came to the new version; upgrade all nodes, lengthen 'each' and "
+        return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
+               "all nodes, lengthen 'each' and "
                "'duration', or spread the load ('order: round-robin')";
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
