@@ -95,7 +95,9 @@ struct engine {
     struct leader_answer *leaders; /* by node; NULL: nobody asks */
     nanos leader_ask_at;           /* NANOS_NEVER: not now */
     struct verification *verifications;
-    struct register_run *registers; /* NULL: the scenario has none */
+    struct world_event *verify_zero; /* the answer for write 0 if it was "0", or NULL */
+    bool verify_echoes;              /* the answer for another write was its number */
+    struct register_run *registers;  /* NULL: the scenario has none */
     bool *deaf;         /* by node: gave no answer to the last question of verification */
     uint32_t verifying; /* of them that are out */
     uint32_t alert_count;

@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "engine/parts.h"
 
+#include <stdio.h>
+
 /* So many questions at a time. All may go to one node, and fit into a short accept queue. */
 #define LOOKUPS_AT_ONCE 8
 #define LOOKUPS_EARLY   4
@@ -98,11 +100,13 @@ static bool is_answer(const struct engine *engine, const struct verification *ve
                                  verification->lacking == engine->scenario->node_count));
 }
 
-/* A 0 holds nothing, unless it is the very number of the request. */
-static bool is_found(uint32_t request, const struct world_event *seen)
+/* Does the field hold the very number of the request? */
+static bool is_echo(uint32_t request, const struct world_event *seen)
 {
-    return is_success(seen) &&
-           (seen->looked_up.holds || (request == 0 && text_equal(seen->looked_up.value, "0")));
+    char number[sizeof "4294967295"];
+
+    (void)snprintf(number, sizeof number, "%u", request);
+    return is_success(seen) && text_equal(seen->looked_up.value, number);
 }
 
 /* Many a server makes an error of what it does not find. One that is busy, or takes no such
@@ -124,7 +128,7 @@ static void record(struct engine *engine, uint32_t request, const struct world_e
                                          .verified = {
                                              .request = request,
                                              .status = answered ? seen->looked_up.status : 0,
-                                             .found = is_found(request, seen),
+                                             .found = is_success(seen) && seen->looked_up.holds,
                                          }});
 }
 
@@ -132,7 +136,11 @@ static void conclude(struct engine *engine, uint32_t place, const struct world_e
 {
     uint32_t request = engine->verifications[place].request;
 
-    if (!engine->verifications[place].is_early) {
+    engine->verify_echoes |= request > 1 && is_echo(request, seen);
+    if (request == 0 && !engine->verifications[place].is_early && is_echo(request, seen)) {
+        engine->verify_zero = ARENA_NEW(engine->arena, struct world_event);
+        *engine->verify_zero = *seen;
+    } else if (!engine->verifications[place].is_early) {
         record(engine, request, seen, is_answer(engine, &engine->verifications[place], seen));
     } else if (is_success(seen) && seen->looked_up.holds &&
                engine->requests[request].state == REQUEST_STATE_TO_COME) {
@@ -303,5 +311,10 @@ void engine_verify(struct engine *engine)
     }
     if (!wait_for(engine, 1, limit)) {
         give_up(engine);
+    }
+    /* A 0 holds nothing, unless it is the number of that write, as the others had theirs. */
+    if (engine->verify_zero != NULL) {
+        engine->verify_zero->looked_up.holds = engine->verify_echoes;
+        record(engine, 0, engine->verify_zero, true);
     }
 }

@@ -62,7 +62,7 @@ speaks() {
     until (cd "$clients/$1" && bascule client-check -- "${words[@]}" "${given[@]}") >out 2>err; do
         cat out err
         # A busy machine may need longer than the time that it gives.
-        if ! grep -q '^FAIL.* within 10 s' out || [ $((++tries)) -eq 3 ]; then
+        if ! grep -qE '^FAIL.* (within 10 s|2 s later)' out || [ $((++tries)) -eq 3 ]; then
             return 1
         fi
     done

@@ -162,7 +162,8 @@ static int packets_without_a_number(void)
         WANT(loop_clock() < limit);
     }
     arrivals_tell_watched(fixture.arrivals, 2);
-    WANT(fixture.told_count == 2);
+    expect(FIRST, REQUEST_NONE); /* Nothing at all came there. */
+    WANT(fixture.told_count == 3);
     arrivals_tell_watched(fixture.arrivals, 10);
     expect(FIRST, REQUEST_NONE);
     expect(SECOND, REQUEST_NONE);
