@@ -30,6 +30,19 @@ static bool has_met_request(const struct measurement *measurement,
     return false;
 }
 
+/* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
+   then makes it dark, which the scenario's author may not have meant. */
+static bool is_swallowed_unasked(const struct run_result *run, const struct fault_record *record)
+{
+    const struct measurement *measurement = &run->measurement;
+
+    return run->verdict == VERDICT_PASS && record->was_active &&
+           record->disturbance != DISTURBANCE_NONE &&
+           !measurement->disturbances[record->disturbance].was_active &&
+           record->target_count < run->scenario->node_count &&
+           scenario_has_node(run->scenario, NODE_COMMAND);
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -50,6 +63,9 @@ static void note_fault(struct arena *arena, struct run_result *run,
                record->disturbance != DISTURBANCE_NONE &&
                !measurement->disturbances[record->disturbance].was_active) {
         what = "met no caller, so no time of it is judged";
+    } else if (is_swallowed_unasked(run, record)) {
+        what = "left no node that had answered right, so its switchover is not judged; if a "
+               "standby was there to take over, bound 'outage'";
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other";
     } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&

@@ -84,17 +84,20 @@ bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbanc
     /* Who waits and is not served in the end is in none of these. */
     static const enum metric of_the_served[] = {METRIC_LATENCY_OK_P99, METRIC_LATENCY_OK_P999,
                                                 METRIC_LATENCY_OK_MAX};
-    /* These count only callers who waited for longer than `slow`. */
-    static const enum metric of_the_slow[] = {METRIC_SWITCHOVER, METRIC_SLOW_REQUESTS,
-                                              METRIC_DOWNTIME};
 
-    return is_any_bounded(review, of_all, sizeof of_all / sizeof of_all[0], disturbance) ||
-           (was_served &&
-            is_any_bounded(review, of_the_served, sizeof of_the_served / sizeof of_the_served[0],
-                           disturbance)) ||
-           (review->scenario->traffic.slow <= VERDICT_PATIENCE_NS &&
-            is_any_bounded(review, of_the_slow, sizeof of_the_slow / sizeof of_the_slow[0],
-                           disturbance));
+    if (is_any_bounded(review, of_all, sizeof of_all / sizeof of_all[0], disturbance) ||
+        (was_served &&
+         is_any_bounded(review, of_the_served, sizeof of_the_served / sizeof of_the_served[0],
+                        disturbance))) {
+        return true;
+    }
+    /* These count only callers who waited for longer than `slow`; `slow_requests` none who failed
+     * in the end, and `switchover` none of a relapse. */
+    return review->scenario->traffic.slow <= VERDICT_PATIENCE_NS &&
+           (verdict_is_bounded(review, METRIC_DOWNTIME, disturbance) ||
+            (was_served && verdict_is_bounded(review, METRIC_SLOW_REQUESTS, disturbance)) ||
+            (verdict_is_bounded(review, METRIC_SWITCHOVER, disturbance) &&
+             review->measurement->disturbances[disturbance].figures[METRIC_RELAPSES].value == 0));
 }
 
 bool verdict_are_streams_judged(const struct scenario *scenario)

@@ -6,15 +6,26 @@
    docs/metrics.md, "Right answers". */
 #include "core/verdict/parts.h"
 
+static bool asks_for_switchover(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        if (scenario->expectations[i].metric == METRIC_SWITCHOVER) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A 404 is no success, so a bound on successes bounds it as well. That does not help an entry whose
-   callers were never served: other entries may bring all the successes. */
+   callers were never served: other entries may bring all the successes. Nor does it help beside a
+   bound on `switchover`, to which a 404 is a caller who was served. */
 static bool is_allowed(const struct review *review, const struct answer_change *change)
 {
     if (change->status < 400) {
         return false;
     }
     return verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE) ||
-           (change->usual != NULL &&
+           (change->usual != NULL && !asks_for_switchover(review->scenario) &&
             (verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE) ||
              verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
              verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)));

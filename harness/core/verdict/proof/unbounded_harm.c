@@ -32,13 +32,16 @@ static unsigned long long budget_for(uint64_t seen)
 }
 
 static const char *count_text(const struct review *review, uint64_t count, const char *what,
-                              const char *metric)
+                              enum metric metric)
 {
+    /* The figure may count more than those whom nothing bounds, and the limit has to hold. */
+    uint64_t all = (uint64_t)review->measurement->metrics[metric].value;
+
     return arena_printf(review->arena,
                         "%llu of %zu requests %s, and nothing bounds that; if it is allowed, add "
                         "to expect: '%s: at most %llu'",
-                        (unsigned long long)count, review->measurement->request_count, what, metric,
-                        budget_for(count));
+                        (unsigned long long)count, review->measurement->request_count, what,
+                        metric_word(metric), budget_for(all > count ? all : count));
 }
 
 /* ---- Failures ---- */
@@ -79,7 +82,7 @@ static const char *avoidable_text(const struct review *review)
                  !verdict_is_bounded(review, METRIC_FAILED_REQUESTS,
                                      verdict_judged_in(measurement, record));
     }
-    return count == 0 ? NULL : count_text(review, count, "failed", "failed_requests");
+    return count == 0 ? NULL : count_text(review, count, "failed", METRIC_FAILED_REQUESTS);
 }
 
 static const char *unavoidable_text(const struct review *review)
@@ -101,9 +104,9 @@ static const char *unavoidable_text(const struct review *review)
         }
         count += !is_in_bounded_outage(review, &gaps, record->ended);
     }
-    return count == 0
-               ? NULL
-               : count_text(review, count, "failed while no node could answer them", "unavoidable");
+    return count == 0 ? NULL
+                      : count_text(review, count, "failed while no node could answer them",
+                                   METRIC_UNAVOIDABLE);
 }
 
 static const char *failures_text(const struct review *review)
@@ -163,7 +166,7 @@ static const char *giving_up_text(const struct review *review)
     return count == 0 || verdict_is_bounded(review, METRIC_CANCELLED, DISTURBANCE_NONE)
                ? NULL
                : count_text(review, count, "were given up by callers who were not served",
-                            "cancelled");
+                            METRIC_CANCELLED);
 }
 
 /* Does the scenario say what the body of such an answer holds? Then it does not matter who gave
@@ -223,7 +226,8 @@ static const char *sent_twice_text(const struct review *review)
                       : arena_printf(review->arena,
                                      "%llu writes reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
-                                     "'idempotent: true'",
+                                     "'idempotent: true'; a node that passes writes on has to drop "
+                                     "X-Request-Id and Bascule-Request-Id",
                                      count);
 }
 

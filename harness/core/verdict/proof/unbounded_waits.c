@@ -178,6 +178,50 @@ static const char *outside_text(const struct review *review)
     return NULL;
 }
 
+/* Does a figure that counts tell of so long a gap? */
+static bool is_judged_gap(const struct measurement *measurement, const struct gap *gap)
+{
+    for (size_t i = 0; i < measurement->disturbance_count; i++) {
+        const struct disturbance *disturbance = &measurement->disturbances[i];
+        struct figure outage = disturbance->figures[METRIC_OUTAGE];
+        if (disturbance->was_active && outage.state == FIGURE_VALUE &&
+            outage.value >= gap->to - gap->from) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Who bounds the `outage` of all disturbances means every outage: also one that dark time
+   swallowed, or that came after a fault was over. */
+static const char *unjudged_outage_text(const struct review *review)
+{
+    struct gaps gaps = {.items = NULL};
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_upper =
+            bound->comparison == COMPARISON_LESS || bound->comparison == COMPARISON_AT_MOST;
+        if (bound->metric != METRIC_OUTAGE || bound->fault != FAULT_NONE || !is_upper ||
+            (bound->pooled != POOLED_NONE && bound->pooled != POOLED_MAX)) {
+            continue;
+        }
+        gaps = gaps.items == NULL ? verdict_find_gaps(review) : gaps;
+        for (size_t k = 0; k < gaps.count; k++) {
+            const struct gap *gap = &gaps.items[k];
+            if (gap->to - gap->from > bound->limit && !is_judged_gap(review->measurement, gap)) {
+                return arena_printf(
+                    review->arena,
+                    "from %s on nobody was answered for %s, and '%s' leaves that out, as no "
+                    "disturbance that counts has it; 'downtime' in its place counts the whole run",
+                    verdict_nanos_text(review->arena, gap->from),
+                    verdict_nanos_text(review->arena, gap->to - gap->from), bound->name);
+            }
+        }
+    }
+    return NULL;
+}
+
 static nanos longest_interval(const struct scenario *scenario)
 {
     nanos longest = 0;
@@ -237,6 +281,7 @@ const char *verdict_hidden_wait(const struct review *review)
 
     text = text != NULL ? text : slowness_text(review);
     text = text != NULL ? text : outside_text(review);
+    text = text != NULL ? text : unjudged_outage_text(review);
     text = text != NULL ? text : silence_text(review);
     return text != NULL ? text : lag_text(review);
 }
