@@ -228,6 +228,7 @@ TEST(worst_active_disturbance_is_shown)
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
         with_three_disturbances();
+        fixture.scenario.traffic.rate_micro = RATIO_ONE; /* as its requests come */
         fixture_expect(METRIC_OUTAGE, cases[i].comparison, cases[i].limit_ms * MS);
         for (size_t k = 0; k < 3; k++) {
             struct disturbance *disturbance = &fixture.disturbances[k];
@@ -339,6 +340,7 @@ TEST(relapses_fail_a_switchover_bound)
 TEST(relapses_fail_no_other_metric)
 {
     fixture_init();
+    fixture.scenario.traffic.rate_micro = RATIO_ONE; /* as its requests come */
     fixture_expect(METRIC_OUTAGE, COMPARISON_LESS, S);
     fixture.disturbances[0].figures[METRIC_RELAPSES] = figure_of(1);
     assert_int_equal(fixture_judge(), VERDICT_PASS);
