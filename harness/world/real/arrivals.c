@@ -13,7 +13,8 @@
        packet 2, bytes 180 to 240   "st-Id: 0-17 ..."     found: request 17
 
    Packets that come in another order, or were lost to us, cost an arrival and break nothing. One
-   that TCP sends again is no second arrival: a request comes only once over one connection. */
+   that TCP sends again is no second arrival, and so neither is a request that is repeated over the
+   same connection. */
 #include "world/real/arrivals.h"
 
 #include "base/request_form.h"
