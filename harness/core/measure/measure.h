@@ -108,6 +108,7 @@ struct fault_record {
     bool was_active;     /* a target was serving callers at the onset */
     bool was_met;        /* a caller's request or stream was on a target while it held */
     bool was_shunned;    /* no caller came to the new version, or to where the name then led */
+    const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
     const char *failure; /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */

@@ -1,7 +1,7 @@
 /* What a reader has to know of a run, whatever its verdict: which fault tried nothing, what could
    not be seen and, over TLS, what was not checked and why handshakes failed. */
+#include "core/verdict/parts.h"
 #include "core/verdict/register.h"
-#include "core/verdict/verdict.h"
 
 static void add(struct arena *arena, struct run_result *run, const char *text)
 {
@@ -16,18 +16,6 @@ static void note_handshake(struct arena *arena, const struct event *event, struc
 
     add(arena, run,
         arena_printf(arena, "a TLS handshake with '%s' failed: %s", who, event->handshake.why));
-}
-
-static bool has_met_request(const struct measurement *measurement,
-                            const struct fault_record *record)
-{
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->due < record->cleared && request->ended >= record->applied) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
@@ -70,7 +58,9 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "stopped no packet: the nodes did not try to reach each other";
     } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&
                !run->scenario->client.page.given && fault->kind != FAULT_RUN &&
-               run->verdict == VERDICT_PASS && !has_met_request(measurement, record)) {
+               run->verdict == VERDICT_PASS &&
+               !verdict_requests_met(run->scenario, measurement, record->applied, record->cleared)
+                    .any) {
         what = "came and went between two requests: only kept connections can have felt it";
     }
     if (what != NULL) {

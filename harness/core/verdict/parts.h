@@ -147,6 +147,15 @@ bool verdict_doubt_answers(const struct review *review, const struct journal *jo
 /* Adds the reason for which a pass of this run would prove nothing. Returns false if there is
    none. */
 bool verdict_find_hollow(const struct review *review, struct run_result *run);
+/* Which requests were under way at any moment of from..to? */
+struct requests_met {
+    bool any, disturbed, write, register_write, register_read;
+    nanos longest; /* that one of them took */
+};
+
+struct requests_met verdict_requests_met(const struct scenario *scenario,
+                                         const struct measurement *measurement, nanos from,
+                                         nanos to);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 /* Did all random faults miss the callers, so that figures are missing and nothing else went

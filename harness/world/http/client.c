@@ -69,10 +69,10 @@ static void make_events_message(struct http_client *client)
 static void make_questions(struct http_client *client, struct http_client_message messages[2][2],
                            const struct traffic_request *like)
 {
-    static const struct http_header ours[] = {{"User-Agent", HTTP_CLIENT_AGENT},
-                                              {"Content-Type", "application/json"}};
+    static const struct http_header ours[] = {
+        {HTTP_CLIENT_MARK, "yes"}, {"User-Agent", "bascule"}, {"Content-Type", "application/json"}};
     struct http_header *headers =
-        ARENA_ARRAY(&client->arena, struct http_header, like->header_count + 2);
+        ARENA_ARRAY(&client->arena, struct http_header, like->header_count + 3);
     for (size_t i = 0; i < like->header_count; i++) {
         headers[i] = like->headers[i];
     }
@@ -83,7 +83,7 @@ static void make_questions(struct http_client *client, struct http_client_messag
             .header_count = like->header_count,
             .idempotent = i % 2 == 0,
         };
-        for (size_t k = 0; k <= i / 2; k++) {
+        for (size_t k = 0; k < (question.method == METHOD_POST ? 3U : 2U); k++) {
             if (scenario_header(like, ours[k].name) == NULL) {
                 headers[question.header_count++] = ours[k];
             }

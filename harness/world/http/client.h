@@ -45,10 +45,11 @@ struct http_client_sink {
     void *context;
 };
 
-/* The user agent of the harness's own questions, so that nobody takes them for a caller's. */
-#define HTTP_CLIENT_AGENT "bascule"
+/* This header marks the harness's own questions, so that nobody takes them for a caller's. Their
+   user agent cannot: they may have that of the callers. */
+#define HTTP_CLIENT_MARK "Bascule-Question"
 /* Under TLS nobody can read that, so their packets have a time to live that no system uses. */
-#define HTTP_CLIENT_TTL   99
+#define HTTP_CLIENT_TTL  99
 
 /* Whose headers a question has, beside our own. */
 enum question_headers {

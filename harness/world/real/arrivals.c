@@ -13,8 +13,8 @@
        packet 2, bytes 180 to 240   "st-Id: 0-17 ..."     found: request 17
 
    Packets that come in another order, or were lost to us, cost an arrival and break nothing. One
-   that TCP sends again is no second arrival, and so neither is a request that is repeated over the
-   same connection. */
+   that TCP sends again is no second arrival. A request that is repeated over the same connection is
+   one, if a later packet begins with its head. */
 #include "world/real/arrivals.h"
 
 #include "base/request_form.h"
@@ -64,6 +64,12 @@ struct cut_line {
     bool is_open;
 };
 
+/* Where a request came last: its connection, and the byte behind the packet with its number. */
+struct recent_arrival {
+    struct packet_flow flow;
+    uint32_t request;
+};
+
 /* Room for one packet and its time. */
 struct letter {
     struct iovec part;
@@ -76,8 +82,8 @@ struct arrival_reader {
     struct arrivals_settings settings;
     struct cut_line cut_lines[CUT_LINES_MAX];
     size_t next_cut;
-    struct packet_flow recent[RECENT_MAX]; /* by request, which stands in place of the sequence */
-    uint32_t *hidden;                      /* by node: so many faults hide it */
+    struct recent_arrival recent[RECENT_MAX]; /* by request */
+    uint32_t *hidden;                         /* by node: so many faults hide it */
     nanos began;
     uint64_t packets;    /* to all nodes ... */
     bool any_number;     /* ... and did any of them bring the number of a request? */
@@ -201,10 +207,9 @@ static uint16_t node_at(const struct arrival_reader *arrivals, uint32_t address,
     return NODE_NONE;
 }
 
-static bool same_flow(const struct packet_flow *a, const struct packet_flow *b)
+static bool same_connection(const struct packet_flow *a, const struct packet_flow *b)
 {
-    return a->address == b->address && a->port == b->port && a->node == b->node &&
-           a->sequence == b->sequence;
+    return a->address == b->address && a->port == b->port && a->node == b->node;
 }
 
 /* Where the last packet of the connection left off; else at the beginning of a line. */
@@ -213,7 +218,8 @@ static struct request_id_search take_search(struct arrival_reader *arrivals,
 {
     for (size_t i = 0; i < CUT_LINES_MAX; i++) {
         struct cut_line *line = &arrivals->cut_lines[i];
-        if (line->is_open && same_flow(&line->flow, flow)) {
+        if (line->is_open && same_connection(&line->flow, flow) &&
+            line->flow.sequence == flow->sequence) {
             line->is_open = false;
             return line->search;
         }
@@ -245,7 +251,7 @@ static void tell(const struct arrival_reader *arrivals, uint16_t node, uint32_t 
 
 static bool is_our_question(const char *bytes, size_t size)
 {
-    static const char ours[] = "User-Agent: " HTTP_CLIENT_AGENT "\r\n";
+    static const char ours[] = "\n" HTTP_CLIENT_MARK ":";
 
     return memmem(bytes, size, ours, sizeof ours - 1) != NULL;
 }
@@ -266,16 +272,21 @@ static bool is_like_traffic(const struct scenario *scenario, const char *bytes, 
     return false;
 }
 
-/* Takes note of the arrival. */
-static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow flow,
-                            uint32_t request)
+/* Is it only the other header of a request that has arrived, or a packet that TCP sends again? If
+   not, it is noted. */
+static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow flow, size_t size,
+                            bool begins_request, uint32_t request)
 {
-    struct packet_flow *recent = &arrivals->recent[request % RECENT_MAX];
+    struct recent_arrival *recent = &arrivals->recent[request % RECENT_MAX];
+    bool is_later = flow.sequence - recent->flow.sequence <= INT32_MAX; /* the numbers wrap */
 
-    flow.sequence = request;
-    bool is_same = same_flow(recent, &flow);
-    *recent = flow;
-    return is_same;
+    if (recent->request == request && same_connection(&recent->flow, &flow) &&
+        !(begins_request && is_later)) {
+        return true;
+    }
+    flow.sequence += (uint32_t)size;
+    *recent = (struct recent_arrival){.flow = flow, .request = request};
+    return false;
 }
 
 static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow, const char *bytes,
@@ -295,7 +306,7 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     while (request_id_next(&search, &bytes, end, &run, &request)) {
         if (run == arrivals->settings.run) {
             arrivals->any_number = true;
-            if (!has_come_before(arrivals, flow, request)) {
+            if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
                 tell(arrivals, flow.node, request, form, at);
             }
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */

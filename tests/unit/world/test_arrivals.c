@@ -120,6 +120,8 @@ static int requests_are_seen_on_their_way(void)
     expect(FIRST, 1);
     WANT(fixture.told[0].at >= before);
     say(FIRST, "Bascule-Request-Id: 2-1\r\n\r\n"); /* It has come once over that connection. */
+    say(FIRST, "GET / HTTP/1.1\r\nX-Request-Id: 2-1\r\n\r\n"); /* Now it comes again. */
+    expect(FIRST, 1);
     /* Requests do not count if they belong to another run or to none, or go to a node that keeps
        its own log. */
     say(FIRST, "GET / HTTP/1.1\r\nX-Request-Id: 1-2\r\n\r\nGET /health HTTP/1.1\r\n\r\n");

@@ -90,3 +90,55 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
     }
     return false;
 }
+
+static bool is_ever_hit(const struct measure_state *m, uint16_t node)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        if (measure_presence_targets(&m->ret->faults[i], node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Where else did the request of that arrival come, shortly before or after it? */
+static uint16_t other_place(const struct arrival_presence *arrivals, size_t index, size_t window)
+{
+    const struct event *const *events = arrivals->arrivals.events;
+
+    for (size_t i = index > window ? index - window : 0;
+         i < arrivals->arrivals.count && i <= index + window; i++) {
+        if (measure_arrived_request(events[i]) == measure_arrived_request(events[index]) &&
+            !is_ever_hit(arrivals->m, events[i]->node)) {
+            return events[i]->node;
+        }
+    }
+    return NODE_NONE;
+}
+
+const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
+                                           const struct fault_record *fault)
+{
+    const struct measure_state *m = arrivals->m;
+    size_t window = WINDOW_PER_NODE * m->scenario->node_count;
+    uint16_t twin = NODE_NONE;
+    size_t count = 0;
+
+    for (size_t i = arrivals->next > window ? arrivals->next - window : 0; i < arrivals->next;
+         i++) {
+        const struct event *event = arrivals->arrivals.events[i];
+        uint32_t record = m->record_of[measure_arrived_request(event)];
+        if (!measure_presence_targets(fault, event->node)) {
+            continue;
+        }
+        uint16_t other = other_place(arrivals, i, window);
+        if ((record != RECORD_NONE && m->ret->requests[record].node == event->node) ||
+            (other == NODE_NONE &&
+             m->replies[measure_arrived_request(event)].ended < fault->applied)) {
+            return NULL;
+        }
+        twin = other == NODE_NONE ? twin : other;
+        count += other != NODE_NONE;
+    }
+    return count > 1 ? m->scenario->nodes[twin].name : NULL;
+}

@@ -217,6 +217,10 @@ static void answer_query(struct survey *survey, const struct query *query)
     if (query->strikes) {
         fault->was_active = fault->was_active || is_active(survey, presence, fault);
     }
+    if (query->strikes && survey->arrivals != NULL &&
+        m->scenario->faults[fault->fault].target != TARGET_LEADER) {
+        fault->twin = measure_presence_arrivals_twin(survey->arrivals, fault);
+    }
 }
 
 void measure_presence_of_faults(struct measure_state *m)

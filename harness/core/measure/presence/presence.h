@@ -37,6 +37,10 @@ struct presence *measure_presence_arrivals_at(struct arrival_presence *arrivals,
 /* Did the latest requests go to a target, or in turn there and elsewhere? */
 bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
                                     const struct fault_record *fault);
+/* Names a node that no fault hits, if all of the latest requests at the targets came there too and
+   no target is known to have answered one. Else NULL. */
+const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
+                                           const struct fault_record *fault);
 
 /* By node: is it told which requests reach it? */
 const bool *measure_presence_find_watched(const struct measure_state *m);

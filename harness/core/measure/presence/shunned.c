@@ -25,7 +25,13 @@ static bool came_nobody(const struct measure_state *m, uint16_t node, nanos from
             return false;
         }
     }
-    return arrivals.count > 0 && measure_presence_find_watched(m)[node];
+    /* A node is not watched if what came to it could not be read, so callers were there. */
+    const bool *watched = measure_presence_find_watched(m);
+    bool came_elsewhere = arrivals.count > 0;
+    for (size_t i = 0; i < m->scenario->node_count; i++) {
+        came_elsewhere |= !watched[i];
+    }
+    return came_elsewhere && watched[node];
 }
 
 /* A version lasts until the next turn of its node. The turn back brings nothing new. */

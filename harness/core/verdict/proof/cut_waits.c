@@ -108,6 +108,42 @@ static nanos unended_entry(const struct review *review)
     return 0;
 }
 
+/* Callers who are served must not hide that every third one is not. That goes on unless it has
+   paused for twice as long as it did in the last two seconds, or twenty requests. Returns for how
+   long it had been so at least. */
+static nanos unended_share(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t tail = 0; /* served requests behind the last one that was not */
+    size_t run = 0;
+    size_t longest = 0;
+    size_t pauses = 0;
+    nanos since = NANOS_NEVER;
+
+    for (size_t back = 1; back <= measurement->request_count; back++) {
+        const struct request_record *record =
+            &measurement->requests[measurement->request_count - back];
+        if (back > 2 * (size_t)QUIET_REQUESTS &&
+            record->due < measurement->traffic_end - 2 * QUIET_NS) {
+            break;
+        }
+        if (record->answered_4xx || !was_down(traffic, record)) {
+            run++;
+            continue;
+        }
+        if (since == NANOS_NEVER) {
+            tail = run;
+        } else if (run > 0) {
+            pauses++;
+            longest = run > longest ? run : longest;
+        }
+        since = record->due;
+        run = 0;
+    }
+    return pauses >= 3 && tail <= 2 * longest ? measurement->traffic_end - since : 0;
+}
+
 /* Returns for how long the callers of some address had not been served in time at the end. One or
    two of them may be the 404 that comes now and then. */
 static nanos unended_downtime(const struct review *review)
@@ -130,7 +166,7 @@ static nanos unended_downtime(const struct review *review)
             return rate_span(traffic, measurement->requests[since].due, count * addresses);
         }
     }
-    return unended_entry(review);
+    return nanos_max(unended_entry(review), unended_share(review));
 }
 
 static const char *unended_text(const struct review *review, const struct expectation *expectation)

@@ -3,8 +3,33 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
-/* Dark time that is shorter may be there only to end all connections. */
+/* Dark time that is shorter may be there only to end all connections, and nobody takes a shorter
+   silence for a failure. */
 #define BLINK_NS (100 * NANOS_PER_MS)
+
+struct requests_met verdict_requests_met(const struct scenario *scenario,
+                                         const struct measurement *measurement, nanos from,
+                                         nanos to)
+{
+    struct requests_met met = {.any = false};
+
+    for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < to; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->ended < from) {
+            continue;
+        }
+        met.any = true;
+        met.longest = nanos_max(met.longest, request->ended - request->due);
+        met.disturbed |= request->disturbed;
+        if (request->mix < scenario->traffic.request_count) {
+            const struct traffic_request *entry = &scenario->traffic.requests[request->mix];
+            met.write |= measure_is_write(entry->method);
+            met.register_write |= entry->role == REGISTER_CREATES || entry->role == REGISTER_WRITES;
+            met.register_read |= entry->role == REGISTER_READS;
+        }
+    }
+    return met;
+}
 
 /* Did all nodes fail between two requests, or after the last? */
 static bool is_dark_unseen(const struct review *review, const struct fault_record *record)
@@ -16,17 +41,9 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
         return false;
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];
-    if (dark->unrecovered_why == NULL || !text_equal(dark->unrecovered_why, "dark") ||
-        record->cleared < nanos_add(record->onset, BLINK_NS)) {
-        return false;
-    }
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->due < record->cleared && request->ended >= record->onset) {
-            return false;
-        }
-    }
-    return true;
+    return dark->unrecovered_why != NULL && text_equal(dark->unrecovered_why, "dark") &&
+           record->cleared >= nanos_add(record->onset, BLINK_NS) &&
+           !verdict_requests_met(review->scenario, measurement, record->onset, record->cleared).any;
 }
 
 static bool are_all_turns_shunned(const struct measurement *measurement, uint32_t fault)
@@ -58,37 +75,56 @@ static bool is_left_out(const struct review *review, const struct fault_record *
 static bool is_register_idle(const struct review *review, const struct fault_record *record)
 {
     const struct measurement *measurement = review->measurement;
-    bool was_written = false;
-    bool was_read = false;
 
     if (!review->scenario->registers.enabled || !record->opens ||
         nanos_min(record->cleared, measurement->traffic_end) < nanos_add(record->onset, QUIET_NS)) {
         return false;
     }
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        enum register_role role = review->scenario->traffic.requests[request->mix].role;
-        if (request->due < record->cleared && request->ended >= record->onset) {
-            was_written |= role == REGISTER_CREATES || role == REGISTER_WRITES;
-            was_read |= role == REGISTER_READS;
-        }
-    }
-    return measurement->registers.any_value && !(was_written && was_read);
+    struct requests_met met =
+        verdict_requests_met(review->scenario, measurement, record->onset, record->cleared);
+    return measurement->registers.any_value && !(met.register_write && met.register_read);
 }
 
-/* Was a write under way while the fault held or, if that will do, a disturbed request? */
-static bool has_met_write(const struct review *review, const struct fault_record *record,
-                          bool or_harm)
+/* A fault may silence only a share of the connections, and those of a load balancer's health checks
+   are hits as well. A caller whose connection is among them has to wait for some time limit. */
+static bool has_silenced_no_caller(const struct review *review, const struct fault_record *record,
+                                   struct requests_met met)
 {
-    for (size_t i = 0; i < review->measurement->request_count; i++) {
-        const struct request_record *request = &review->measurement->requests[i];
-        if (request->due < record->cleared && request->ended >= record->applied &&
-            ((or_harm && request->disturbed) ||
-             measure_is_write(review->scenario->traffic.requests[request->mix].method))) {
-            return true;
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    return (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
+           fault->parameters.of_ppm < RATIO_ONE && record->was_active &&
+           !scenario_client_is_seen(&review->scenario->client) &&
+           review->scenario->traffic.stream_count == 0 && !met.disturbed && met.longest < BLINK_NS;
+}
+
+/* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
+   then makes it dark, and no bound on `switchover` is held against it. Returns the fault that was
+   to be over by then; NULL if there is none, or if the time without answers is bounded. */
+static const struct fault *unable_standby(const struct review *review,
+                                          const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (!record->was_active || record->disturbance == DISTURBANCE_NONE ||
+        measurement->disturbances[record->disturbance].was_active ||
+        record->target_count >= review->scenario->node_count ||
+        !verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
+        verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance) ||
+        verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (const struct fault_record *before = measurement->faults; before < record; before++) {
+        const struct fault *fault = &review->scenario->faults[before->fault];
+        nanos over = fault->kind == FAULT_RESTART ? before->applied
+                                                  : nanos_add(before->applied, fault->hold);
+        if (fault_kind_class(fault->kind) == FAULT_CLASS_PROCESS && over < record->applied &&
+            before->cleared > record->onset && before->target_count > 0 &&
+            review->scenario->nodes[before->targets[0]].kind != NODE_STUB) {
+            return fault;
         }
     }
-    return false;
+    return NULL;
 }
 
 /* Are `duplicates` bounded, and writes so rare that none came in faults of a second or more? */
@@ -100,7 +136,9 @@ static bool were_writes_spared(const struct review *review)
 
     for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
-        if (has_met_write(review, record, false)) {
+        if (verdict_requests_met(review->scenario, review->measurement, record->applied,
+                                 record->cleared)
+                .write) {
             return false;
         }
         any_long |= record->opens && record->cleared >= nanos_add(record->applied, QUIET_NS);
@@ -108,7 +146,9 @@ static bool were_writes_spared(const struct review *review)
     return any_long;
 }
 
-static const char *why_unfelt(const struct review *review, const struct fault_record *record)
+/* What only one kind of fault can leave untried. */
+static const char *why_kind_is_unfelt(const struct review *review,
+                                      const struct fault_record *record, struct requests_met met)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
 
@@ -124,7 +164,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
                "stop the old node too";
     }
-    if (fault->kind == FAULT_NAME && record->was_shunned && record->was_met) {
+    if (fault->kind == FAULT_NAME && record->was_shunned &&
+        (record->was_met || (record->was_active && !met.disturbed))) {
         return "the name was looked up, but callers stayed with the old node; stop that too, to "
                "see whether they can follow";
     }
@@ -134,21 +175,50 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                "'duration', or spread the load ('order: round-robin')";
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
-    if (fault->kind == FAULT_DISK && !has_met_write(review, record, true)) {
+    if (fault->kind == FAULT_DISK && !met.write && !met.disturbed) {
         return "no caller wrote while it held; add a write to 'traffic.requests'";
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
         return "the node that lost its data answered no read at the end; see its log, or, if only "
                "a leader answers, give 'register' a 'local'";
     }
-    if (!fault->by_chance && is_register_idle(review, record)) {
+    return NULL;
+}
+
+static const char *why_unfelt(const struct review *review, const struct fault_record *record)
+{
+    const struct requests_met met = verdict_requests_met(review->scenario, review->measurement,
+                                                         record->applied, record->cleared);
+    const char *why = why_kind_is_unfelt(review, record, met);
+
+    if (why != NULL || review->scenario->faults[record->fault].by_chance) {
+        return why;
+    }
+    if (is_register_idle(review, record)) {
         return "the register was not both written and read while it held; raise the rate, or the "
                "'weight' of 'register'";
     }
-    if (!fault->by_chance && is_dark_unseen(review, record)) {
+    if (is_dark_unseen(review, record)) {
         return "no request came while no node could answer; hold it longer, or raise the rate";
     }
-    return NULL;
+    if (has_silenced_no_caller(review, record, met)) {
+        return "no caller had to wait, so it may have hit only health checks; raise 'of'";
+    }
+    if (record->twin != NULL &&
+        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) && !met.disturbed) {
+        return arena_printf(review->arena,
+                            "nobody missed its node, and the requests there also came to '%s', "
+                            "which may be the one that answers; hit that too, or list a mirror "
+                            "under 'services'",
+                            record->twin);
+    }
+    const struct fault *before = unable_standby(review, record);
+    return before == NULL ? NULL
+                          : arena_printf(review->arena,
+                                         "the node of '%s' had not answered right again, so that "
+                                         "none was left to switch to; if it is a standby, add to "
+                                         "expect: 'outage: < 5s'",
+                                         before->id);
 }
 
 const char *verdict_unfelt_fault(const struct review *review)

@@ -1,0 +1,87 @@
+/* Faults that were in force and may have tried nothing: which of them spoil a pass, and which get a
+   note. */
+#include "unit/verdict/fixture.h"
+
+static void silence_a_share(void)
+{
+    fixture_init();
+    fixture_expect(METRIC_SWITCHOVER, COMPARISON_LESS, S);
+    fixture.scenario.client.profile = PROFILE_DIRECT;
+    fixture.faults[0].kind = FAULT_CUT_OFF;
+    fixture.faults[0].parameters.of_ppm = RATIO_ONE / 3;
+    fixture.records[0].hits = 4;
+}
+
+TEST(a_share_of_connections_for_which_nobody_waited)
+{
+    silence_a_share();
+    assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+    assert_non_null(
+        strstr(fixture_reason(&fixture.run.reasons, "fault_unconfirmed"), "only health checks"));
+}
+
+TEST(a_share_of_connections_for_which_a_caller_waited)
+{
+    silence_a_share();
+    fixture.requests[4].ended += 250 * MS;
+    assert_int_equal(fixture_judge(), VERDICT_PASS);
+}
+
+/* A load balancer may leave such a node before any caller comes. */
+TEST(all_connections_and_nobody_waited)
+{
+    silence_a_share();
+    fixture.faults[0].parameters.of_ppm = RATIO_ONE;
+    assert_int_equal(fixture_judge(), VERDICT_PASS);
+}
+
+static void check_note(const char *text)
+{
+    assert_int_equal(fixture_judge(), VERDICT_PASS);
+    verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
+    const char *note = fixture_reason(&fixture.run.notes, "fault");
+    assert_true(text == NULL ? note == NULL : note != NULL && strstr(note, text) != NULL);
+}
+
+static void open_fault(nanos hold)
+{
+    fixture_init();
+    fixture.run.scenario = &fixture.scenario;
+    fixture.records[0].opens = true;
+    fixture.faults[0].hold = hold;
+}
+
+TEST(no_note_of_a_fault_that_met_callers)
+{
+    open_fault(NANOS_NEVER);
+    check_note(NULL);
+}
+
+TEST(note_of_a_node_that_did_not_come_back)
+{
+    open_fault(S);
+    check_note("its node was not ready again");
+}
+
+TEST(note_of_a_fault_between_two_requests)
+{
+    open_fault(50 * MS);
+    fixture.records[0].applied = 3 * S + 10 * MS;
+    fixture.records[0].cleared = 3 * S + 60 * MS;
+    check_note("between two requests");
+}
+
+TEST(note_of_a_fault_that_met_nobody)
+{
+    open_fault(NANOS_NEVER);
+    fixture.records[0].was_active = fixture.records[0].was_met = false;
+    fixture.disturbances[0].was_active = false;
+    check_note("met no caller");
+}
+
+TEST(note_of_a_partition_without_packets)
+{
+    open_fault(NANOS_NEVER);
+    fixture.faults[0].kind = FAULT_PARTITION;
+    check_note("stopped no packet");
+}
