@@ -92,6 +92,19 @@ static bool is_harm_bounded(const struct review *review, const struct request_re
            verdict_is_bounded(review, METRIC_WORST_LATENCY, disturbance);
 }
 
+/* No wait counts dark time, and people who get nothing for long are harmed all the same. */
+static bool is_long_in_the_dark(const struct review *review, size_t index)
+{
+    const struct request_record *record = &review->measurement->requests[index];
+    nanos dark = record->ended - nanos_max(record->due, 0) -
+                 review->measurement->page.repetitions[index].wait;
+
+    return dark > VERDICT_PATIENCE_NS &&
+           !verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE) &&
+           !(verdict_is_bounded(review, METRIC_PAGE_BROKEN, DISTURBANCE_NONE) &&
+             verdict_is_bounded(review, METRIC_PAGE_BLANK, DISTURBANCE_NONE));
+}
+
 static const char *waiting_text(const struct review *review)
 {
     nanos wait = review->measurement->metrics[METRIC_PAGE_WAIT].value;
@@ -120,6 +133,14 @@ bool verdict_page_find_hollow(const struct review *review)
                      record->failed ? "people saw an error or had to reload, and nothing bounds "
                                       "that; add to expect: 'page_well: at least 95%'"
                                     : waiting_text(review));
+        } else if (is_long_in_the_dark(review, i)) {
+            add_once(
+                review, REASON_UNBOUNDED_HARM,
+                arena_printf(
+                    review->arena,
+                    "people waited for over 5 s while no node could answer, and nothing bounds "
+                    "that; if it is allowed, add to expect: 'page_well: at least %lld%%'",
+                    (long long)(measurement->metrics[METRIC_PAGE_WELL].value * 90 / RATIO_ONE)));
         }
     }
     if (measurement->met_nobody) {

@@ -147,3 +147,13 @@ TEST(dark_time_is_no_wait_and_a_reload_in_it_hides_whether_the_page_comes_back)
     assert_verdict(METRIC_PAGE_WAIT, 200 * MS, VERDICT_PASS, REASONS);
     assert_verdict(METRIC_PAGE_RELOADS, 0, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
+
+TEST(long_dark_time_needs_a_bound_that_counts_it)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, (1U << BUILDER_NODES) - 1, 2 * S, 9 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 9200 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, 200 * MS, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    assert_verdict(METRIC_PAGE_WELL, RATIO_ONE, VERDICT_PASS, REASONS);
+}
