@@ -74,11 +74,17 @@ static nanos first_bad_question(const struct measure_state *m, uint16_t node, na
 }
 
 /* An attempt that the client or its caller gave up says nothing about the node. */
-static bool did_node_fail(enum outcome outcome, uint16_t status)
+static bool did_node_fail(const struct measure_state *m, uint32_t record, enum outcome outcome,
+                          uint16_t status)
 {
+    const struct traffic *traffic = &m->scenario->traffic;
+    uint16_t mix = record == RECORD_NONE ? UINT16_MAX : m->ret->requests[record].mix;
+
     switch (outcome) {
     case OUTCOME_ANSWER:
-        return status >= 500;
+        return mix < traffic->request_count
+                   ? measure_answers_judge_status(&traffic->requests[mix], status) == SERVICE_FAILED
+                   : status >= 500;
     case OUTCOME_REFUSED:
     case OUTCOME_CONNECT_TIMEOUT:
     case OUTCOME_RESET:
@@ -97,6 +103,17 @@ static bool did_node_fail(enum outcome outcome, uint16_t status)
     return false;
 }
 
+/* Since when did what was sent at `start` show that something is wrong? NANOS_NEVER if it did not.
+ */
+static nanos bad_since(const struct measure_state *m, nanos start, nanos end, bool failed,
+                       nanos signal)
+{
+    if (start < signal) {
+        return failed && end >= signal ? end : NANOS_NEVER;
+    }
+    return failed || took_long(m, start, end) ? start : NANOS_NEVER;
+}
+
 /* Health checks are left out: a node may announce its end by them without harming a caller. */
 static nanos first_bad_attempt(const struct measure_state *m, uint16_t node, nanos signal)
 {
@@ -104,17 +121,23 @@ static nanos first_bad_attempt(const struct measure_state *m, uint16_t node, nan
 
     for (size_t i = 0; i < m->attempt_count; i++) {
         const struct attempt *attempt = &m->attempts[i];
-        if (!attempt->known || attempt->node != node || attempt->purpose == PURPOSE_PROBE ||
-            attempt->end < signal) {
-            continue;
+        if (attempt->known && attempt->node == node && attempt->purpose != PURPOSE_PROBE) {
+            bool failed = did_node_fail(m, attempt->record, attempt->outcome, attempt->status);
+            first = nanos_min(first, bad_since(m, attempt->start, attempt->end, failed, signal));
         }
-        bool failed = did_node_fail(attempt->outcome, attempt->status);
-        if (attempt->start < signal && failed) {
-            first = nanos_min(first, attempt->end);
-        } else if (attempt->start >= signal &&
-                   (failed || took_long(m, attempt->start, attempt->end))) {
-            first = nanos_min(first, attempt->start);
-        }
+    }
+    return first;
+}
+
+/* Of a client that nobody looks into any request may have been at the node. */
+static nanos first_bad_request(const struct measure_state *m, nanos signal)
+{
+    nanos first = NANOS_NEVER;
+
+    for (uint32_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        bool failed = did_node_fail(m, i, record->outcome, record->status);
+        first = nanos_min(first, bad_since(m, record->started, record->ended, failed, signal));
     }
     return first;
 }
@@ -162,9 +185,11 @@ static nanos first_silent_stream(const struct measure_state *m, uint16_t node, n
 
 nanos measure_shutdown_onset(const struct measure_state *m, uint16_t node, nanos signal, nanos exit)
 {
-    nanos refused = nanos_min(
-        first_bad_question(m, node, signal),
-        nanos_min(first_bad_attempt(m, node, signal), first_lost_stream(m, node, signal)));
+    nanos harmed = scenario_client_is_seen(&m->scenario->client)
+                       ? first_bad_attempt(m, node, signal)
+                       : first_bad_request(m, signal);
+    nanos refused = nanos_min(first_bad_question(m, node, signal),
+                              nanos_min(harmed, first_lost_stream(m, node, signal)));
 
     return nanos_min(nanos_min(refused, first_silent_stream(m, node, signal)), exit);
 }
@@ -196,12 +221,13 @@ nanos measure_shutdown_able(const struct measure_state *m, uint16_t node, nanos 
     struct questions questions = questions_to(m, node);
     const struct event *event = NULL;
     bool was_asked = false;
+    nanos able = NANOS_NEVER;
 
     while ((event = next_question(&questions)) != NULL) {
         if (event->at >= down && is_right(&questions, event)) {
-            return event->asked.end;
+            able = nanos_min(able, event->asked.end);
         }
         was_asked = was_asked || event->at >= down;
     }
-    return was_asked ? NANOS_NEVER : ready;
+    return was_asked ? able : ready;
 }

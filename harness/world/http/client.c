@@ -100,9 +100,16 @@ static void make_all_questions(struct http_client *client)
     static const struct traffic_request nobody;
     const struct scenario *scenario = client->settings.scenario;
     const struct traffic_request *get = scenario_common_get(&scenario->traffic);
+    const struct traffic_request *write = &nobody;
 
+    for (size_t i = 0; write == &nobody && i < scenario->traffic.request_count; i++) {
+        if (scenario_request_is_numbered_write(&scenario->traffic.requests[i])) {
+            write = &scenario->traffic.requests[i];
+        }
+    }
     make_questions(client, client->questions[HEADERS_OF_NOBODY], &nobody);
     make_questions(client, client->questions[HEADERS_OF_REGISTER], &scenario->registers.common);
+    make_questions(client, client->questions[HEADERS_OF_WRITES], write);
     make_questions(client, client->questions[HEADERS_OF_COMMON_GET], get != NULL ? get : &nobody);
 }
 

@@ -55,6 +55,7 @@ struct http_client_sink {
 enum question_headers {
     HEADERS_OF_NOBODY,
     HEADERS_OF_REGISTER,
+    HEADERS_OF_WRITES,     /* the first that `verify` asks for */
     HEADERS_OF_COMMON_GET, /* scenario_common_get */
     QUESTION_HEADERS
 };

@@ -62,7 +62,9 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
         return CURL_SOCKET_BAD;
     }
     if (attempt->is_question && attempt->target->place->is_tls) {
-        (void)setsockopt(attempt->fd, IPPROTO_IP, IP_TTL, &(int){HTTP_CLIENT_TTL}, sizeof(int));
+        bool is_v6 = address->family == AF_INET6;
+        (void)setsockopt(attempt->fd, is_v6 ? IPPROTO_IPV6 : IPPROTO_IP,
+                         is_v6 ? IPV6_UNICAST_HOPS : IP_TTL, &(int){HTTP_CLIENT_TTL}, sizeof(int));
     }
     return attempt->fd;
 }

@@ -93,7 +93,9 @@ static void ask(struct look_ups *look_ups, struct look_up *look_up, bool fresh)
         .limit = look_up->what.limit,
         .node = look_up->what.node,
         .fresh = fresh,
-        .headers = look_up->what.is_of_register ? HEADERS_OF_REGISTER : HEADERS_OF_NOBODY,
+        .headers = look_up->what.is_of_register            ? HEADERS_OF_REGISTER
+                   : look_up->what.request != REQUEST_NONE ? HEADERS_OF_WRITES
+                                                           : HEADERS_OF_NOBODY,
     };
     look_up->was_retried = fresh;
     http_question_ask(&look_up->question, look_ups->settings.http, &what);

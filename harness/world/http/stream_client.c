@@ -176,6 +176,9 @@ static bool sse_body(void *context, const char *bytes, size_t length)
         if (step == SSE_MORE) {
             break;
         }
+        if (strcmp(event.type, "error") == 0) {
+            continue; /* A browser gives it to `onerror`. It is no more than a sign of life. */
+        }
         any = true;
         if (!is_stub(channel) && event.id[0] != '\0') {
             (void)stpcpy(channel->client->last_ids[channel->what.ref.stream], event.id);

@@ -3,6 +3,8 @@
 
 #include "world/http/node_question.h"
 
+enum { PATIENCE_IN_SLOWS = 20 };
+
 enum ability_stage {
     ABILITY_UNASKED,
     ABILITY_ENDING,    /* asked, until its process has ended */
@@ -12,7 +14,10 @@ enum ability_stage {
 };
 
 struct asked_node {
-    struct node_question question; /* first */
+    struct node_question question;
+    /* A node that returns and answers right, but late, is able: it excuses nobody. So beside the
+       questions that are soon given up one waits for longer. */
+    struct node_question patient;
     enum ability_stage stage;
     nanos next;
     uint32_t blackholes; /* that are on it: a question would be one of their hits */
@@ -134,6 +139,7 @@ void ability_started(struct ability_asker *ability, uint16_t node, nanos now)
 void ability_let_go(struct ability_asker *ability, uint16_t node)
 {
     node_question_drop(&ability->nodes[node].question);
+    node_question_drop(&ability->nodes[node].patient);
 }
 
 void ability_stop(struct ability_asker *ability)
@@ -147,7 +153,8 @@ void ability_stop(struct ability_asker *ability)
 
 /* ---- questions and answers ---- */
 
-static void ask(struct ability_asker *ability, uint16_t node, nanos now)
+static void ask(struct ability_asker *ability, uint16_t node, struct node_question *question,
+                nanos limit, nanos now)
 {
     const struct ability_settings *settings = &ability->settings;
     const char *ready_path = settings->scenario->nodes[node].ready.http;
@@ -158,10 +165,9 @@ static void ask(struct ability_asker *ability, uint16_t node, nanos now)
         .path = ability->path != NULL ? ability->path : ready_path,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,
-        .limit = nanos_add(now, settings->scenario->traffic.slow),
+        .limit = nanos_add(now, limit),
     };
-    ability->nodes[node].next = now + ABILITY_INTERVAL;
-    node_question_ask(&ability->nodes[node].question, &what, now);
+    node_question_ask(question, &what, now);
 }
 
 static bool is_right(const struct ability_asker *ability, const struct node_question *question)
@@ -172,10 +178,10 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
     return is_right_status(ability->right, question->status);
 }
 
-static void take_answer(struct ability_asker *ability, uint16_t node)
+static void take_answer(struct ability_asker *ability, uint16_t node,
+                        const struct node_question *question)
 {
     struct asked_node *asked = &ability->nodes[node];
-    const struct node_question *question = &asked->question;
     const struct world_event told = {
         .at = question->start,
         .kind = WORLD_EVENT_ASKED,
@@ -187,6 +193,7 @@ static void take_answer(struct ability_asker *ability, uint16_t node)
     };
     if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && told.asked.right)) {
         asked->stage = ABILITY_UNASKED;
+        ability_let_go(ability, node);
     }
     ability->settings.report(ability->settings.context, &told);
 }
@@ -209,8 +216,30 @@ nanos ability_deadline(const struct ability_asker *ability)
         const struct asked_node *asked = &ability->nodes[node];
         deadline = nanos_min(deadline, is_to_ask(asked) ? asked->next
                                                         : node_question_deadline(&asked->question));
+        deadline = nanos_min(deadline, node_question_deadline(&asked->patient));
     }
     return deadline;
+}
+
+static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
+{
+    struct asked_node *asked = &ability->nodes[node];
+    nanos slow = ability->settings.scenario->traffic.slow;
+
+    if (node_question_poll(&asked->patient, now) && is_right(ability, &asked->patient)) {
+        take_answer(ability, node, &asked->patient);
+    }
+    if (node_question_poll(&asked->question, now)) {
+        take_answer(ability, node, &asked->question);
+        if (asked->stage == ABILITY_RETURNING && asked->question.outcome == OUTCOME_TIMEOUT &&
+            !asked->patient.is_on) {
+            ask(ability, node, &asked->patient, PATIENCE_IN_SLOWS * slow, now);
+        }
+    }
+    if (is_to_ask(asked) && asked->next <= now) {
+        asked->next = now + ABILITY_INTERVAL;
+        ask(ability, node, &asked->question, slow, now);
+    }
 }
 
 void ability_poll(struct ability_asker *ability, nanos now)
@@ -218,14 +247,9 @@ void ability_poll(struct ability_asker *ability, nanos now)
     bool has_work = false;
     for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->node_count;
          node++) {
-        struct asked_node *asked = &ability->nodes[node];
-        if (node_question_poll(&asked->question, now)) {
-            take_answer(ability, node);
-        }
-        if (is_to_ask(asked) && asked->next <= now) {
-            ask(ability, node, now);
-        }
-        has_work = has_work || asked->question.is_on || is_asked(asked);
+        const struct asked_node *asked = &ability->nodes[node];
+        poll_node(ability, node, now);
+        has_work = has_work || asked->question.is_on || asked->patient.is_on || is_asked(asked);
     }
     ability->has_work = has_work;
 }

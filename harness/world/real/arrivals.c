@@ -22,29 +22,25 @@
 #include "base/socket_place.h"
 #include "world/http/client.h"
 #include "world/network/isolation.h"
+#include "world/network/tcp_packets.h"
 
 #include <errno.h>
 #include <net/if.h>
 #include <netinet/in.h>
-#include <netinet/ip.h>
 #include <netinet/tcp.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
 
-#include <linux/filter.h>
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
 
 enum {
-    PACKET_BYTES_MAX = 65536,
     PACKETS_A_CALL = 16,
-    CALLS_A_PASS = 4,      /* so that a flood holds nobody back */
-    CUT_LINES_MAX = 32,    /* connections whose last packet ended inside a line that matters */
-    RECENT_MAX = 4096,     /* requests of which it is known over which connection they came */
-    FILTER_PORT_STEPS = 2, /* of the filter, for each node */
-    FILTER_OTHER_STEPS = 24,
+    CALLS_A_PASS = 4,   /* so that a flood holds nobody back */
+    CUT_LINES_MAX = 32, /* connections whose last packet ended inside a line that matters */
+    RECENT_MAX = 4096,  /* requests of which it is known over which connection they came */
 };
 
 #define RECEIVE_BUFFER (8 << 20) /* or as much of it as the system grants */
@@ -101,84 +97,13 @@ static bool is_watched(const struct arrivals_settings *settings, uint16_t node)
     }
     bool is_on_loopback = settings->places->own[node].address >> 24 == IN_LOOPBACKNET;
     bool is_ipv6 = settings->places->own[node].address == SOCKET_PLACE_IPV6_LOOPBACK;
-    return settings->scenario->nodes[node].kind != NODE_STUB && !is_ipv6 &&
-           (is_on_loopback || isolation_is_inside());
+    return settings->scenario->nodes[node].kind != NODE_STUB &&
+           (is_on_loopback || is_ipv6 || isolation_is_inside());
 }
 
 bool arrivals_tell_of(const struct arrival_reader *arrivals, uint16_t node)
 {
     return arrivals != NULL && is_watched(&arrivals->settings, node);
-}
-
-/* ---- the filter: TCP with something in it, once, to a port of a node that keeps no log ---- */
-
-struct filter {
-    struct sock_filter *steps;
-    unsigned short count;
-};
-
-static void add(struct filter *filter, struct sock_filter step)
-{
-    filter->steps[filter->count++] = step;
-}
-
-/* The packet is dropped unless the value in hand is this one. */
-static void demand(struct filter *filter, uint32_t value)
-{
-    add(filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 1, 0));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
-}
-
-static void add_kind_of_packet(struct filter *filter)
-{
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
-                                             (uint32_t)(SKF_AD_OFF + SKF_AD_PKTTYPE)));
-    demand(filter, PACKET_OUTGOING); /* on loopback each comes twice: out and in */
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
-                                             (uint32_t)(SKF_AD_OFF + SKF_AD_PROTOCOL)));
-    demand(filter, ETH_P_IP);
-    add(filter,
-        (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_ABS, offsetof(struct iphdr, protocol)));
-    demand(filter, IPPROTO_TCP);
-}
-
-/* Its length less that of both headers. */
-static void add_is_full(struct filter *filter)
-{
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_B | BPF_MSH, 0));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, 12)); /* data offset */
-    add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_RSH | BPF_K, 2));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_AND | BPF_K, 0x3c));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_ADD | BPF_X, 0));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_MISC | BPF_TAX, 0));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_LEN, 0));
-    add(filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JGT | BPF_X, 0, 1, 0));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
-}
-
-static int set_filter(const struct arrival_reader *arrivals, int fd)
-{
-    const struct scenario *scenario = arrivals->settings.scenario;
-    size_t size = FILTER_OTHER_STEPS + FILTER_PORT_STEPS * scenario->node_count;
-    struct filter filter = {.steps =
-                                ARENA_ARRAY(arrivals->settings.arena, struct sock_filter, size)};
-    add_kind_of_packet(&filter);
-    add_is_full(&filter);
-    add(&filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_B | BPF_MSH, 0));
-    add(&filter,
-        (struct sock_filter)BPF_STMT(BPF_LD | BPF_H | BPF_IND, offsetof(struct tcphdr, dest)));
-    for (uint16_t node = 0; node < scenario->node_count; node++) {
-        if (is_watched(&arrivals->settings, node)) {
-            const struct node_place *place = &arrivals->settings.places->own[node];
-            uint16_t port = place->inner_addresses != NULL ? place->inner_port : place->port;
-            add(&filter,
-                (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, port, 0, port != 0));
-            add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, PACKET_BYTES_MAX));
-        }
-    }
-    add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
-    const struct sock_fprog program = {.len = filter.count, .filter = filter.steps};
-    return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
 }
 
 /* ---- what a packet says ---- */
@@ -187,7 +112,10 @@ static bool is_at(const struct node_place *place, uint32_t address, uint16_t por
 {
     const uint32_t *inner = place->inner_addresses;
     if (inner == NULL) {
-        return place->port == port && place->address == address;
+        /* A load balancer that is told "localhost" may come over IPv6. */
+        return place->port == port &&
+               (place->address == address ||
+                (address == SOCKET_PLACE_IPV6_LOOPBACK && place->address == INADDR_LOOPBACK));
     }
     while (*inner != 0 && *inner != address) {
         inner++;
@@ -323,19 +251,14 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
 static void read_packet(struct arrival_reader *arrivals, const unsigned char *packet, size_t size,
                         nanos at)
 {
-    struct iphdr ip;
+    const struct ip_head ip = tcp_packets_read_ip(packet, size);
     struct tcphdr tcp;
-    if (size < sizeof ip) {
+    if (ip.bytes == 0 || size < ip.bytes + sizeof tcp) {
         return;
     }
-    memcpy(&ip, packet, sizeof ip);
-    size_t ip_bytes = ip.ihl * (size_t)4;
-    if (size < ip_bytes + sizeof tcp) {
-        return;
-    }
-    memcpy(&tcp, packet + ip_bytes, sizeof tcp);
-    size_t head = ip_bytes + tcp.doff * (size_t)4;
-    uint16_t node = node_at(arrivals, ntohl(ip.daddr), ntohs(tcp.dest));
+    memcpy(&tcp, packet + ip.bytes, sizeof tcp);
+    size_t head = ip.bytes + tcp.doff * (size_t)4;
+    uint16_t node = node_at(arrivals, ip.destination, ntohs(tcp.dest));
     if (size <= head || node == NODE_NONE || arrivals->hidden[node] > 0) {
         return;
     }
@@ -344,7 +267,7 @@ static void read_packet(struct arrival_reader *arrivals, const unsigned char *pa
         return;
     }
     const struct packet_flow flow = {
-        .address = ip.saddr, .port = tcp.source, .node = node, .sequence = ntohl(tcp.seq)};
+        .address = ip.source, .port = tcp.source, .node = node, .sequence = ntohl(tcp.seq)};
     read_bytes(arrivals, flow, (const char *)packet + head, size - head, at);
 }
 
@@ -393,6 +316,21 @@ static void packets_ready(struct loop_watch *watch, unsigned events)
                         time_of(&message->msg_hdr, now, to_monotonic));
         }
     }
+}
+
+static int set_filter(const struct arrival_reader *arrivals, int fd)
+{
+    const struct arrivals_settings *settings = &arrivals->settings;
+    uint16_t *ports = ARENA_ARRAY(settings->arena, uint16_t, settings->scenario->node_count);
+    size_t count = 0;
+
+    for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
+        const struct node_place *place = &settings->places->own[node];
+        if (is_watched(settings, node)) {
+            ports[count++] = place->inner_addresses != NULL ? place->inner_port : place->port;
+        }
+    }
+    return tcp_packets_filter(fd, ports, count, settings->arena);
 }
 
 /* The filter first, then the packets: before it is bound it gets none. In the machine's own network

@@ -23,6 +23,19 @@ class Asked:
         self.questions = [event for event in run.events["asked"] if run.node(event) == node]
         self.ever_right = any(event["right"] for event in self.questions)
         self.attempts = [a for a in attempts.values() if a.node == node and a.purpose != "probe"]
+        if not run.looked_into:
+            self.attempts = self.whole_requests()
+
+    def whole_requests(self) -> list[Attempt]:
+        """Of a client that nobody looks into any request may have been at this node."""
+        found = {event["request"]: Attempt(number=event["request"], node=self.node, client=event["client"],
+                                           purpose="request", start=event["started"], sequence=event["seq"],
+                                           request=event["request"])
+                 for event in self.run.events["request"] if event["at"] >= 0 and event["started"] is not None}
+        for event in self.run.events["request_end"]:
+            if attempt := found.get(event["request"]):
+                attempt.outcome, attempt.end, attempt.status = event["outcome"], event["at"], event["status"]
+        return list(found.values())
 
     def since(self, moment: int) -> bool:
         return any(event["at"] >= moment for event in self.questions)
@@ -85,4 +98,4 @@ class Asked:
         asked = [event for event in self.questions if event["at"] >= down]
         if not asked:
             return ready
-        return next((event["end"] for event in asked if self.is_right(event)), NEVER)
+        return min((event["end"] for event in asked if self.is_right(event)), default=NEVER)
