@@ -30,7 +30,9 @@ static enum seed_ending ending_of(const struct scenario_result *result)
     case VERDICT_KNOWN:
         return SEED_KNOWN;
     case VERDICT_PASS:
-        return SEED_PASSED;
+        return result->scenario->must == MUST_NOTHING && verdict_has_chance_missed(result)
+                   ? SEED_IDLE
+                   : SEED_PASSED;
     case VERDICT_INCONCLUSIVE:
     case VERDICT_SKIPPED:
         break;

@@ -239,10 +239,11 @@ static void demand_first_success(const struct measure_state *m, struct disturban
 
 /* ---- Detection ---- */
 
-/* The time from the onset until the last client had given up a target. A client may give up a node
-   that drains before callers could notice anything: that counts as 0. */
-static struct figure detection_of(const struct measure_state *m,
-                                  const struct disturbance *disturbance)
+/* The time from that onset until the last client had given up one of these nodes. A client may give
+   up a node that drains before callers could notice anything: that counts as 0. */
+static struct figure time_to_give_up(const struct measure_state *m,
+                                     const struct disturbance *disturbance, const uint16_t *nodes,
+                                     size_t count, nanos onset)
 {
     const struct event_list *beliefs = &m->events[EVENT_BELIEF];
     bool *has_detected = ARENA_ARRAY(m->scratch, bool, UINT16_MAX + 1);
@@ -256,11 +257,52 @@ static struct figure detection_of(const struct measure_state *m,
     for (size_t i = 0; i < beliefs->count && beliefs->events[i]->at < disturbance->end; i++) {
         const struct event *event = beliefs->events[i];
         if (event->at >= begun && event->belief.belief == BELIEF_FAILED &&
-            measure_is_among(disturbance->targets, disturbance->target_count, event->node) &&
-            !has_detected[event->belief.client]) {
+            measure_is_among(nodes, count, event->node) && !has_detected[event->belief.client]) {
             has_detected[event->belief.client] = true;
-            detection = figure_of(nanos_max(event->at - disturbance->onset, 0));
+            detection = figure_of(nanos_max(event->at - onset, 0));
         }
+    }
+    return detection;
+}
+
+/* Did callers try a target while the fault left it unable? */
+static bool was_tried(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct fault *what = &m->scenario->faults[fault->fault];
+
+    for (size_t i = 0; measure_harm_disables(what) && i < m->attempt_count; i++) {
+        const struct attempt *attempt = &m->attempts[i];
+        if (attempt->known && attempt->record != RECORD_NONE &&
+            attempt->purpose == PURPOSE_REQUEST && attempt->end >= fault->onset &&
+            attempt->start < fault->cleared &&
+            measure_is_among(fault->targets, fault->target_count, attempt->node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Of faults that joined, one that is noticed at once must not speak for one that is noticed late,
+   or never. */
+static struct figure detection_of(const struct measure_state *m,
+                                  const struct disturbance *disturbance)
+{
+    struct figure detection = time_to_give_up(m, disturbance, disturbance->targets,
+                                              disturbance->target_count, disturbance->onset);
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && disturbance->target_count > 1 &&
+                       disturbance->fault_count > 1 && i < disturbance->fault_count;
+         i++) {
+        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        if (!was_tried(m, fault)) {
+            continue;
+        }
+        struct figure own =
+            time_to_give_up(m, disturbance, fault->targets, fault->target_count, fault->onset);
+        if (own.state == FIGURE_ABSENT) {
+            return own;
+        }
+        detection = measure_figures_worse(detection, own);
     }
     return detection;
 }

@@ -49,6 +49,8 @@ struct request_record {
     nanos due;
     nanos started; /* when the client got it; NANOS_NEVER: it was never sent */
     nanos ended;   /* the end of the drain if it was never sent or never ended */
+    nanos
+        before_dark; /* if it is unavoidable: for so long it had waited while a node could answer */
     uint32_t request;
     uint32_t disturbance; /* the one that it belongs to, DISTURBANCE_NONE */
     uint16_t client;

@@ -241,6 +241,12 @@ static void classify_request(struct measure_state *m, uint32_t index)
 
     bool is_harmed = record->failed || life > slow;
     record->unavoidable = is_harmed && is_excused(m, dark, record);
+    if (record->unavoidable && record->outcome != OUTCOME_UNSENT) {
+        size_t first = measure_dark_after(dark, record->due);
+        record->before_dark = first < dark->count && dark->items[first].from <= record->ended
+                                  ? nanos_max(dark->items[first].from - record->due, 0)
+                                  : 0;
+    }
     /* Nobody knows what a caller who gave up would have met. */
     if (record->unavoidable || record->cancelled) {
         m->uncounted_dues[m->uncounted_count++] = record->due;

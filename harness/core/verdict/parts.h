@@ -16,6 +16,7 @@
          untried_faults.c      did a fault leave untried what it is there to try?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
+         left_out.c            ... or that the figure of a bound leaves out?
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
        notes.c, disk_notes.c what has a reader to know, whatever the verdict?
@@ -54,6 +55,18 @@ struct review {
                     arena_printf((review)->arena, __VA_ARGS__))
 
 /* ---- verdict.c ---- */
+
+static inline bool verdict_is_target_drawn(const struct fault *fault)
+{
+    return fault->target == TARGET_ONE || fault->target == TARGET_MINORITY ||
+           fault->target == TARGET_MAJORITY;
+}
+
+static inline bool verdict_is_upper_bound(const struct expectation *expectation)
+{
+    return expectation->comparison != COMPARISON_AT_LEAST &&
+           expectation->comparison != COMPARISON_GREATER;
+}
 
 /* Of most metrics less is better. */
 static inline bool verdict_more_is_better(enum metric metric)
@@ -156,6 +169,8 @@ struct requests_met {
 struct requests_met verdict_requests_met(const struct scenario *scenario,
                                          const struct measurement *measurement, nanos from,
                                          nanos to);
+/* When was the process that this fault ended to be started again? NANOS_NEVER if never. */
+nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 /* Did all random faults miss the callers, so that figures are missing and nothing else went
@@ -178,6 +193,8 @@ const char *verdict_hidden_harm(const struct review *review);
 
 /* The same of callers who waited, and of streams that said nothing. */
 const char *verdict_hidden_wait(const struct review *review);
+/* Names a bound that was kept only because its figure leaves some callers out. */
+const char *verdict_left_out(const struct review *review);
 /* The times in which nobody was answered, in order. */
 struct gaps {
     struct gap {

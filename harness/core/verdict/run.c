@@ -60,9 +60,7 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance)
 {
-    if (expectation->metric != METRIC_SWITCHOVER ||
-        expectation->comparison == COMPARISON_AT_LEAST ||
-        expectation->comparison == COMPARISON_GREATER) {
+    if (expectation->metric != METRIC_SWITCHOVER || !verdict_is_upper_bound(expectation)) {
         return false;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {

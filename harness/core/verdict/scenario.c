@@ -238,6 +238,32 @@ static void set_idle_runs_aside(struct scenario_result *result)
     }
 }
 
+bool verdict_has_chance_missed(const struct scenario_result *result)
+{
+    bool has_missed = false;
+
+    for (size_t i = 0; i < result->scenario->fault_count; i++) {
+        has_missed |= verdict_is_target_drawn(&result->scenario->faults[i]);
+    }
+    for (size_t i = 0; i < result->run_count; i++) {
+        has_missed &= result->runs[i].superseded || result->runs[i].measurement.met_nobody;
+    }
+    return has_missed;
+}
+
+/* One run may ask whether a spare is missed. Who repeats it wants chance to find the callers. */
+static void doubt_chance(struct arena *arena, struct scenario_result *result)
+{
+    if (result->verdict == VERDICT_PASS && result->scenario->expectation_count > 0 &&
+        verdict_counted_runs(result) > 1 && verdict_has_chance_missed(result)) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        reason_list_add(&result->reasons, arena, REASON_FAULT_UNCONFIRMED,
+                        reason_code(REASON_FAULT_UNCONFIRMED),
+                        "in each run chance hit nodes that were serving nobody; raise 'repeat', or "
+                        "aim at 'current'");
+    }
+}
+
 static bool is_interrupted(const struct scenario_result *result)
 {
     return result->interrupted || reason_list_has(&result->reasons, REASON_INTERRUPTED);
@@ -261,6 +287,7 @@ void verdict_scenario(struct arena *arena, struct scenario_result *result)
         result->verdict = VERDICT_INCONCLUSIVE;
     }
     judge_expectations(arena, result);
+    doubt_chance(arena, result);
     if (is_interrupted(result)) { /* then it could not show what it announces */
         bool announces = scenario->must != MUST_NOTHING || scenario->known_why != NULL;
         result->verdict = announces ? VERDICT_INCONCLUSIVE : result->verdict;

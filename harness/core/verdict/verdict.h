@@ -110,6 +110,9 @@ struct scenario_result {
 /* True if the run is inconclusive for noise alone and may be run again. */
 bool verdict_wants_rerun(const struct run_result *run);
 
+/* Did chance aim faults, and did they meet no caller in any run? */
+bool verdict_has_chance_missed(const struct scenario_result *result);
+
 /* Fills verdict, reasons and results from the runs (superseded ones do not count); applies
    known_issue and must. */
 void verdict_scenario(struct arena *arena, struct scenario_result *result);

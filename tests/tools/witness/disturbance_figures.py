@@ -35,18 +35,31 @@ def first_success(scene: Scene, disturbance: Disturbance) -> int | None:
                     for attempt in r.attempts))), default=None)
 
 
-def detection(scene: Scene, disturbance: Disturbance) -> int | None:
-    """Of each client the first time that it gave up a target; of those the last. A node that was told
-    to end may be given up before callers could notice anything: that took no time."""
+def given_up(scene: Scene, disturbance: Disturbance, nodes: set[int], onset: int) -> int | None:
+    """Of each client the first time that it gave up one of the nodes; of those the last. A node that was
+    told to end may be given up before callers could notice anything: that took no time."""
     first: dict[int, int] = {}
     begun = disturbance.onset
     if disturbance.kind == "fault":
         begun = min([begun] + [fault.applied for fault in disturbance.faults])
     for event in scene.run.events["belief"]:
-        if (event["belief"] == "failed" and scene.run.node(event) in disturbance.targets
+        if (event["belief"] == "failed" and scene.run.node(event) in nodes
                 and begun <= event["at"] < disturbance.end):
-            first.setdefault(event["client"], max(event["at"] - disturbance.onset, 0))
+            first.setdefault(event["client"], max(event["at"] - onset, 0))
     return max(first.values(), default=None)
+
+
+def detection(scene: Scene, disturbance: Disturbance) -> int | None:
+    """Of faults that joined each has to be noticed, if callers tried a node that it left unable."""
+    found = [given_up(scene, disturbance, disturbance.targets, disturbance.onset)]
+    if disturbance.kind == "fault" and len(disturbance.faults) > 1 and len(disturbance.targets) > 1:
+        attempts = [a for r in scene.requests for a in r.attempts if a.purpose == "request"]
+        found += [given_up(scene, disturbance, set(fault.targets), fault.onset)
+                  for fault in disturbance.faults
+                  if fault.disables() and any(a.node in fault.targets and a.end >= fault.onset
+                                              and a.start < fault.cleared for a in attempts)]
+    known = [time for time in found if time is not None]
+    return max(known) if len(known) == len(found) else None
 
 
 def outage(answers: Iterable[int], traffic_end: int, onset: int, end: int) -> int | None:

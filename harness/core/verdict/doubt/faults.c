@@ -53,7 +53,9 @@ static bool was_target_dead(const struct measurement *measurement,
 static const char *nobody_came_text(const struct review *review, const struct fault *fault)
 {
     return arena_printf(review->arena,
-                        "no request met fault '%s': hold it longer, or raise the rate", fault->id);
+                        "no request met fault '%s': hold it longer, raise the rate, or aim it at a "
+                        "node that callers ask",
+                        fault->id);
 }
 
 /* Returns what the fault did not do, or NULL if it did what it should. */

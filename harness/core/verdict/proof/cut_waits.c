@@ -199,16 +199,39 @@ static const char *unended_text(const struct review *review, const struct expect
                                     metric_word(expectation->metric));
 }
 
+/* Was it dark to the end because a node that was started again never served? What was unavoidable
+   is then as much as the run was long. */
+static const char *unreturned_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (review->scenario->expectation_count == 0 || measurement->request_count == 0 ||
+        !measurement->requests[measurement->request_count - 1].unavoidable) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        const struct fault *fault = &review->scenario->faults[record->fault];
+        if (record->cleared == NANOS_NEVER &&
+            nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end) {
+            return arena_printf(review->arena,
+                                "no node could answer when the run ended, as that of '%s' had not "
+                                "come back; see its log, or lengthen 'duration'",
+                                fault->id);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_unended_wait(const struct review *review)
 {
     const char *text = NULL;
 
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         const struct expectation *expectation = &review->scenario->expectations[i];
-        if (expectation->comparison != COMPARISON_AT_LEAST &&
-            expectation->comparison != COMPARISON_GREATER) {
+        if (verdict_is_upper_bound(expectation)) {
             text = unended_text(review, expectation);
         }
     }
-    return text;
+    return text != NULL ? text : unreturned_text(review);
 }

@@ -92,9 +92,8 @@ static bool is_idle(const struct scenario *scenario, const struct run_result *ru
 
     for (size_t i = 0; i < scenario->fault_count; i++) {
         const struct fault *fault = &scenario->faults[i];
-        bool is_drawn = fault->target == TARGET_ONE || fault->target == TARGET_MINORITY ||
-                        fault->target == TARGET_MAJORITY;
-        any_by_chance = any_by_chance || fault->by_chance || (lacks_figure && is_drawn);
+        any_by_chance =
+            any_by_chance || fault->by_chance || (lacks_figure && verdict_is_target_drawn(fault));
     }
     return any_by_chance &&
            (run->measurement.met_nobody || did_none_bite(scenario, &run->measurement));

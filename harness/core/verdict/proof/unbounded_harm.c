@@ -292,9 +292,9 @@ static const char *wrong_answers_text(const struct review *review)
 const char *verdict_hidden_harm(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        verdict_register_harm, wrong_answers_text, sent_twice_text, unreached_text,
-        damage_text,           failures_text,      giving_up_text,  verdict_hidden_wait,
-        unnumbered_text,       altered_text,
+        verdict_register_harm, wrong_answers_text, sent_twice_text,  unreached_text,
+        damage_text,           failures_text,      giving_up_text,   verdict_hidden_wait,
+        unnumbered_text,       altered_text,       verdict_left_out,
     };
     const char *text = NULL;
 

@@ -74,6 +74,7 @@ static const char *waiting_text(const struct review *review)
     const struct measurement *measurement = review->measurement;
     struct gaps gaps = {.items = NULL};
     nanos longest = 0;
+    bool has_ended = true;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -88,6 +89,14 @@ static const char *waiting_text(const struct review *review)
             gaps = verdict_find_gaps(review);
         }
         longest = waited_in_bounded_outage(review, &gaps, record) ? longest : wait;
+        has_ended = longest == wait ? record->outcome != OUTCOME_UNFINISHED : has_ended;
+    }
+    if (!has_ended) {
+        return arena_printf(review->arena,
+                            "a caller waited for %s and still did when the run ended, which no "
+                            "bound can allow; give "
+                            "the client a time limit, or end the fault ('for')",
+                            verdict_nanos_text(review->arena, longest));
     }
     return longest == 0 ? NULL : wait_text(review, "a caller waited", longest, "latency.max");
 }

@@ -98,6 +98,14 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
            review->scenario->traffic.stream_count == 0 && !met.disturbed && met.longest < BLINK_NS;
 }
 
+nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
+{
+    if (fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) {
+        return nanos_add(record->applied, fault->hold);
+    }
+    return scenario_fault_acts_as(fault) == FAULT_RESTART ? record->applied : NANOS_NEVER;
+}
+
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
    then makes it dark, and no bound on `switchover` is held against it. Returns the fault that was
    to be over by then; NULL if there is none, or if the time without answers is bounded. */
@@ -116,9 +124,7 @@ static const struct fault *unable_standby(const struct review *review,
     }
     for (const struct fault_record *before = measurement->faults; before < record; before++) {
         const struct fault *fault = &review->scenario->faults[before->fault];
-        nanos over = fault->kind == FAULT_RESTART ? before->applied
-                                                  : nanos_add(before->applied, fault->hold);
-        if (fault_kind_class(fault->kind) == FAULT_CLASS_PROCESS && over < record->applied &&
+        if (verdict_started_again(fault, before) < record->applied &&
             before->cleared > record->onset && before->target_count > 0 &&
             review->scenario->nodes[before->targets[0]].kind != NODE_STUB) {
             return fault;

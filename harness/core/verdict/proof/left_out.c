@@ -1,0 +1,158 @@
+/* Was a bound kept only because its figure leaves harm out? A second fault can take callers away
+   from the figures of the first one, although it did them no harm itself:
+
+     kill primary    x──────── down ────────┤ back, and cold
+     kill a spare          x── down ──┤
+     callers         ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ o o o o     the aftermath of a fault that is not judged
+
+     pause primary   x──────── frozen ──────────┤
+     restart backup                          x┤ dark
+     callers         o o o o o o o o o o o o o  ┤        all ended soon after dark time: unavoidable
+
+   docs/metrics.md, "When a run may pass". */
+#include "core/verdict/parts.h"
+#include "scenario/rate.h"
+
+/* Fewer may be an accident of the machine. */
+enum { CALLERS_MIN = 3 };
+
+/* Callers whom no figure of a disturbance counts. */
+struct uncounted {
+    int64_t count;
+    nanos longest;
+};
+
+/* Returns the bound on that disturbance which these callers alone would have missed, or NULL. */
+static const struct expectation *missed_bound(const struct review *review, uint32_t disturbance,
+                                              struct uncounted callers, bool is_relapse)
+{
+    for (size_t i = 0; callers.count >= CALLERS_MIN && i < review->scenario->expectation_count;
+         i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_missed =
+            (bound->metric == METRIC_WORST_LATENCY && callers.longest > bound->limit) ||
+            (bound->metric == METRIC_SLOW_REQUESTS && callers.count > bound->limit) ||
+            (is_relapse ? verdict_forbids_relapses(review, bound, disturbance) ||
+                              (bound->metric == METRIC_RELAPSES && bound->limit == 0)
+                        : bound->metric == METRIC_SWITCHOVER && callers.longest > bound->limit);
+        if (is_missed && verdict_is_upper_bound(bound) &&
+            (bound->fault == FAULT_NONE ||
+             verdict_disturbance_has_fault(review->measurement, disturbance, bound->fault))) {
+            return bound;
+        }
+    }
+    return NULL;
+}
+
+static void add_caller(struct uncounted *callers, nanos wait)
+{
+    callers->count++;
+    callers->longest = nanos_max(callers->longest, wait);
+}
+
+static const char *after_spare_text(const struct review *review, uint32_t judged, uint32_t idle,
+                                    struct uncounted callers)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct expectation *bound = missed_bound(review, judged, callers, true);
+    const struct fault_record *spare =
+        &measurement->faults[measurement->disturbances[idle].faults[0]];
+
+    return bound == NULL
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "'%s' leaves out %lld callers who were disturbed after '%s', "
+                     "since that fault met nobody and is not judged; give it a scenario of its own",
+                     bound->name, (long long)callers.count,
+                     review->scenario->faults[spare->fault].id);
+}
+
+static const char *before_dark_text(const struct review *review, uint32_t disturbance,
+                                    struct uncounted callers)
+{
+    const struct expectation *bound = missed_bound(review, disturbance, callers, false);
+
+    return bound == NULL
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "'%s' leaves out %lld callers as unavoidable who had waited for up to %s "
+                     "while a node could still answer; let the fault that took the last node come "
+                     "later",
+                     bound->name, (long long)callers.count,
+                     verdict_nanos_text(review->arena, callers.longest));
+}
+
+static const char *other_fault_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t count = measurement->disturbance_count;
+    struct uncounted *disturbed = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
+    struct uncounted *excused = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
+    uint32_t judged = DISTURBANCE_NONE;
+    const char *text = NULL;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->disturbance < count && record->disturbed) {
+            add_caller(&disturbed[record->disturbance], record->ended - record->due);
+        } else if (record->disturbance < count &&
+                   record->before_dark > review->scenario->traffic.slow) {
+            add_caller(&excused[record->disturbance], record->before_dark);
+        }
+    }
+    for (uint32_t i = 0; text == NULL && i < count; i++) {
+        const struct disturbance *disturbance = &measurement->disturbances[i];
+        text = before_dark_text(review, i, excused[i]);
+        if (disturbance->was_active) {
+            judged = i;
+        } else if (text == NULL && judged != DISTURBANCE_NONE && disturbance->fault_count > 0 &&
+                   !measurement->faults[disturbance->faults[0]].was_active) {
+            text = after_spare_text(review, judged, i, disturbed[i]);
+        }
+    }
+    return text;
+}
+
+/* Callers who give up soon are no `downtime`, also while nobody at all is answered. */
+static const char *impatient_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    struct figure cancelled = measurement->metrics[METRIC_CANCELLED];
+    nanos down = measurement->metrics[METRIC_DOWNTIME].value;
+
+    if (cancelled.state != FIGURE_VALUE || cancelled.value == 0) {
+        return NULL;
+    }
+    struct gaps gaps = verdict_find_gaps(review);
+    for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
+            gap++;
+        }
+        if (gap < gaps.count && gaps.items[gap].from < record->due && record->cancelled &&
+            record->ended - record->due <= review->scenario->traffic.slow) {
+            down += rate_span(&review->scenario->traffic, record->due, 1);
+        }
+    }
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
+            down > bound->limit && down > measurement->metrics[METRIC_DOWNTIME].value) {
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out callers who gave up while nobody was answered, and "
+                "would be %s with them; 'outage' in its place counts them",
+                bound->name, verdict_nanos_text(review->arena, down));
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_left_out(const struct review *review)
+{
+    const char *text = other_fault_text(review);
+
+    return text != NULL ? text : impatient_text(review);
+}
