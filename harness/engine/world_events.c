@@ -128,13 +128,16 @@ static void request_arrived(struct engine *engine, const struct world_event *see
 {
     bool is_unnumbered =
         seen->arrived.request == REQUEST_NONE && seen->arrived.form != REQUEST_FORM_UNKNOWN;
+    enum event_kind kind = is_unnumbered ? EVENT_UNNUMBERED : EVENT_ARRIVED;
 
-    if (seen->arrived.request != REQUEST_NONE) {
+    if (seen->arrived.is_rejected) {
+        kind = EVENT_REJECTED;
+    } else if (seen->arrived.request != REQUEST_NONE) {
         engine->serving = seen->node;
     }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = seen->node,
-                                         .kind = is_unnumbered ? EVENT_UNNUMBERED : EVENT_ARRIVED,
+                                         .kind = kind,
                                          .arrived = {.request = seen->arrived.request,
                                                      .form = seen->arrived.form}});
 }

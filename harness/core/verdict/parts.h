@@ -195,6 +195,8 @@ const char *verdict_hidden_harm(const struct review *review);
 const char *verdict_hidden_wait(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
+/* Of all streams. */
+nanos verdict_longest_interval(const struct scenario *scenario);
 /* The times in which nobody was answered, in order. */
 struct gaps {
     struct gap {

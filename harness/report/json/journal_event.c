@@ -470,6 +470,7 @@ static void (*const members[EVENT_KINDS])(struct text *line, const struct event 
     [EVENT_REGISTER] = add_registered,
     [EVENT_ARRIVED] = add_arrived,
     [EVENT_UNNUMBERED] = add_arrived,
+    [EVENT_REJECTED] = add_arrived,
     [EVENT_ASKED] = add_asked,
 };
 

@@ -12,7 +12,9 @@
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
 
-enum { PORT_STEPS = 2, OTHER_STEPS = 32 }; /* of the filter: for each port, and besides */
+enum { PORT_STEPS = 4, OTHER_STEPS = 40 }; /* of the filter: for each port, and besides */
+
+#define STATUS_AT (sizeof "HTTP/1.1 " - 1)
 
 struct filter {
     struct sock_filter *steps;
@@ -52,7 +54,7 @@ static void add_kind_of_packet(struct filter *filter)
     add(filter, (struct sock_filter)BPF_STMT(BPF_STX, 0));
 }
 
-/* Its length less that of both headers. */
+/* Its length less that of both headers, which is left in M[1]. */
 static void add_is_full(struct filter *filter)
 {
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, 12)); /* data offset */
@@ -60,9 +62,29 @@ static void add_is_full(struct filter *filter)
     add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_AND | BPF_K, 0x3c));
     add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_ADD | BPF_X, 0));
     add(filter, (struct sock_filter)BPF_STMT(BPF_MISC | BPF_TAX, 0));
+    add(filter, (struct sock_filter)BPF_STMT(BPF_STX, 1));
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_LEN, 0));
     add(filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JGT | BPF_X, 0, 1, 0));
     add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
+}
+
+/* The packet is taken if that field of its header of TCP is one of the ports. */
+static void add_ports(struct filter *filter, uint32_t field, const uint16_t *ports, size_t count)
+{
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 0));
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_H | BPF_IND, field));
+    for (size_t i = 0; i < count; i++) {
+        add(filter,
+            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ports[i], 0, ports[i] != 0));
+        add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, PACKET_BYTES_MAX));
+    }
+}
+
+static void add_is_rejection(struct filter *filter)
+{
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 1));
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, STATUS_AT));
+    demand(filter, '5');
 }
 
 int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena *arena)
@@ -72,14 +94,9 @@ int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena
 
     add_kind_of_packet(&filter);
     add_is_full(&filter);
-    add(&filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 0));
-    add(&filter,
-        (struct sock_filter)BPF_STMT(BPF_LD | BPF_H | BPF_IND, offsetof(struct tcphdr, dest)));
-    for (size_t i = 0; i < count; i++) {
-        add(&filter,
-            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ports[i], 0, ports[i] != 0));
-        add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, PACKET_BYTES_MAX));
-    }
+    add_ports(&filter, offsetof(struct tcphdr, dest), ports, count);
+    add_is_rejection(&filter);
+    add_ports(&filter, offsetof(struct tcphdr, source), ports, count);
     add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
     const struct sock_fprog program = {.len = filter.count, .filter = filter.steps};
     return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
@@ -96,13 +113,19 @@ struct ip_head tcp_packets_read_ip(const unsigned char *packet, size_t size)
     memcpy(&v4, packet, sizeof v4);
     if (v4.version == IPVERSION) {
         return (struct ip_head){.bytes = v4.ihl * (size_t)4,
-                                .source = v4.saddr,
+                                .source = ntohl(v4.saddr),
                                 .destination = ntohl(v4.daddr),
                                 .ttl = v4.ttl};
     }
     memcpy(&v6, packet, sizeof v6);
     return (struct ip_head){
         .bytes = memcmp(&v6.ip6_dst, &in6addr_loopback, sizeof v6.ip6_dst) == 0 ? sizeof v6 : 0,
+        .source = SOCKET_PLACE_IPV6_LOOPBACK,
         .destination = SOCKET_PLACE_IPV6_LOOPBACK,
         .ttl = v6.ip6_hlim};
+}
+
+bool tcp_packets_is_rejection(const char *bytes, size_t size)
+{
+    return size > STATUS_AT && memcmp(bytes, "HTTP/1.", 7) == 0 && bytes[STATUS_AT] == '5';
 }

@@ -64,6 +64,7 @@ struct cut_line {
 struct recent_arrival {
     struct packet_flow flow;
     uint32_t request;
+    bool is_last; /* no other request has come over that connection since */
 };
 
 /* Room for one packet and its time. */
@@ -79,7 +80,8 @@ struct arrival_reader {
     struct cut_line cut_lines[CUT_LINES_MAX];
     size_t next_cut;
     struct recent_arrival recent[RECENT_MAX]; /* by request */
-    uint32_t *hidden;                         /* by node: so many faults hide it */
+    uint16_t recent_of_port[UINT16_MAX + 1]; /* by a client's port: the place of its last request */
+    uint32_t *hidden;                        /* by node: so many faults hide it */
     nanos began;
     uint64_t packets;    /* to all nodes ... */
     bool any_number;     /* ... and did any of them bring the number of a request? */
@@ -213,7 +215,8 @@ static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow 
         return true;
     }
     flow.sequence += (uint32_t)size;
-    *recent = (struct recent_arrival){.flow = flow, .request = request};
+    *recent = (struct recent_arrival){.flow = flow, .request = request, .is_last = true};
+    arrivals->recent_of_port[flow.port] = request % RECENT_MAX;
     return false;
 }
 
@@ -228,6 +231,8 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     bool is_nameless = !is_ours && is_like_traffic(arrivals->settings.scenario, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
     uint32_t form = request_form_of_head(bytes, size);
+    struct recent_arrival *before = &arrivals->recent[arrivals->recent_of_port[flow.port]];
+    before->is_last &= form == REQUEST_FORM_UNKNOWN || !same_connection(&before->flow, &flow);
     arrivals->packets++;
     arrivals->called[flow.node] |= !is_ours;
     arrivals->nameless[flow.node] += is_nameless;
@@ -248,6 +253,23 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     keep_search(arrivals, &flow, &search);
 }
 
+/* An answer is to the last request of its connection, which may be none of a caller. */
+static void read_rejection(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                           nanos at)
+{
+    struct recent_arrival *recent = &arrivals->recent[arrivals->recent_of_port[flow->port]];
+
+    if (same_connection(&recent->flow, flow) && recent->is_last) {
+        recent->is_last = false;
+        arrivals->settings.report(
+            arrivals->settings.context,
+            &(struct world_event){.at = at,
+                                  .kind = WORLD_EVENT_ARRIVED,
+                                  .node = flow->node,
+                                  .arrived = {.request = recent->request, .is_rejected = true}});
+    }
+}
+
 static void read_packet(struct arrival_reader *arrivals, const unsigned char *packet, size_t size,
                         nanos at)
 {
@@ -258,6 +280,15 @@ static void read_packet(struct arrival_reader *arrivals, const unsigned char *pa
     }
     memcpy(&tcp, packet + ip.bytes, sizeof tcp);
     size_t head = ip.bytes + tcp.doff * (size_t)4;
+    if (size > head && tcp_packets_is_rejection((const char *)packet + head, size - head)) {
+        read_rejection(
+            arrivals,
+            &(struct packet_flow){.address = ip.destination,
+                                  .port = tcp.dest,
+                                  .node = node_at(arrivals, ip.source, ntohs(tcp.source))},
+            at);
+        return;
+    }
     uint16_t node = node_at(arrivals, ip.destination, ntohs(tcp.dest));
     if (size <= head || node == NODE_NONE || arrivals->hidden[node] > 0) {
         return;

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from .ability import Effect
 
 SEEN_WITHIN_NS = 10 * MS  # the end of a process is seen so much later than that of its connections
+SILENCES = ("pause", "blackhole", "cut_off", "disconnect")
 
 
 def judge_status(entry: Event, status: int) -> str:
@@ -165,6 +166,9 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         if run.looked_into and request.answer in attempts:
             start = attempts[request.answer].start
         hit = {node for node, since, until in cut_off if since <= request.ended and until >= start}
+        if request.number in short:  # who waits in vain for the rest may give it up
+            hit |= {e.node for e in effects if e.fault and e.fault.acts_as in SILENCES
+                    and e.start <= request.ended and e.end >= start}
         place = places[request.number]
         through = ((run.scenario["profile"] == "direct" or request.number in short)
                    and any(node >= len(run.nodes) for node in hit))

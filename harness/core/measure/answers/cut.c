@@ -8,8 +8,9 @@
        answer      ├── 200 ──┤                        whole
 
    A proxy that got such a part passes it on with a proper end, as nginx does by default. So behind
-   one the same holds for an answer that is plainly shorter than those before the first fault.
-   One that is both, short and without a length, has failed at any moment of an operation. */
+   one the same holds for an answer that is plainly shorter than those before the first fault, also
+   if its node only fell silent. One that is both, short and without a length, has failed at any
+   moment of an operation. */
 #include "core/measure/parts.h"
 
 #include "core/stats.h"
@@ -23,12 +24,19 @@
 /* So many answers tell how long those of an entry are. */
 #define LENGTHS_MIN 10
 
+enum cut_kind {
+    CUT_SURE,
+    CUT_MAY_BE,  /* a program that was told to end may drop its callers at once, or serve them */
+    CUT_SILENCE, /* nothing ends, but who waits for the rest of an answer may give it up */
+    CUT_KINDS,
+};
+
 /* A time in which connections to the node, or service, were cut. */
 struct cut {
     nanos from;
     nanos to;
     uint16_t node;
-    bool may_be; /* a program that was told to end may drop its callers at once, or serve them */
+    enum cut_kind kind;
 };
 
 struct cuts {
@@ -70,7 +78,7 @@ static void add_endings(const struct measure_state *m, struct cuts *cuts)
                     (struct cut){.from = record->applied,
                                  .to = nanos_min(record->effective, m->ret->drain_end),
                                  .node = record->targets[k],
-                                 .may_be = true};
+                                 .kind = CUT_MAY_BE};
             }
         }
     }
@@ -98,11 +106,14 @@ static struct cuts collect_cuts(const struct measure_state *m)
         enum fault_kind kind = effect->fault == FAULT_NONE
                                    ? FAULT_KINDS
                                    : scenario_fault_acts_as(measure_effect_fault(m, effect));
-        if (kind == FAULT_KILL || kind == FAULT_RESET) {
+        bool silences = kind == FAULT_PAUSE || kind == FAULT_BLACKHOLE || kind == FAULT_CUT_OFF ||
+                        kind == FAULT_DISCONNECT;
+        if (kind == FAULT_KILL || kind == FAULT_RESET || silences) {
             cuts.items[cuts.count++] = (struct cut){
                 .from = effect->from,
                 .to = kind == FAULT_KILL ? effect->from : effect->to,
                 .node = effect->node,
+                .kind = silences ? CUT_SILENCE : CUT_SURE,
             };
         }
     }
@@ -155,8 +166,7 @@ struct search {
     const struct measure_state *m;
     struct cuts cuts;
     size_t next;
-    nanos *until;        /* by node or service: the end of the latest cut that has begun ... */
-    nanos *may_be_until; /* ... and of one that may have been */
+    nanos *until[CUT_KINDS]; /* by node or service: the end of the latest cut that has begun */
     const uint16_t *servers;
 };
 
@@ -165,14 +175,14 @@ static struct search search_new(const struct measure_state *m)
     struct search search = {
         .m = m,
         .cuts = collect_cuts(m),
-        .until = ARENA_ARRAY(m->scratch, nanos, m->scenario->process_count + 1),
-        .may_be_until = ARENA_ARRAY(m->scratch, nanos, m->scenario->process_count + 1),
         .servers = measure_answers_servers(m),
     };
 
-    for (size_t node = 0; node < m->scenario->process_count; node++) {
-        search.until[node] = INT64_MIN;
-        search.may_be_until[node] = INT64_MIN;
+    for (size_t kind = 0; kind < CUT_KINDS; kind++) {
+        search.until[kind] = ARENA_ARRAY(m->scratch, nanos, m->scenario->process_count + 1);
+        for (size_t node = 0; node < m->scenario->process_count; node++) {
+            search.until[kind][node] = INT64_MIN;
+        }
     }
     return search;
 }
@@ -199,17 +209,23 @@ static enum service judge_ending(struct search *search, const struct event *end,
     for (; search->next < search->cuts.count && search->cuts.items[search->next].from <= end->at;
          search->next++) {
         const struct cut *cut = &search->cuts.items[search->next];
-        nanos *until = cut->may_be ? search->may_be_until : search->until;
-        until[cut->node] = nanos_max(until[cut->node], cut->to);
+        search->until[cut->kind][cut->node] =
+            nanos_max(search->until[cut->kind][cut->node], cut->to);
     }
-    if ((server != NODE_NONE && search->until[server] >= start) ||
-        ((is_short || m->scenario->client.profile == PROFILE_DIRECT) &&
-         latest(search->until, nodes, m->scenario->process_count) >= start)) {
-        return SERVICE_FAILED;
+    nanos unsure = server == NODE_NONE ? latest(search->until[CUT_MAY_BE], 0, nodes)
+                                       : search->until[CUT_MAY_BE][server];
+    for (size_t kind = 0; kind < CUT_KINDS; kind++) {
+        const nanos *until = search->until[kind];
+        if (kind == CUT_MAY_BE || (kind == CUT_SILENCE && !is_short)) {
+            continue;
+        }
+        if ((server != NODE_NONE && until[server] >= start) ||
+            ((is_short || m->scenario->client.profile == PROFILE_DIRECT) &&
+             latest(until, nodes, m->scenario->process_count) >= start)) {
+            return SERVICE_FAILED;
+        }
+        unsure = server == NODE_NONE ? nanos_max(unsure, latest(until, 0, nodes)) : unsure;
     }
-    nanos unsure = server == NODE_NONE ? nanos_max(latest(search->until, 0, nodes),
-                                                   latest(search->may_be_until, 0, nodes))
-                                       : search->may_be_until[server];
     return unsure >= start ? SERVICE_UNJUDGED : SERVICE_RIGHT;
 }
 

@@ -1,8 +1,9 @@
 /* Did callers take for good what the fault `corrupt` had changed? Servers that keep no log do not
-   tell what they sent. But a body is whole if somebody got the same one where no byte was changed:
+   tell what they sent. But a body is whole if somebody had got the same one before any byte was
+   changed. Later it may come from a cache that has kept a changed one:
 
      corrupt            ├──────────────┤
-     bodies    a   a      a   b   a        a      b is not proven to be whole
+     bodies    a   a      a   b   a        b      b is not proven to be whole
  */
 #include "core/measure/parts.h"
 
@@ -37,12 +38,20 @@ void measure_answers_count_unproven(struct measure_state *m)
     bool *is_exposed = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     int64_t *whole = ARENA_ARRAY(m->scratch, int64_t, m->request_ids + 1);
     size_t count = 0;
+    nanos first = NANOS_NEVER;
 
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        if (m->scenario->faults[m->ret->faults[i].fault].kind == FAULT_CORRUPT) {
+            first = nanos_min(first, m->ret->faults[i].applied);
+        }
+    }
     for (uint32_t request = 0; request < m->request_ids; request++) {
         uint32_t record = m->record_of[request];
         is_exposed[request] =
             record != RECORD_NONE && was_exposed(m, &m->ret->requests[record], servers[request]);
-        if (!is_exposed[request] && m->replies[request].has_body_hash) {
+        bool is_witness = m->replies[request].ended < first ||
+                          (!is_exposed[request] && scenario_client_is_seen(&m->scenario->client));
+        if (is_witness && m->replies[request].has_body_hash) {
             whole[count++] = (int64_t)m->replies[request].body_hash;
         }
     }

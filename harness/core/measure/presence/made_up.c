@@ -81,8 +81,42 @@ static void mark_unnoticed_resets(struct measure_state *m, const struct fault_re
     }
 }
 
+/* Was the node dead or frozen for all of that request's time, and well beyond? */
+static bool was_gone(const struct measure_state *m, uint16_t node,
+                     const struct request_record *record)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *held = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[held->fault];
+        nanos over = nanos_min(held->cleared, nanos_add(held->applied, fault->hold));
+        if ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE ||
+             fault->kind == FAULT_PAUSE) &&
+            measure_presence_targets(held, node) && held->effective <= record->started &&
+            nanos_add(record->ended, m->scenario->traffic.slow) <= over) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Even where nobody sees what reaches the nodes, none has answered while all were gone. */
+static void mark_answers_of_nobody(struct measure_state *m)
+{
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        struct request_record *record = &m->ret->requests[i];
+        record->made_up = record->success;
+        for (uint16_t node = 0; record->made_up && node < m->scenario->node_count; node++) {
+            record->made_up = was_gone(m, node, record);
+        }
+    }
+}
+
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 {
+    if (reached == NULL) {
+        mark_answers_of_nobody(m);
+        return;
+    }
     bool is_suspect = have_grown(m, reached) || come_with_faults(m, reached);
 
     for (size_t i = 0; is_suspect && i < m->ret->request_count; i++) {

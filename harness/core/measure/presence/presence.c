@@ -324,7 +324,7 @@ void measure_presence_of_disturbances(struct measure_state *m)
     bool any_met = false;
 
     find_missed(m);
-    if (reached != NULL) {
+    if (!scenario_client_is_seen(&m->scenario->client)) {
         measure_presence_mark_made_up(m, measure_presence_find_reached(m, true));
     }
     for (size_t i = 0; i < m->ret->disturbance_count; i++) {

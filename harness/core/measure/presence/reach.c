@@ -65,23 +65,24 @@ static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t 
 }
 
 static void mark_arrivals(const struct measure_state *m, const struct event_list *list,
-                          const nanos *ends, bool minds_delays, bool *ret)
+                          const nanos *ends, bool minds_answers, int *ret)
 {
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         uint32_t request = measure_arrived_request(event);
         if (request < m->request_ids && event->at <= ends[request] &&
             !was_in_vain(m, event->node, event->at, ends[request]) &&
-            !(minds_delays && was_too_soon(m, event->node, request))) {
-            ret[request] = true;
+            !(minds_answers && was_too_soon(m, event->node, request))) {
+            ret[request]++;
         }
     }
 }
 
-const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_delays)
+const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers)
 {
     const bool *watched = measure_presence_find_watched(m);
     bool *reached = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    int *chances = ARENA_ARRAY(m->scratch, int, m->request_ids + 1);
     nanos *ends = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
 
     for (size_t node = 0; node < m->scenario->node_count; node++) {
@@ -92,8 +93,17 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     for (size_t i = 0; i < m->ret->request_count; i++) {
         ends[m->ret->requests[i].request] = m->ret->requests[i].ended;
     }
-    mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_delays, reached);
-    mark_arrivals(m, &m->events[EVENT_ARRIVED], ends, minds_delays, reached);
+    mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_answers, chances);
+    mark_arrivals(m, &m->events[EVENT_ARRIVED], ends, minds_answers, chances);
+    for (size_t i = 0; minds_answers && i < m->events[EVENT_REJECTED].count; i++) {
+        uint32_t request = m->events[EVENT_REJECTED].events[i]->arrived.request;
+        if (request < m->request_ids && m->record_of[request] != RECORD_NONE) {
+            chances[request] -= m->ret->requests[m->record_of[request]].status < 500;
+        }
+    }
+    for (size_t i = 0; i < m->request_ids; i++) {
+        reached[i] = chances[i] > 0;
+    }
     return reached;
 }
 

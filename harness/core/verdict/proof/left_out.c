@@ -150,9 +150,36 @@ static const char *impatient_text(const struct review *review)
     return NULL;
 }
 
+/* One event from another node ends `stream_switchover`, also if it is a greeting and nothing
+ * follows. */
+static const char *greeting_text(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    struct figure gap = review->measurement->metrics[METRIC_STREAM_GAP];
+    nanos usual = scenario->traffic.slow + verdict_longest_interval(scenario);
+
+    if (gap.state != FIGURE_VALUE ||
+        verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *bound = &scenario->expectations[i];
+        if (bound->metric == METRIC_STREAM_SWITCHOVER && verdict_is_upper_bound(bound) &&
+            (bound->fault == FAULT_NONE || review->measurement->disturbance_count == 1) &&
+            gap.value - usual > bound->limit) {
+            return arena_printf(review->arena,
+                                "a stream was silent for %s, which '%s' leaves out, as it ends "
+                                "with the first event from another node; bound 'stream_gap' too",
+                                verdict_nanos_text(review->arena, gap.value), bound->name);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_left_out(const struct review *review)
 {
     const char *text = other_fault_text(review);
 
-    return text != NULL ? text : impatient_text(review);
+    text = text != NULL ? text : impatient_text(review);
+    return text != NULL ? text : greeting_text(review);
 }

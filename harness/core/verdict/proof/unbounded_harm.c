@@ -183,6 +183,9 @@ static bool knows_body(const struct review *review, uint16_t mix)
 static const char *unreached_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
+    const struct scenario *scenario = review->scenario;
+    bool is_program_alone =
+        scenario->client.profile == PROFILE_EXEC && scenario->process_count == scenario->node_count;
     uint64_t count = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -190,15 +193,16 @@ static const char *unreached_text(const struct review *review)
         bool is_unreached = record->disturbance != DISTURBANCE_NONE &&
                             measurement->disturbances[record->disturbance].unreached;
         count += record->success && (is_unreached || record->made_up) &&
-                 !knows_body(review, record->mix);
+                 (is_program_alone || !knows_body(review, record->mix));
     }
     return count == 0 ? NULL
                       : arena_printf(review->arena,
                                      "%llu callers were told of a success while no request reached "
-                                     "a node that could answer; if that is right, say at the "
-                                     "request what it holds: "
-                                     "'right: {has: \"TEXT\"}'",
-                                     (unsigned long long)count);
+                                     "a node that could answer; %s",
+                                     (unsigned long long)count,
+                                     is_program_alone ? "the client has to tell what the nodes said"
+                                                      : "if that is right, say at the request what "
+                                                        "it holds: 'right: {has: \"TEXT\"}'");
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.
@@ -213,7 +217,7 @@ static const char *damage_text(const struct review *review)
                : arena_printf(
                      review->arena,
                      "%llu callers took a body for good while 'corrupt' changed bytes, and "
-                     "nobody got the same at another time; if these were whole, show it "
+                     "nobody got the same before; if these were whole, show it "
                      "with answers that never change (a client program tells 'body_sha256')",
                      (unsigned long long)measurement->unproven_bodies);
 }

@@ -231,7 +231,7 @@ static const char *unjudged_outage_text(const struct review *review)
     return NULL;
 }
 
-static nanos longest_interval(const struct scenario *scenario)
+nanos verdict_longest_interval(const struct scenario *scenario)
 {
     nanos longest = 0;
 
@@ -246,7 +246,7 @@ static const char *silence_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     struct figure gap = measurement->metrics[METRIC_STREAM_GAP];
-    nanos patience = VERDICT_PATIENCE_NS + longest_interval(review->scenario);
+    nanos patience = VERDICT_PATIENCE_NS + verdict_longest_interval(review->scenario);
     bool is_long = gap.state == FIGURE_VALUE && gap.value > patience;
 
     if (verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE)) {
