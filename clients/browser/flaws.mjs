@@ -7,7 +7,8 @@ import { oneLine } from './tell.mjs';
  * @property {number} since when its last step began: only what came later counts
  * @property {string} [step] what the person is still trying to do
  * @property {unknown} [thrown] by the task
- * @property {string} [error] the text of what `not` names
+ * @property {number} [returnedAt] when the task returned
+ * @property {string} [error] the text of what `not` names, or of an alert()
  * @property {string} [content] of what is looked for
  * @property {number} [changedAt] when that appeared or changed
  * @property {number} changes how often it did

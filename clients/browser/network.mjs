@@ -5,6 +5,9 @@ import { now, oneLine } from './tell.mjs';
 const LOOP = { count: 40, within: 3000 };
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
 const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
+const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
+const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
+const GIVEN_UP = 'given up by the page';
 const KEPT = 500; // of each list
 
 /**
@@ -17,6 +20,8 @@ const KEPT = 500; // of each list
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
  * @property {number} [status]
+ * @property {number} [answeredAt] when the head of its answer came
+ * @property {boolean} [mustEnd] its answer is data only once it is whole
  * @property {string} [failure]
  * @property {number} [failedAt]
  */
@@ -37,6 +42,8 @@ export class Network {
     /** @type {Map<string, string>} The calls that went to nodes, and those that went astray, in all loads. */
     #strays = new Map();
     #ofNodes = new Set();
+    /** @type {Set<string>} The calls that were seen to end. A page need not read a body, and then none does. */
+    #ending = new Set();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
 
     /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
@@ -63,19 +70,21 @@ export class Network {
 
     /** @param {import('playwright-core').CDPSession} session */
     async listen(session) {
+        /** @type {(isEvent: boolean) => (event: { requestId: string, timestamp: number }) => void} */
+        const receive = (isEvent) => (event) => this.#receive(this.open.get(event.requestId), event.timestamp, isEvent);
         session.on('Network.requestWillBeSent', ({ requestId, request, type = '', timestamp }) =>
             this.#begin(requestId, request, type, timestamp * 1000));
         session.on('Network.webSocketCreated', ({ requestId, url }) =>
             this.#begin(requestId, { url, method: 'GET' }, 'WebSocket', now()));
         session.on('Network.responseReceived', (event) => this.#answer(event));
         session.on('Network.webSocketHandshakeResponseReceived', (event) => this.#answer(event));
-        session.on('Network.dataReceived', (event) => this.#receive(event, false));
-        session.on('Network.eventSourceMessageReceived', (event) => this.#receive(event, true));
-        session.on('Network.webSocketFrameReceived', (event) => this.#receive(event, true));
+        session.on('Network.dataReceived', receive(false));
+        session.on('Network.eventSourceMessageReceived', receive(true));
+        session.on('Network.webSocketFrameReceived', receive(true));
         session.on('Network.loadingFinished', (event) => this.#end(event));
         session.on('Network.webSocketClosed', (event) => this.#end(event));
         session.on('Network.loadingFailed', (event) => this.#end(event,
-            event.canceled ? 'given up by the page' : event.corsErrorStatus ? 'refused by CORS' : event.errorText));
+            event.canceled ? GIVEN_UP : event.corsErrorStatus ? 'refused by CORS' : event.errorText));
         await session.send('Network.enable');
     }
 
@@ -132,19 +141,18 @@ export class Network {
             this.#ofNodes.add(call.name);
         }
         call.isData &&= !fromDiskCache;
-        call.status = status;
+        Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
         }
-        this.#receive(event, false);
+        this.#receive(call, event.timestamp, false);
     }
 
-    /** Of a stream only events are data. @param {{ requestId: string, timestamp: number }} event
-     * @param {boolean} isEvent */
-    #receive({ requestId, timestamp }, isEvent) {
-        const call = this.open.get(requestId);
-        if (call?.isData && !call.failure && call.isStream === isEvent) {
-            keep(this.data, { at: timestamp * 1000, node: call.node });
+    /** Of a stream only events are data.
+     * @param {Call | undefined} call @param {number} seconds @param {boolean} isEvent */
+    #receive(call, seconds, isEvent) {
+        if (call?.isData && !call.failure && call.isStream === isEvent && !call.mustEnd) {
+            keep(this.data, { at: seconds * 1000, node: call.node });
         }
     }
 
@@ -152,7 +160,17 @@ export class Network {
     #end({ requestId, timestamp }, failure) {
         const call = this.open.get(requestId);
         this.open.delete(requestId);
-        if (call && (failure || call.isStream)) {
+        if (!call) {
+            return;
+        }
+        const took = timestamp * 1000 - (call.answeredAt ?? -Infinity);
+        if (call.mustEnd && (!failure || (failure === GIVEN_UP && took < LEFT_WITHIN))) {
+            call.mustEnd = false;
+            this.#receive(call, timestamp, false);
+        } else if (!failure && !call.isStream && took < WHOLE_WITHIN) {
+            this.#ending.add(call.name);
+        }
+        if (failure || call.isStream) {
             this.#fail(call, timestamp, failure ?? 'closed');
         }
     }

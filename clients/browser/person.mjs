@@ -9,11 +9,19 @@ import { now, tell, within } from './tell.mjs';
 const GLANCE = 150; // between two looks
 const LONG_GLANCE = 500; // once the flaw is known, so that looking does not starve the browser
 const RETRY = 1000; // between two clicks at an error
+const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
 const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is as bad as so much more of waiting
 
 /** @typedef {import('./flaws.mjs').Sight} Sight */
 
 let worstPictured = 500; // of all tabs
+
+/** A task may end with what no change of the page tells, such as a download.
+ * @param {Sight} sight @param {{ at: number }[]} data */
+function taskEnd({ returnedAt }, data) {
+    return returnedAt === undefined ? 0
+        : Math.max(returnedAt - TASK_LAG, ...data.map(({ at }) => at).filter((at) => at <= returnedAt));
+}
 
 export class Person {
     /** @type {Sight} */ #sight = { since: 0, changes: 0, isWatching: false };
@@ -24,6 +32,8 @@ export class Person {
     #triedAt = 0;
     #isStopped = false;
     #hasToldLoop = false;
+    #isRehearsing = true;
+    #alertsWhenWell = false;
 
     /** @param {import('./tab.mjs').Tab} tab @param {import('./tell.mjs').Options} options
      * @param {(page: import('playwright-core').Page) => Promise<unknown>} [task] */
@@ -63,6 +73,7 @@ export class Person {
         }
         sight.step = 'the task to end';
         await this.task?.(page);
+        sight.returnedAt = this.task && now();
         for (const [name, text] of fill) {
             sight.step = `a field '${name}'`;
             const field = await findField(page, name);
@@ -121,13 +132,22 @@ export class Person {
             sight.content = content;
         }
         sight.error = not === undefined ? undefined : (await read(findText(page, not))).content;
+        sight.error ??= this.#takeAlert();
         sight.whole = isOverdue ? await overview(page) : undefined;
         const data = network.data.filter(({ at }) => at > sight.since);
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0) {
             return undefined;
         }
         const clearedAt = hadError ? (await read(page.locator('html'))).at : 0;
-        return { at: Math.max(sight.changedAt, data[0].at, clearedAt), node: data.at(-1)?.node };
+        return { at: Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data)), node: data.at(-1)?.node };
+    }
+
+    /** An `alert()` is an error if it says what `not` names, or if the page shows none when all is well. */
+    #takeAlert() {
+        const { not } = this.options;
+        const alerts = this.tab.alerts.splice(0);
+        this.#alertsWhenWell ||= this.#isRehearsing && alerts.length > 0;
+        return alerts.find((text) => !this.#alertsWhenWell || (not && text.toLowerCase().includes(not.toLowerCase())));
     }
 
     /** @param {number} limit @param {boolean} isOverdue */
@@ -235,6 +255,7 @@ export class Person {
 
     async repeat() {
         const { changes, every } = this.options;
+        this.#isRehearsing = false;
         this.#toldAt = now();
         while (!this.#isStopped) {
             if (changes === undefined) {

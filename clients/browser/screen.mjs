@@ -57,10 +57,14 @@ export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.lo
  */
 export async function read(locator) {
     const { content, at } = await locator.evaluateAll((all) => {
-        const elements = all.filter((element) => {
+        /** The frame around a toast often has no size of its own. @param {Element} element @returns {boolean} */
+        const isSeen = (element) => {
             const { width, height } = element.getBoundingClientRect();
-            return width > 1 && height > 1 && element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: true });
-        });
+            const { overflow, clip } = getComputedStyle(element);
+            return width > 1 && height > 1 ? element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: true })
+                : overflow === 'visible' && clip === 'auto' && Array.from(element.children).some(isSeen);
+        };
+        const elements = all.filter(isSeen);
         const contents = elements.map((element) => (element instanceof HTMLCanvasElement ? element.toDataURL()
             : Reflect.get(element, 'innerText') || Reflect.get(element, 'value') || element.outerHTML));
         /** @type {{ node: Node, at: number }[]} */

@@ -22,6 +22,7 @@ export class Tab {
     /** @type {import('playwright-core').CDPSession} */ #session = /** @type {any} */ (undefined);
     /** @type {import('playwright-core').Cookie[]} */ #cookies = [];
     /** @type {Promise<unknown>} */ #picture = Promise.resolve();
+    /** @type {string[]} What the page has said by alert(). Playwright closes it, unless the task does. */ alerts = [];
     #notes = { second: 0, count: 0 };
 
     /** @param {import('playwright-core').Browser} browser @param {number} number
@@ -72,6 +73,12 @@ export class Tab {
             }
         });
         this.#session = await this.context.newCDPSession(this.page);
+        this.#session.on('Page.javascriptDialogOpening', ({ type, message }) => {
+            if (type === 'alert') {
+                this.alerts.push(message);
+            }
+        });
+        await this.#session.send('Page.enable');
         await this.network.listen(this.#session);
     }
 
@@ -84,6 +91,7 @@ export class Tab {
             await this.#replacePage();
         }
         this.network.forget();
+        this.alerts = [];
         await this.#session.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: STORES });
         await this.context.clearCookies();
         await this.context.addCookies(this.#cookies);

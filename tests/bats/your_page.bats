@@ -20,6 +20,7 @@ setup_file() {
         lacks="npm ci failed"
     else
         (cd "$page" && node node_modules/.bin/vite build --logLevel error)
+        cp tests/page/sly.html "$page/dist"
     fi
 }
 
@@ -179,6 +180,42 @@ faults: [{at: 2s, kill: primary}]
 expect: {switchover: < 4s}
 YAML
     fails_for page_request_loop
+}
+
+# sly HOW FAULT: the page of that name is not well, although it soon shows something.
+sly() {
+    page "open: '/sly.html?sly=$1', click: Load, see: '#result', not: role=alert, patience: 3s, every: 200ms" <<YAML
+duration: 5s
+faults: [{at: 1s, for: 3s, $2: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail"'
+}
+
+@test "page: the head of an answer is no data" {
+    sly spinner stall
+}
+
+@test "page: a toast is seen although its frame has no size" {
+    sly toast kill
+}
+
+@test "page: an alert() is an error" {
+    sly alert kill
+}
+
+@test "page: a task lasts until its last data, also if nothing changes then" {
+    page "task: $root/tests/page/unseen.mjs, every: 200ms" <<'YAML'
+duration: 4s
+traffic: {slow: 9s}
+faults: [{at: 500ms, slow: primary, by: 1500ms}]
+expect: {page_wait: < 1200ms}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail"'
 }
 
 @test "page: waits are those that the page keeps, and each repetition has the storage of the first" {
