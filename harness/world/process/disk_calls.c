@@ -30,11 +30,14 @@ static const struct call_row {
     int number;
     unsigned group;
     int offset, length; /* which arguments they are; 0: the call has no such one */
+    int file;           /* which argument names the file that is written */
 } rows[] = {
-    {SYS_fsync, DISK_CALLS_SYNCS, 0, 0},     {SYS_fdatasync, DISK_CALLS_SYNCS, 0, 0},
-    {SYS_write, DISK_CALLS_WRITES, 0, 2},    {SYS_writev, DISK_CALLS_WRITES, 0, 0},
-    {SYS_pwrite64, DISK_CALLS_WRITES, 3, 2}, {SYS_pwritev, DISK_CALLS_WRITES, 3, 0},
-    {SYS_pwritev2, DISK_CALLS_WRITES, 3, 0}, {SYS_fallocate, DISK_CALLS_WRITES, 2, 3},
+    {SYS_fsync, DISK_CALLS_SYNCS, 0, 0, 0},     {SYS_fdatasync, DISK_CALLS_SYNCS, 0, 0, 0},
+    {SYS_write, DISK_CALLS_WRITES, 0, 2, 0},    {SYS_writev, DISK_CALLS_WRITES, 0, 0, 0},
+    {SYS_pwrite64, DISK_CALLS_WRITES, 3, 2, 0}, {SYS_pwritev, DISK_CALLS_WRITES, 3, 0, 0},
+    {SYS_pwritev2, DISK_CALLS_WRITES, 3, 0, 0}, {SYS_fallocate, DISK_CALLS_WRITES, 2, 3, 0},
+    {SYS_sendfile, DISK_CALLS_WRITES, 0, 3, 0}, {SYS_copy_file_range, DISK_CALLS_WRITES, 0, 4, 2},
+    {SYS_splice, DISK_CALLS_WRITES, 0, 4, 2},
 };
 
 enum { ROWS = sizeof rows / sizeof rows[0] };
@@ -183,7 +186,7 @@ static const char *proc_path(const struct seccomp_notif *call, const char *what,
     struct text path;
 
     text_init(&path, buffer, PROC_PATH_MAX);
-    text_printf(&path, "/proc/%u/%s/%d", call->pid, what, (int)call->data.args[0]);
+    text_printf(&path, "/proc/%u/%s/%d", call->pid, what, (int)call->data.args[row_of(call)->file]);
     return buffer;
 }
 

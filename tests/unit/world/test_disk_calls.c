@@ -34,6 +34,8 @@ TEST(only_what_makes_a_file_of_the_folder_longer_needs_room)
     assert_false(needs_room(folder, SYS_pwrite64, fd, 50, 50));
     assert_true(needs_room(folder, SYS_pwrite64, fd, 50, 51));
     assert_true(needs_room(folder, SYS_fallocate, fd, 0, 101));
+    assert_true(needs_room(folder, SYS_sendfile, fd, 0, 11));
+    assert_false(needs_room(folder, SYS_sendfile, fd, 0, 10));
     assert_false(needs_room(folder, SYS_writev, fd, 1, 0));
     assert_int_equal(fcntl(fd, F_SETFL, O_APPEND), 0);
     assert_true(needs_room(folder, SYS_writev, fd, 1, 0));
