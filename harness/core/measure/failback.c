@@ -84,13 +84,27 @@ static nanos success_since(const struct measure_state *m, uint16_t node, nanos a
     return first;
 }
 
+/* Has the node served nothing but trials since then? The run ended too soon to see what follows. */
+static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos success)
+{
+    size_t count = m->success_counts[node];
+
+    for (size_t i = COUNT_BEFORE(m->successes[node], count, ended, success); i < count; i++) {
+        if (!m->successes[node][i].is_trial) {
+            return false;
+        }
+    }
+    return is_preferred(m, node, success);
+}
+
 static struct figure failback_on(const struct measure_state *m, uint16_t node, nanos able)
 {
     nanos limit = next_fault_on(m, node, able);
     nanos success = success_since(m, node, able, limit);
 
     if (success <= limit) {
-        return figure_of(success - able);
+        bool is_open = limit == m->ret->traffic_end && ends_with_trial(m, node, success);
+        return is_open ? (struct figure){.state = FIGURE_ABSENT} : figure_of(success - able);
     }
     return (struct figure){.state = limit - able >= QUIET_NS ? FIGURE_UNRECOVERED : FIGURE_ABSENT};
 }

@@ -265,23 +265,6 @@ static struct figure time_to_give_up(const struct measure_state *m,
     return detection;
 }
 
-/* Did callers try a target while the fault left it unable? */
-static bool was_tried(const struct measure_state *m, const struct fault_record *fault)
-{
-    const struct fault *what = &m->scenario->faults[fault->fault];
-
-    for (size_t i = 0; measure_harm_disables(what) && i < m->attempt_count; i++) {
-        const struct attempt *attempt = &m->attempts[i];
-        if (attempt->known && attempt->record != RECORD_NONE &&
-            attempt->purpose == PURPOSE_REQUEST && attempt->end >= fault->onset &&
-            attempt->start < fault->cleared &&
-            measure_is_among(fault->targets, fault->target_count, attempt->node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Of faults that joined, one that is noticed at once must not speak for one that is noticed late,
    or never. */
 static struct figure detection_of(const struct measure_state *m,
@@ -290,11 +273,10 @@ static struct figure detection_of(const struct measure_state *m,
     struct figure detection = time_to_give_up(m, disturbance, disturbance->targets,
                                               disturbance->target_count, disturbance->onset);
 
-    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && disturbance->target_count > 1 &&
-                       disturbance->fault_count > 1 && i < disturbance->fault_count;
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
          i++) {
         const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        if (!was_tried(m, fault)) {
+        if (!fault->has_hurt) {
             continue;
         }
         struct figure own =
@@ -359,6 +341,33 @@ static struct figure outage_of(const struct measure_state *m, const struct distu
 
 /* ---- All figures ---- */
 
+/* Was a request of a caller tried at a target in vain, or slow there? */
+static bool has_hurt(const struct measure_state *m, const struct fault_record *fault)
+{
+    for (size_t i = 0; i < m->attempt_count; i++) {
+        const struct attempt *attempt = &m->attempts[i];
+        if (attempt->known && attempt->record != RECORD_NONE &&
+            attempt->purpose == PURPOSE_REQUEST && attempt->end >= fault->onset &&
+            attempt->start < fault->cleared &&
+            measure_is_among(fault->targets, fault->target_count, attempt->node) &&
+            (attempt->outcome != OUTCOME_ANSWER || attempt->status >= 500 ||
+             attempt->end - attempt->start > m->scenario->traffic.slow)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_who_hurt(const struct measure_state *m, const struct disturbance *disturbance)
+{
+    for (size_t i = 0; disturbance->fault_count > 1 && disturbance->target_count > 1 &&
+                       i < disturbance->fault_count;
+         i++) {
+        struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        fault->has_hurt = has_hurt(m, fault);
+    }
+}
+
 void measure_figures_fill(struct measure_state *m)
 {
     struct measurement *ret = m->ret;
@@ -373,6 +382,7 @@ void measure_figures_fill(struct measure_state *m)
         struct figure *figures = disturbance->figures;
 
         fill_served_by(m, disturbance, tally);
+        find_who_hurt(m, disturbance);
         if (disturbance->unreached) {
             continue;
         }

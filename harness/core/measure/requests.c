@@ -321,6 +321,25 @@ static void collect_successes(struct measure_state *m)
     }
 }
 
+/* They are in no figure, and a fault at the very start may meet them all the same. */
+static void count_warmup_harmed(struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const struct traffic *traffic = &m->scenario->traffic;
+
+    for (size_t i = 0; m->ret->first_fault >= 0 && i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        uint32_t request = end->request_end.request;
+        if (end->at >= m->ret->first_fault && request < m->request_ids &&
+            m->record_of[request] == RECORD_NONE &&
+            m->replies[request].mix < traffic->request_count) {
+            bool is_repeated = end->request_end.attempts > 1 &&
+                               !traffic->requests[m->replies[request].mix].idempotent;
+            m->ret->warmup_harmed += is_repeated || m->replies[request].service == SERVICE_FAILED;
+        }
+    }
+}
+
 void measure_requests_classify(struct measure_state *m)
 {
     size_t count = m->ret->request_count;
@@ -331,6 +350,7 @@ void measure_requests_classify(struct measure_state *m)
         classify_request(m, (uint32_t)i);
     }
     collect_successes(m);
+    count_warmup_harmed(m);
 }
 
 size_t measure_requests_first_due(const struct measurement *ret, nanos from)

@@ -17,6 +17,7 @@
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
+         borrowed_figures.c    did another fault make a figure better?
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
        notes.c, disk_notes.c what has a reader to know, whatever the verdict?
@@ -195,6 +196,8 @@ const char *verdict_hidden_harm(const struct review *review);
 const char *verdict_hidden_wait(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
+/* Names a bound that was kept by a figure which another fault made better. */
+const char *verdict_borrowed_figure(const struct review *review);
 /* Of all streams. */
 nanos verdict_longest_interval(const struct scenario *scenario);
 /* The times in which nobody was answered, in order. */
@@ -215,6 +218,8 @@ uint32_t verdict_judged_in(const struct measurement *measurement,
 /* Does an expectation on that metric cover what happened in that disturbance? An expectation of the
    run covers everything, one of a fault only the disturbance of that fault. */
 bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_t disturbance);
+bool verdict_is_upper_bound_on(const struct review *review, const struct expectation *bound,
+                               uint32_t disturbance);
 /* Are there streams, and would a bound tell what became of them? Then they have met a fault that
    came between two requests. */
 bool verdict_are_streams_judged(const struct scenario *scenario);

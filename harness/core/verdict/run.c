@@ -240,6 +240,17 @@ static bool was_swallowed(const struct measurement *measurement, uint32_t fault)
     return false;
 }
 
+static bool has_only_started(const struct review *review, uint32_t fault)
+{
+    for (size_t i = 0; i < review->measurement->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[i];
+        if (record->fault == fault) {
+            return review->scenario->faults[fault].kind == FAULT_RESTART && !record->opens;
+        }
+    }
+    return false;
+}
+
 /* What a figure of the run needs, where that is easily overlooked. */
 static const char *need_text(enum metric metric)
 {
@@ -286,10 +297,17 @@ static const char *not_measured_text(const struct review *review,
             expectation->name);
     }
     if (was_swallowed(review->measurement, expectation->fault)) {
+        return arena_printf(
+            review->arena,
+            "'%s' was not measured: no node was left that could answer; spare one, "
+            "or bring one back ('for') and bound 'outage' in the 'expect' at the top",
+            expectation->name);
+    }
+    if (expectation->fault != FAULT_NONE && has_only_started(review, expectation->fault)) {
         return arena_printf(review->arena,
-                            "'%s' was not measured: no node was left that could answer; spare one, "
-                            "or bring one back ('for') and bound the 'outage' of the run",
-                            expectation->name);
+                            "'%s' was not measured: '%s' starts a node that is down, which "
+                            "disturbs nobody; move the bound to the fault that ended it",
+                            expectation->name, review->scenario->faults[expectation->fault].id);
     }
     const char *fault = expectation->fault == FAULT_NONE
                             ? "no fault"

@@ -50,14 +50,15 @@ def given_up(scene: Scene, disturbance: Disturbance, nodes: set[int], onset: int
 
 
 def detection(scene: Scene, disturbance: Disturbance) -> int | None:
-    """Of faults that joined each has to be noticed, if callers tried a node that it left unable."""
+    """Of faults that joined each has to be noticed, if a request went badly at its nodes."""
     found = [given_up(scene, disturbance, disturbance.targets, disturbance.onset)]
     if disturbance.kind == "fault" and len(disturbance.faults) > 1 and len(disturbance.targets) > 1:
-        attempts = [a for r in scene.requests for a in r.attempts if a.purpose == "request"]
+        attempts = [a for r in scene.requests for a in r.attempts if a.purpose == "request"
+                    and (a.outcome != "answer" or a.status >= 500 or a.end - a.start > scene.run.slow)]
         found += [given_up(scene, disturbance, set(fault.targets), fault.onset)
                   for fault in disturbance.faults
-                  if fault.disables() and any(a.node in fault.targets and a.end >= fault.onset
-                                              and a.start < fault.cleared for a in attempts)]
+                  if any(a.node in fault.targets and a.end >= fault.onset
+                         and a.start < fault.cleared for a in attempts)]
     known = [time for time in found if time is not None]
     return max(known) if len(known) == len(found) else None
 
@@ -88,8 +89,9 @@ def returns(disturbance: Disturbance, states: States) -> Iterable[tuple[int, int
                 yield node, able
 
 
-def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int) -> int:
-    """The first of these successes (end, start), but for trials of the first node that nothing follows."""
+def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int) -> int | None:
+    """The first of these successes (end, start), but for trials of the first node that nothing follows.
+    None if the run ended too soon after trials to tell."""
     is_preferred = node == 0 and scene.run.scenario["order"] == "primary-first"
     trials = {time for r in scene.successes for a in r.attempts
               if is_preferred and a.number == r.answer and a.purpose == "trial"
@@ -101,6 +103,9 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
             break
         if min(following, limit) - end > max(S, load.span(scene.run.scenario, end, 10)):
             first = following
+    else:
+        if first <= limit == scene.run.traffic_end:
+            return None
     return first
 
 
@@ -115,6 +120,8 @@ def failback(scene: Scene, disturbance: Disturbance, states: States,
                                                if effect.node == node and effect.start > able])
         success = comeback(scene, node, sorted((end, start) for server, start, end in successes
                                                if server == node and start >= able < end), limit)
+        if success is None:
+            continue
         if success <= limit:
             found.append(success - able)
         elif limit - able >= S:

@@ -25,6 +25,7 @@
 
 enum {
     NEVER_SERVED_FROM = 4, /* fewer answers may all be honest 404s */
+    HOLLOW_FROM = 10,
     NAMES_MAX = 3,
 };
 
@@ -403,6 +404,25 @@ static void add_unserved(struct answer_survey *survey, uint16_t mix)
     };
 }
 
+/* Nobody knows whether a list is meant to be empty that was not asked for before the fault. */
+static void add_if_hollow_without_past(struct answer_survey *survey, uint16_t mix)
+{
+    const struct entry_answers *entry = &survey->entries[mix];
+
+    if (entry->before == 0 && entry->kind_count == 1 && entry->ends.count >= HOLLOW_FROM &&
+        entry->is_told && entry->kinds[0].is_hollow && entry->kinds[0].status == 200 &&
+        survey->m->scenario->traffic.requests[mix].method == METHOD_GET &&
+        survey->m->scenario->traffic.requests[mix].role == REGISTER_NO_ROLE) {
+        survey->changes[survey->change_count++] =
+            (struct answer_change){.mix = mix,
+                                   .status = 200,
+                                   .usual_status = 200,
+                                   .count = entry->ends.count,
+                                   .answers = entry->ends.count,
+                                   .has_no_past = true};
+    }
+}
+
 void measure_answers_compare(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -433,6 +453,7 @@ void measure_answers_compare(struct measure_state *m)
             compare_entry(&survey, (uint16_t)mix);
             compare_nodes(&survey, (uint16_t)mix);
         }
+        add_if_hollow_without_past(&survey, (uint16_t)mix);
     }
     for (size_t all = mixes; mixes > 1 && all <= mixes + 1 && survey.change_count == 0; all++) {
         if (was_ever_served(&survey.entries[all])) {

@@ -63,6 +63,14 @@ bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_
     return false;
 }
 
+bool verdict_is_upper_bound_on(const struct review *review, const struct expectation *bound,
+                               uint32_t disturbance)
+{
+    return verdict_is_upper_bound(bound) &&
+           (bound->fault == FAULT_NONE ||
+            verdict_disturbance_has_fault(review->measurement, disturbance, bound->fault));
+}
+
 static bool is_any_bounded(const struct review *review, const enum metric *metrics, size_t count,
                            uint32_t disturbance)
 {

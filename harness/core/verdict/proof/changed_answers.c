@@ -92,6 +92,12 @@ static const char *change_text(const struct review *review, const struct answer_
             ? ""
             : arena_printf(review->arena, " and %zu other requests", change->others);
 
+    if (change->has_no_past) {
+        return arena_printf(review->arena,
+                            "all %llu answers to '%s' were empty, and none had come before the "
+                            "first fault; lengthen 'warmup', or %s",
+                            (unsigned long long)change->count, name, remedy_for(review, change));
+    }
     if (change->usual == NULL) {
         return arena_printf(
             review->arena,

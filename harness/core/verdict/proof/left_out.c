@@ -35,9 +35,7 @@ static const struct expectation *missed_bound(const struct review *review, uint3
             (is_relapse ? verdict_forbids_relapses(review, bound, disturbance) ||
                               (bound->metric == METRIC_RELAPSES && bound->limit == 0)
                         : bound->metric == METRIC_SWITCHOVER && callers.longest > bound->limit);
-        if (is_missed && verdict_is_upper_bound(bound) &&
-            (bound->fault == FAULT_NONE ||
-             verdict_disturbance_has_fault(review->measurement, disturbance, bound->fault))) {
+        if (is_missed && verdict_is_upper_bound_on(review, bound, disturbance)) {
             return bound;
         }
     }
@@ -180,6 +178,13 @@ const char *verdict_left_out(const struct review *review)
 {
     const char *text = other_fault_text(review);
 
+    if (text == NULL && review->measurement->warmup_harmed >= CALLERS_MIN) {
+        text =
+            arena_printf(review->arena,
+                         "the first fault met %llu requests of the warm-up, which failed or were "
+                         "repeated and are in no figure; let it come later, or say 'warmup: 0s'",
+                         (unsigned long long)review->measurement->warmup_harmed);
+    }
     text = text != NULL ? text : impatient_text(review);
     return text != NULL ? text : greeting_text(review);
 }

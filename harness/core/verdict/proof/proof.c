@@ -166,6 +166,23 @@ static const char *needless_order_text(const struct review *review)
                : NULL;
 }
 
+/* Was the client only told to forget failures that it never had? Returns NULL if that is not so. */
+static const char *needless_reset_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    bool is_needless = measurement->fault_count > 0 && review->scenario->expectation_count > 0 &&
+                       measurement->alert_count == 0 &&
+                       scenario_client_is_seen(&review->scenario->client);
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        is_needless &=
+            review->scenario->faults[measurement->faults[i].fault].kind == FAULT_RESET_FAILED;
+    }
+    return is_needless ? "no node had failed when 'reset_failed' came, and nothing else was done; "
+                         "put a fault before it"
+                       : NULL;
+}
+
 /* Does the scenario only count what its traffic does not have? Returns NULL if it asks for more. */
 static const char *unmissable_text(const struct review *review)
 {
@@ -215,10 +232,12 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         verdict_find_wrong_answers(review) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, unmoved_text(review)) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_order_text(review)) ||
+        add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_reset_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_unended_wait(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unverified_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||
         add_if_any(review, REASON_UNBOUNDED_HARM, verdict_hidden_harm(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_borrowed_figure(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unmissable_text(review))) {
         return true;
