@@ -130,16 +130,17 @@ static void request_arrived(struct engine *engine, const struct world_event *see
         seen->arrived.request == REQUEST_NONE && seen->arrived.form != REQUEST_FORM_UNKNOWN;
     enum event_kind kind = is_unnumbered ? EVENT_UNNUMBERED : EVENT_ARRIVED;
 
-    if (seen->arrived.is_rejected) {
-        kind = EVENT_REJECTED;
+    if (seen->arrived.status != 0) {
+        kind = EVENT_REPLIED;
     } else if (seen->arrived.request != REQUEST_NONE) {
         engine->serving = seen->node;
     }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = seen->node,
-                                         .kind = kind,
+                                         .kind = (uint8_t)kind,
                                          .arrived = {.request = seen->arrived.request,
-                                                     .form = seen->arrived.form}});
+                                                     .form = seen->arrived.form,
+                                                     .status = seen->arrived.status}});
 }
 
 static void handshake_failed(struct engine *engine, const struct world_event *seen)

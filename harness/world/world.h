@@ -144,7 +144,7 @@ struct world_event {
         struct {
             uint32_t request; /* REQUEST_NONE: none so far, but the node is watched */
             uint32_t form;    /* if it is known without a request: a write came without a number */
-            bool is_rejected; /* it came before, and now the node answers it with a 5xx */
+            uint16_t status;  /* if not 0: it came before, and now the node answers it so */
         } arrived;
         struct {
             nanos end; /* at: when it was asked */

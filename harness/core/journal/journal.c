@@ -54,7 +54,7 @@ static const char *const event_kind_words[EVENT_KINDS] = {
     [EVENT_VERIFIED] = "verified",
     [EVENT_REGISTER] = "register",
     [EVENT_ARRIVED] = "arrived",
-    [EVENT_REJECTED] = "rejected",
+    [EVENT_REPLIED] = "replied",
     [EVENT_UNNUMBERED] = "unnumbered",
     [EVENT_ASKED] = "asked",
 };

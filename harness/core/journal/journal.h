@@ -203,7 +203,7 @@ enum event_kind {
     EVENT_VERIFIED,   /* an acknowledged write was looked for after the run */
     EVENT_REGISTER,   /* a value was written or read */
     EVENT_ARRIVED,    /* a relay saw a caller's request on its way to a node that keeps no log */
-    EVENT_REJECTED,   /* such a node was seen to answer it with a 5xx; as `arrived` */
+    EVENT_REPLIED,    /* such a node was seen to begin its answer; as `arrived` */
     EVENT_UNNUMBERED, /* a write reached a node without the number of a request; as `arrived` */
     EVENT_ASKED, /* the harness itself asked a node that was told to end, or started again; at =
                     start */
@@ -369,6 +369,7 @@ struct event {
         struct {
             uint32_t request; /* REQUEST_NONE: none so far, but the node is watched */
             uint32_t form;    /* see base/request_form.h */
+            uint16_t status;  /* of EVENT_REPLIED */
         } arrived;
         struct {
             nanos end;

@@ -164,14 +164,20 @@ static struct counts count_all(const struct measure_state *m)
     return counts;
 }
 
-/* Did a built-in client send the request twice? A node that turned it away has not executed it. */
+/* A node that answers so has not executed the request. */
+static bool is_turned_away(uint16_t status)
+{
+    return status == 503 || status == 307 || status == 308 || status / 100 == 4;
+}
+
+/* Did a built-in client send the request twice? */
 static bool was_attempted_twice(const struct measure_state *m, size_t record)
 {
     unsigned count = 0;
 
     for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
         const struct attempt *attempt = &m->attempts[id];
-        count += attempt->sent && attempt->status != 503 && attempt->status / 100 != 4;
+        count += attempt->sent && !is_turned_away(attempt->status);
     }
     return count > 1;
 }
@@ -189,12 +195,29 @@ static uint64_t count_attempted_twice(const struct measure_state *m)
     return count;
 }
 
+/* By request: how often was a node seen to turn it away? */
+static uint8_t *count_turned_away(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    uint8_t *counts = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        if (event->arrived.request < m->request_ids && is_turned_away(event->arrived.status) &&
+            counts[event->arrived.request] < UINT8_MAX) {
+            counts[event->arrived.request]++;
+        }
+    }
+    return counts;
+}
+
 /* The same by what came to the nodes. A second time to the same node counts unless that was usual
    before the first fault, as it is where a node asks for a password first. */
 static uint64_t count_arrived_twice(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
+    uint8_t *turned_away = count_turned_away(m);
     bool is_usual = false;
     uint64_t count = 0;
 
@@ -203,6 +226,10 @@ static uint64_t count_arrived_twice(const struct measure_state *m)
         uint16_t place = (uint16_t)(arrived->events[i]->node + 1);
         if (request >= m->request_ids || m->record_of[request] == RECORD_NONE ||
             entry_of(m, &m->ret->requests[m->record_of[request]])->idempotent) {
+            continue;
+        }
+        if (turned_away[request] > 0) {
+            turned_away[request]--;
             continue;
         }
         is_usual |= places[request] == place && arrived->events[i]->at < m->ret->first_fault;

@@ -427,6 +427,12 @@ static void add_arrived(struct text *line, const struct event *event)
     add_form(line, event->arrived.form);
 }
 
+static void add_replied(struct text *line, const struct event *event)
+{
+    add_number(line, "request", event->arrived.request);
+    add_number(line, "status", event->arrived.status);
+}
+
 static void add_asked(struct text *line, const struct event *event)
 {
     add_time(line, "end", event->asked.end);
@@ -470,7 +476,7 @@ static void (*const members[EVENT_KINDS])(struct text *line, const struct event 
     [EVENT_REGISTER] = add_registered,
     [EVENT_ARRIVED] = add_arrived,
     [EVENT_UNNUMBERED] = add_arrived,
-    [EVENT_REJECTED] = add_arrived,
+    [EVENT_REPLIED] = add_replied,
     [EVENT_ASKED] = add_asked,
 };
 

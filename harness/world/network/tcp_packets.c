@@ -80,11 +80,11 @@ static void add_ports(struct filter *filter, uint32_t field, const uint16_t *por
     }
 }
 
-static void add_is_rejection(struct filter *filter)
+static void add_is_answer(struct filter *filter)
 {
     add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 1));
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, STATUS_AT));
-    demand(filter, '5');
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_IND, 0));
+    demand(filter, 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P');
 }
 
 int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena *arena)
@@ -95,7 +95,7 @@ int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena
     add_kind_of_packet(&filter);
     add_is_full(&filter);
     add_ports(&filter, offsetof(struct tcphdr, dest), ports, count);
-    add_is_rejection(&filter);
+    add_is_answer(&filter);
     add_ports(&filter, offsetof(struct tcphdr, source), ports, count);
     add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
     const struct sock_fprog program = {.len = filter.count, .filter = filter.steps};
@@ -125,7 +125,18 @@ struct ip_head tcp_packets_read_ip(const unsigned char *packet, size_t size)
         .ttl = v6.ip6_hlim};
 }
 
-bool tcp_packets_is_rejection(const char *bytes, size_t size)
+uint16_t tcp_packets_status(const char *bytes, size_t size)
 {
-    return size > STATUS_AT && memcmp(bytes, "HTTP/1.", 7) == 0 && bytes[STATUS_AT] == '5';
+    uint16_t status = 0;
+
+    if (size < STATUS_AT + 3 || memcmp(bytes, "HTTP/1.", 7) != 0) {
+        return 0;
+    }
+    for (size_t i = STATUS_AT; i < STATUS_AT + 3; i++) {
+        if (bytes[i] < '0' || bytes[i] > '9') {
+            return 0;
+        }
+        status = (uint16_t)(status * 10 + bytes[i] - '0');
+    }
+    return status;
 }

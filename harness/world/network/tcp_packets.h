@@ -1,11 +1,10 @@
-/* Picks the packets of TCP that carry data to certain ports, or an answer with a 5xx from them, out
- * of all that a packet socket sees over IPv4 and IPv6, and reads where they go. */
+/* Picks the packets of TCP that carry data to certain ports, or the head of an answer from them,
+ * out of all that a packet socket sees over IPv4 and IPv6, and reads where they go. */
 #ifndef BASCULE_WORLD_NETWORK_TCP_PACKETS_H
 #define BASCULE_WORLD_NETWORK_TCP_PACKETS_H
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -22,7 +21,7 @@ struct ip_head {
 };
 
 struct ip_head tcp_packets_read_ip(const unsigned char *packet, size_t size);
-/* Does the data of a packet begin an answer with a 5xx? */
-bool tcp_packets_is_rejection(const char *bytes, size_t size);
+/* Returns the status of the answer that the data of a packet begin; 0 if they begin none. */
+uint16_t tcp_packets_status(const char *bytes, size_t size);
 
 #endif

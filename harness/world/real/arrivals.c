@@ -6,8 +6,9 @@
                                      `- copy -> filter: TCP with data, to a watched port
                                                 -> "X-Request-Id: 0-17" -> ARRIVED, request 17
 
-   The header may be cut by the end of a packet. Then the state of the search is kept under the
-   connection and the sequence number of its next byte, and the packet with that number goes on:
+   The head of the next answer over that connection tells what the node said to it. The header may
+   be cut by the end of a packet. Then the state of the search is kept under the connection and the
+   sequence number of its next byte, and the packet with that number goes on:
 
        packet 1, bytes 100 to 179   "... X-Reque"         kept for byte 180
        packet 2, bytes 180 to 240   "st-Id: 0-17 ..."     found: request 17
@@ -64,7 +65,13 @@ struct cut_line {
 struct recent_arrival {
     struct packet_flow flow;
     uint32_t request;
-    bool is_last; /* no other request has come over that connection since */
+};
+
+/* The request that is still to be answered over a connection. */
+struct open_request {
+    uint32_t request;
+    uint16_t node;
+    bool is_open;
 };
 
 /* Room for one packet and its time. */
@@ -80,8 +87,8 @@ struct arrival_reader {
     struct cut_line cut_lines[CUT_LINES_MAX];
     size_t next_cut;
     struct recent_arrival recent[RECENT_MAX]; /* by request */
-    uint16_t recent_of_port[UINT16_MAX + 1]; /* by a client's port: the place of its last request */
-    uint32_t *hidden;                        /* by node: so many faults hide it */
+    struct open_request open[UINT16_MAX + 1]; /* by the client's port, mixed with the node */
+    uint32_t *hidden;                         /* by node: so many faults hide it */
     nanos began;
     uint64_t packets;    /* to all nodes ... */
     bool any_number;     /* ... and did any of them bring the number of a request? */
@@ -202,6 +209,13 @@ static bool is_like_traffic(const struct scenario *scenario, const char *bytes, 
     return false;
 }
 
+/* One port of a client may be connected to several nodes at once. */
+static struct open_request *open_request_of(struct arrival_reader *arrivals,
+                                            const struct packet_flow *flow)
+{
+    return &arrivals->open[(uint16_t)(flow->port + flow->node * 4099U)];
+}
+
 /* Is it only the other header of a request that has arrived, or a packet that TCP sends again? If
    not, it is noted. */
 static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow flow, size_t size,
@@ -215,8 +229,9 @@ static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow 
         return true;
     }
     flow.sequence += (uint32_t)size;
-    *recent = (struct recent_arrival){.flow = flow, .request = request, .is_last = true};
-    arrivals->recent_of_port[flow.port] = request % RECENT_MAX;
+    *recent = (struct recent_arrival){.flow = flow, .request = request};
+    *open_request_of(arrivals, &flow) =
+        (struct open_request){.request = request, .node = flow.node, .is_open = true};
     return false;
 }
 
@@ -231,19 +246,22 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     bool is_nameless = !is_ours && is_like_traffic(arrivals->settings.scenario, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
     uint32_t form = request_form_of_head(bytes, size);
-    struct recent_arrival *before = &arrivals->recent[arrivals->recent_of_port[flow.port]];
-    before->is_last &= form == REQUEST_FORM_UNKNOWN || !same_connection(&before->flow, &flow);
     arrivals->packets++;
     arrivals->called[flow.node] |= !is_ours;
     arrivals->nameless[flow.node] += is_nameless;
+    bool has_number = false;
+    bool begins_request = form != REQUEST_FORM_UNKNOWN;
     while (request_id_next(&search, &bytes, end, &run, &request)) {
         if (run == arrivals->settings.run) {
-            arrivals->any_number = true;
+            arrivals->any_number = has_number = true;
             if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
                 tell(arrivals, flow.node, request, form, at);
             }
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
         }
+    }
+    if (begins_request && !has_number) {
+        open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
     if (is_nameless && !is_read && form != REQUEST_FORM_UNKNOWN &&
         arrivals->unnumbered++ < UNNUMBERED_MAX) {
@@ -253,20 +271,19 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     keep_search(arrivals, &flow, &search);
 }
 
-/* An answer is to the last request of its connection, which may be none of a caller. */
-static void read_rejection(struct arrival_reader *arrivals, const struct packet_flow *flow,
-                           nanos at)
+static void read_reply(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                       uint16_t status, nanos at)
 {
-    struct recent_arrival *recent = &arrivals->recent[arrivals->recent_of_port[flow->port]];
+    struct open_request *open = open_request_of(arrivals, flow);
 
-    if (same_connection(&recent->flow, flow) && recent->is_last) {
-        recent->is_last = false;
+    if (open->is_open && open->node == flow->node && status >= 200) {
+        open->is_open = false;
         arrivals->settings.report(
             arrivals->settings.context,
             &(struct world_event){.at = at,
                                   .kind = WORLD_EVENT_ARRIVED,
                                   .node = flow->node,
-                                  .arrived = {.request = recent->request, .is_rejected = true}});
+                                  .arrived = {.request = open->request, .status = status}});
     }
 }
 
@@ -280,13 +297,12 @@ static void read_packet(struct arrival_reader *arrivals, const unsigned char *pa
     }
     memcpy(&tcp, packet + ip.bytes, sizeof tcp);
     size_t head = ip.bytes + tcp.doff * (size_t)4;
-    if (size > head && tcp_packets_is_rejection((const char *)packet + head, size - head)) {
-        read_rejection(
-            arrivals,
-            &(struct packet_flow){.address = ip.destination,
-                                  .port = tcp.dest,
-                                  .node = node_at(arrivals, ip.source, ntohs(tcp.source))},
-            at);
+    uint16_t status =
+        size > head ? tcp_packets_status((const char *)packet + head, size - head) : 0;
+    if (status != 0) {
+        const struct packet_flow back = {.port = tcp.dest,
+                                         .node = node_at(arrivals, ip.source, ntohs(tcp.source))};
+        read_reply(arrivals, &back, status, at);
         return;
     }
     uint16_t node = node_at(arrivals, ip.destination, ntohs(tcp.dest));

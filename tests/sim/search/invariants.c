@@ -240,7 +240,7 @@ static void dispatch(struct invariants *invariants, const struct event *event)
     case EVENT_OPERATION:
     case EVENT_HANDSHAKE_FAILED:
     case EVENT_UNNUMBERED:
-    case EVENT_REJECTED:
+    case EVENT_REPLIED:
     case EVENT_ARRIVED: /* only real nodes are watched and asked so */
     case EVENT_ASKED:
     case EVENT_KINDS:

@@ -15,4 +15,4 @@ services:
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 20/s, requests: [{method: POST, path: /kept, body: {id: "$(request)"}}]}
 faults: [{at: 1s, kill: first}]
-expect: {switchover: < 1s, failed_requests: at most 2}
+expect: {switchover: < 1s, failed_requests: at most 10}

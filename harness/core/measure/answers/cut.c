@@ -212,6 +212,8 @@ static enum service judge_ending(struct search *search, const struct event *end,
         search->until[cut->kind][cut->node] =
             nanos_max(search->until[cut->kind][cut->node], cut->to);
     }
+    /* A node whose service is silent may leave a part out on purpose, so only its own silence
+     * counts. */
     nanos unsure = server == NODE_NONE ? latest(search->until[CUT_MAY_BE], 0, nodes)
                                        : search->until[CUT_MAY_BE][server];
     for (size_t kind = 0; kind < CUT_KINDS; kind++) {
@@ -220,7 +222,7 @@ static enum service judge_ending(struct search *search, const struct event *end,
             continue;
         }
         if ((server != NODE_NONE && until[server] >= start) ||
-            ((is_short || m->scenario->client.profile == PROFILE_DIRECT) &&
+            (kind == CUT_SURE && (is_short || m->scenario->client.profile == PROFILE_DIRECT) &&
              latest(until, nodes, m->scenario->process_count) >= start)) {
             return SERVICE_FAILED;
         }

@@ -45,7 +45,8 @@ const char *measure_presence_arrivals_twin(const struct arrival_presence *arriva
 /* By node: is it told which requests reach it? */
 const bool *measure_presence_find_watched(const struct measure_state *m);
 /* By request: did it reach a node that could answer? NULL: nobody can tell.
-   With minds_answers a node does not count whose answer was a 5xx, or was still held back. */
+   With minds_answers a node does not count that gave no answer in time, or an error, or whose
+   answer a fault was still holding back. */
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers);
 /* Were callers answered in the disturbance, though none of their requests reached a node? */
 bool measure_presence_is_unreached(const struct measure_state *m, const bool *reached,

@@ -64,8 +64,17 @@ static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t 
     return is_too_soon;
 }
 
+/* Can the caller have had its answer from what the node was seen to say? */
+static bool may_be_passed_on(const struct measure_state *m, const struct event *replied)
+{
+    uint32_t record = m->record_of[replied->arrived.request];
+
+    return replied->arrived.status < 400 ||
+           (record != RECORD_NONE && m->ret->requests[record].status == replied->arrived.status);
+}
+
 static void mark_arrivals(const struct measure_state *m, const struct event_list *list,
-                          const nanos *ends, bool minds_answers, int *ret)
+                          const nanos *ends, bool minds_answers, bool *ret)
 {
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
@@ -73,8 +82,26 @@ static void mark_arrivals(const struct measure_state *m, const struct event_list
         if (request < m->request_ids && event->at <= ends[request] &&
             !was_in_vain(m, event->node, event->at, ends[request]) &&
             !(minds_answers && was_too_soon(m, event->node, request))) {
-            ret[request]++;
+            ret[request] = true;
         }
+    }
+}
+
+/* Where the answers of nodes are seen, it is not enough that a request came to one. */
+static void keep_replied(const struct measure_state *m, const nanos *ends, bool *reached)
+{
+    const struct event_list *list = &m->events[EVENT_REPLIED];
+    bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        uint32_t request = event->arrived.request;
+        if (request < m->request_ids && event->at <= ends[request] && may_be_passed_on(m, event)) {
+            was_replied[request] = true;
+        }
+    }
+    for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
+        reached[i] &= was_replied[i];
     }
 }
 
@@ -82,7 +109,6 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
 {
     const bool *watched = measure_presence_find_watched(m);
     bool *reached = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-    int *chances = ARENA_ARRAY(m->scratch, int, m->request_ids + 1);
     nanos *ends = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
 
     for (size_t node = 0; node < m->scenario->node_count; node++) {
@@ -93,17 +119,11 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     for (size_t i = 0; i < m->ret->request_count; i++) {
         ends[m->ret->requests[i].request] = m->ret->requests[i].ended;
     }
-    mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_answers, chances);
-    mark_arrivals(m, &m->events[EVENT_ARRIVED], ends, minds_answers, chances);
-    for (size_t i = 0; minds_answers && i < m->events[EVENT_REJECTED].count; i++) {
-        uint32_t request = m->events[EVENT_REJECTED].events[i]->arrived.request;
-        if (request < m->request_ids && m->record_of[request] != RECORD_NONE) {
-            chances[request] -= m->ret->requests[m->record_of[request]].status < 500;
-        }
+    mark_arrivals(m, &m->events[EVENT_ARRIVED], ends, minds_answers, reached);
+    if (minds_answers) {
+        keep_replied(m, ends, reached);
     }
-    for (size_t i = 0; i < m->request_ids; i++) {
-        reached[i] = chances[i] > 0;
-    }
+    mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_answers, reached);
     return reached;
 }
 
