@@ -8,7 +8,8 @@ import { oneLine } from './tell.mjs';
  * @property {string} [step] what the person is still trying to do
  * @property {unknown} [thrown] by the task
  * @property {number} [returnedAt] when the task returned
- * @property {string} [error] the text of what `not` names, or of an alert()
+ * @property {string} [error] the text of what `not` names, or of a dialog
+ * @property {number} [dialogUntil] when that dialog counts as closed
  * @property {string} [content] of what is looked for
  * @property {number} [changedAt] when that appeared or changed
  * @property {number} changes how often it did

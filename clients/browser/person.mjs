@@ -9,6 +9,7 @@ import { now, tell, within } from './tell.mjs';
 const GLANCE = 150; // between two looks
 const LONG_GLANCE = 500; // once the flaw is known, so that looking does not starve the browser
 const RETRY = 1000; // between two clicks at an error
+const DIALOG_STAYS = 1000;
 const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
 const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is as bad as so much more of waiting
 
@@ -132,22 +133,26 @@ export class Person {
             sight.content = content;
         }
         sight.error = not === undefined ? undefined : (await read(findText(page, not))).content;
-        sight.error ??= this.#takeAlert();
+        sight.error ??= this.#findErrorDialog();
         sight.whole = isOverdue ? await overview(page) : undefined;
         const data = network.data.filter(({ at }) => at > sight.since);
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0) {
             return undefined;
         }
-        const clearedAt = hadError ? (await read(page.locator('html'))).at : 0;
+        const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
         return { at: Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data)), node: data.at(-1)?.node };
     }
 
-    /** An `alert()` is an error if it says what `not` names, or if the page shows none when all is well. */
-    #takeAlert() {
-        const { not } = this.options;
-        const alerts = this.tab.alerts.splice(0);
-        this.#alertsWhenWell ||= this.#isRehearsing && alerts.length > 0;
-        return alerts.find((text) => !this.#alertsWhenWell || (not && text.toLowerCase().includes(not.toLowerCase())));
+    /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is
+     * well. Playwright closes it at once, where a person would need a moment. */
+    #findErrorDialog() {
+        const not = this.options.not?.toLowerCase();
+        const dialogs = this.tab.dialogs.filter(({ at }) => at > now() - DIALOG_STAYS);
+        this.#alertsWhenWell ||= this.#isRehearsing && dialogs.some(({ isAlert }) => isAlert);
+        const found = dialogs.reverse().find(({ text, isAlert }) =>
+            (isAlert && !this.#alertsWhenWell) || (not && text.toLowerCase().includes(not)));
+        this.#sight.dialogUntil = found ? found.at + DIALOG_STAYS : this.#sight.dialogUntil;
+        return found?.text;
     }
 
     /** @param {number} limit @param {boolean} isOverdue */

@@ -22,7 +22,7 @@ export class Tab {
     /** @type {import('playwright-core').CDPSession} */ #session = /** @type {any} */ (undefined);
     /** @type {import('playwright-core').Cookie[]} */ #cookies = [];
     /** @type {Promise<unknown>} */ #picture = Promise.resolve();
-    /** @type {string[]} What the page has said by alert(). Playwright closes it, unless the task does. */ alerts = [];
+    /** @type {{ text: string, isAlert: boolean, at: number }[]} */ dialogs = [];
     #notes = { second: 0, count: 0 };
 
     /** @param {import('playwright-core').Browser} browser @param {number} number
@@ -73,11 +73,8 @@ export class Tab {
             }
         });
         this.#session = await this.context.newCDPSession(this.page);
-        this.#session.on('Page.javascriptDialogOpening', ({ type, message }) => {
-            if (type === 'alert') {
-                this.alerts.push(message);
-            }
-        });
+        this.#session.on('Page.javascriptDialogOpening', ({ type, message }) =>
+            this.dialogs.push({ text: message, isAlert: type === 'alert', at: now() }));
         await this.#session.send('Page.enable');
         await this.network.listen(this.#session);
     }
@@ -91,7 +88,7 @@ export class Tab {
             await this.#replacePage();
         }
         this.network.forget();
-        this.alerts = [];
+        this.dialogs = [];
         await this.#session.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: STORES });
         await this.context.clearCookies();
         await this.context.addCookies(this.#cookies);

@@ -204,6 +204,7 @@ YAML
 
 @test "page: an alert() is an error" {
     sly alert kill
+    report "$result" '.runs[-1].metrics.page_well < 0.9'
 }
 
 @test "page: a task lasts until its last data, also if nothing changes then" {

@@ -116,6 +116,18 @@ static const char *waiting_text(const struct review *review)
                         verdict_nanos_text(review->arena, bound));
 }
 
+static bool is_open_wait_beyond_bound(const struct review *review)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if ((bound->metric == METRIC_PAGE_WAIT || bound->metric == METRIC_WORST_LATENCY) &&
+            verdict_is_upper_bound(bound) && review->measurement->page.open_wait > bound->limit) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool verdict_page_find_hollow(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -142,6 +154,13 @@ bool verdict_page_find_hollow(const struct review *review)
                     "that; if it is allowed, add to expect: 'page_well: at least %lld%%'",
                     (long long)(measurement->metrics[METRIC_PAGE_WELL].value * 90 / RATIO_ONE)));
         }
+    }
+    if (is_open_wait_beyond_bound(review)) {
+        add_once(review, REASON_NOT_MEASURED,
+                 arena_printf(review->arena,
+                              "people had waited for %s when the run ended, and nobody knows for "
+                              "how much longer; a longer 'duration' tells",
+                              verdict_nanos_text(review->arena, measurement->page.open_wait)));
     }
     if (measurement->met_nobody) {
         add_once(review, REASON_FAULT_UNCONFIRMED,

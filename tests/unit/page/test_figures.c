@@ -119,6 +119,17 @@ TEST(a_wait_that_the_end_cuts_off_is_no_pass)
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
 
+TEST(nor_is_one_that_is_beyond_its_bound_and_not_yet_overdue)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, BACKUP_1);
+    sign(builder.scenario.duration - 400 * MS, PAGE_BEGAN);
+    assert_verdict(METRIC_PAGE_WAIT, 450 * MS, VERDICT_PASS, REASONS);
+    assert_verdict(METRIC_PAGE_WAIT, 300 * MS, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();

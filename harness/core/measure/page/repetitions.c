@@ -145,6 +145,8 @@ static void add_repetition(struct measure_state *m, size_t began)
     bool is_harmed = record->failed || repetition->unwell_from != NANOS_NEVER;
     bool is_done = record->outcome == OUTCOME_ANSWER;
     if (walk.now == due || (!is_done && !is_harmed)) {
+        ret->page.open_wait =
+            nanos_max(ret->page.open_wait, light_time(m, (struct interval){due, walk.now}));
         return; /* it was over in the warm-up, or had hardly begun at the end */
     }
     record->ended = walk.now;
