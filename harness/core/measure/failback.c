@@ -84,7 +84,8 @@ static nanos success_since(const struct measure_state *m, uint16_t node, nanos a
     return first;
 }
 
-/* Has the node served nothing but trials since then? The run ended too soon to see what follows. */
+/* Has the node served nothing but trials since then? The next fault, or the end, came too soon to
+ * tell. */
 static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos success)
 {
     size_t count = m->success_counts[node];
@@ -103,7 +104,7 @@ static struct figure failback_on(const struct measure_state *m, uint16_t node, n
     nanos success = success_since(m, node, able, limit);
 
     if (success <= limit) {
-        bool is_open = limit == m->ret->traffic_end && ends_with_trial(m, node, success);
+        bool is_open = ends_with_trial(m, node, success);
         return is_open ? (struct figure){.state = FIGURE_ABSENT} : figure_of(success - able);
     }
     return (struct figure){.state = limit - able >= QUIET_NS ? FIGURE_UNRECOVERED : FIGURE_ABSENT};

@@ -31,6 +31,30 @@ static bool is_swallowed_unasked(const struct run_result *run, const struct faul
            scenario_has_node(run->scenario, NODE_COMMAND);
 }
 
+/* Of two faults of one kind on a node only the later one acts. */
+static bool was_replaced(const struct run_result *run, const struct fault_record *record)
+{
+    const struct measurement *measurement = &run->measurement;
+    const struct fault *fault = &run->scenario->faults[record->fault];
+
+    for (const struct fault_record *later = record + 1;
+         later < measurement->faults + measurement->fault_count; later++) {
+        const struct fault *other = &run->scenario->faults[later->fault];
+        bool is_alike = other->kind == fault->kind && later->applied < record->cleared &&
+                        other->parameters.path == NULL &&
+                        (fault_kind_class(fault->kind) == FAULT_CLASS_ANSWER ||
+                         fault_kind_class(fault->kind) == FAULT_CLASS_WIRE);
+        for (size_t i = 0; is_alike && i < later->target_count; i++) {
+            for (size_t k = 0; k < record->target_count; k++) {
+                if (later->targets[i] == record->targets[k]) {
+                    return true;
+                }
+            }
+        }
+    }
+    return false;
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -54,6 +78,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (is_swallowed_unasked(run, record)) {
         what = "left no node that had answered right, so its switchover is not judged; if a "
                "standby was there to take over, bound 'outage'";
+    } else if (was_replaced(run, record)) {
+        what = "gave way to a later one of its kind on the same node: the two do not add up";
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other";
     } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&

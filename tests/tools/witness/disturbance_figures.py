@@ -91,7 +91,7 @@ def returns(disturbance: Disturbance, states: States) -> Iterable[tuple[int, int
 
 def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int) -> int | None:
     """The first of these successes (end, start), but for trials of the first node that nothing follows.
-    None if the run ended too soon after trials to tell."""
+    None if nothing but trials ever came, and the limit too soon after them to tell."""
     is_preferred = node == 0 and scene.run.scenario["order"] == "primary-first"
     trials = {time for r in scene.successes for a in r.attempts
               if is_preferred and a.number == r.answer and a.purpose == "trial"
@@ -104,7 +104,7 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
         if min(following, limit) - end > max(S, load.span(scene.run.scenario, end, 10)):
             first = following
     else:
-        if first <= limit == scene.run.traffic_end:
+        if first <= limit:
             return None
     return first
 

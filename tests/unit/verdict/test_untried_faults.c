@@ -85,3 +85,18 @@ TEST(note_of_a_partition_without_packets)
     fixture.faults[0].kind = FAULT_PARTITION;
     check_note("stopped no packet");
 }
+
+TEST(note_of_a_fault_that_a_later_one_replaced)
+{
+    static const uint16_t first_node[] = {0};
+
+    open_fault(NANOS_NEVER);
+    fixture.scenario.fault_count = fixture.run.measurement.fault_count = 2;
+    for (size_t i = 0; i < 2; i++) {
+        fixture.faults[i].kind = FAULT_SLOW;
+        fixture.records[i].targets = first_node;
+        fixture.records[i].target_count = 1;
+        fixture.records[i].hits = 9;
+    }
+    check_note("gave way to a later one");
+}

@@ -52,6 +52,7 @@ static const char *first_success_text(const struct review *review, const struct 
     nanos first = disturbance->onset + disturbance->figures[METRIC_FIRST_SUCCESS].value;
     const struct fault_record *lender = NULL;
     bool has_other_hurt = false;
+    bool is_other_active = false;
 
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[disturbance->faults[i]];
@@ -59,10 +60,12 @@ static const char *first_success_text(const struct review *review, const struct 
         for (size_t k = 0; k < fault->target_count; k++) {
             has_served |= disturbance->takeovers[fault->targets[k]] == first;
         }
-        lender = has_served && fault->has_hurt ? fault : lender;
+        lender = has_served && fault->was_active ? fault : lender;
         has_other_hurt |= !has_served && fault->has_hurt;
+        is_other_active |= !has_served && fault->was_active;
     }
-    return lender == NULL || has_other_hurt
+    /* Where callers were disturbed, all faults of the disturbance count as active. */
+    return lender == NULL || has_other_hurt || (is_other_active && !lender->has_hurt)
                ? NULL
                : arena_printf(review->arena,
                               "'%s' is that of the very node that '%s' hit, since a fault of a "
@@ -84,7 +87,10 @@ const char *verdict_borrowed_figure(const struct review *review)
             }
             if (bound->metric == METRIC_FAILBACK) {
                 text = failback_text(review, bound, k);
-            } else if (bound->metric == METRIC_FIRST_SUCCESS) {
+            } else if (bound->metric == METRIC_FIRST_SUCCESS &&
+                       measurement->disturbances[k].kind == DISTURBANCE_FAULT &&
+                       measurement->disturbances[k].figures[METRIC_FIRST_SUCCESS].state ==
+                           FIGURE_VALUE) {
                 text = first_success_text(review, bound, k);
             }
         }

@@ -113,6 +113,40 @@ static const char *other_fault_text(const struct review *review)
     return text;
 }
 
+/* After a fault only callers who are slow count in its figures, also if the bound is below `slow`.
+ */
+static const char *below_slow_text(const struct review *review, const struct expectation *bound)
+{
+    const struct measurement *measurement = review->measurement;
+    struct uncounted callers = {.count = 0};
+    uint32_t begun = 0; /* so many disturbances had begun */
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        nanos wait = record->ended - record->due;
+        while (begun < measurement->disturbance_count &&
+               measurement->disturbances[begun].onset <= record->due) {
+            begun++;
+        }
+        bool is_meant =
+            bound->fault == FAULT_NONE
+                ? record->due >= measurement->first_fault
+                : begun > 0 && verdict_disturbance_has_fault(measurement, begun - 1, bound->fault);
+        if (wait > bound->limit && is_meant && record->success && !record->disturbed &&
+            !record->unavoidable && verdict_judged_in(measurement, record) == DISTURBANCE_NONE) {
+            add_caller(&callers, wait);
+        }
+    }
+    return callers.count < QUIET_REQUESTS
+               ? NULL
+               : arena_printf(review->arena,
+                              "'%s' leaves out %lld callers who waited for up to %s when the fault "
+                              "was over, as that is below 'traffic.slow'; 'latency.max' in its "
+                              "place counts them",
+                              bound->name, (long long)callers.count,
+                              verdict_nanos_text(review->arena, callers.longest));
+}
+
 /* Callers who give up soon are no `downtime`, also while nobody at all is answered. */
 static const char *impatient_text(const struct review *review)
 {
@@ -184,6 +218,13 @@ const char *verdict_left_out(const struct review *review)
                          "the first fault met %llu requests of the warm-up, which failed or were "
                          "repeated and are in no figure; let it come later, or say 'warmup: 0s'",
                          (unsigned long long)review->measurement->warmup_harmed);
+    }
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_WORST_LATENCY && verdict_is_upper_bound(bound) &&
+            bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
+            text = below_slow_text(review, bound);
+        }
     }
     text = text != NULL ? text : impatient_text(review);
     return text != NULL ? text : greeting_text(review);
