@@ -97,6 +97,12 @@ static void tell_panic(struct trace_story *story, const struct event *event)
              event->client.on ? "client panics: every node is ejected" : "client panics no longer");
 }
 
+static void tell_active(struct trace_story *story, const struct event *event)
+{
+    add_client(story, event->client.client);
+    text_printf(&story->text, "client prefers %s", trace_node(story, event->node));
+}
+
 void trace_add_event(struct trace_story *story, const struct event *event)
 {
     struct text *text = &story->text;
@@ -109,8 +115,7 @@ void trace_add_event(struct trace_story *story, const struct event *event)
         tell_belief(story, event);
         return;
     case EVENT_ACTIVE:
-        add_client(story, event->client.client);
-        text_printf(text, "client prefers %s", trace_node(story, event->node));
+        tell_active(story, event);
         return;
     case EVENT_PANIC:
         tell_panic(story, event);

@@ -44,12 +44,9 @@ static bool was_replaced(const struct run_result *run, const struct fault_record
                         other->parameters.path == NULL &&
                         (fault_kind_class(fault->kind) == FAULT_CLASS_ANSWER ||
                          fault_kind_class(fault->kind) == FAULT_CLASS_WIRE);
-        for (size_t i = 0; is_alike && i < later->target_count; i++) {
-            for (size_t k = 0; k < record->target_count; k++) {
-                if (later->targets[i] == record->targets[k]) {
-                    return true;
-                }
-            }
+        if (is_alike && verdict_share_a_node(later->targets, later->target_count, record->targets,
+                                             record->target_count)) {
+            return true;
         }
     }
     return false;

@@ -63,6 +63,19 @@ static inline bool verdict_is_target_drawn(const struct fault *fault)
            fault->target == TARGET_MAJORITY;
 }
 
+static inline bool verdict_share_a_node(const uint16_t *a, size_t a_count, const uint16_t *b,
+                                        size_t b_count)
+{
+    for (size_t i = 0; i < a_count; i++) {
+        for (size_t k = 0; k < b_count; k++) {
+            if (a[i] == b[k]) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static inline bool verdict_is_upper_bound(const struct expectation *expectation)
 {
     return expectation->comparison != COMPARISON_AT_LEAST &&

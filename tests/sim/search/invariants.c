@@ -215,11 +215,6 @@ static void dispatch(struct invariants *invariants, const struct event *event)
     case EVENT_NODE:
         invariants->troubled_until = nanos_max(invariants->troubled_until, invariants->now);
         return;
-    case EVENT_CLIENT:
-    case EVENT_LEADER:
-    case EVENT_REGISTER:
-    case EVENT_VERIFIED:
-        return;
     case EVENT_EXECUTED:
         executed(invariants, event);
         return;
@@ -232,6 +227,10 @@ static void dispatch(struct invariants *invariants, const struct event *event)
     case EVENT_STREAM_END:
         stream_told(invariants, event);
         return;
+    case EVENT_CLIENT:
+    case EVENT_LEADER:
+    case EVENT_REGISTER:
+    case EVENT_VERIFIED:
     case EVENT_TURN:
     case EVENT_STALL:
     case EVENT_PROBLEM:

@@ -10,30 +10,20 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
-static bool share_a_target(const struct disturbance *a, const struct disturbance *b)
-{
-    for (size_t i = 0; i < a->target_count; i++) {
-        for (size_t k = 0; k < b->target_count; k++) {
-            if (a->targets[i] == b->targets[k]) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 /* A later fault of the same node meets nobody just because callers have not come back to it. */
 static const char *failback_text(const struct review *review, const struct expectation *bound,
                                  uint32_t judged)
 {
     const struct measurement *measurement = review->measurement;
+    const struct disturbance *first = &measurement->disturbances[judged];
 
     for (size_t i = judged + 1;
          i < measurement->disturbance_count && !measurement->disturbances[i].was_active; i++) {
         const struct disturbance *later = &measurement->disturbances[i];
         struct figure failback = later->figures[METRIC_FAILBACK];
         if (failback.state != FIGURE_ABSENT &&
-            share_a_target(later, &measurement->disturbances[judged]) &&
+            verdict_share_a_node(later->targets, later->target_count, first->targets,
+                                 first->target_count) &&
             verdict_shortfall(failback, bound->comparison, bound->limit) > 0) {
             return arena_printf(review->arena,
                                 "'%s' rests on a moment between two faults of the node; after the "
