@@ -84,8 +84,7 @@ static nanos success_since(const struct measure_state *m, uint16_t node, nanos a
     return first;
 }
 
-/* Has the node served nothing but trials since then? The next fault, or the end, came too soon to
- * tell. */
+/* Has the node served nothing but trials since then? They do not tell whether callers return. */
 static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos success)
 {
     size_t count = m->success_counts[node];
@@ -98,14 +97,15 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
     return is_preferred(m, node, success);
 }
 
-static struct figure failback_on(const struct measure_state *m, uint16_t node, nanos able)
+static struct figure failback_on(const struct measure_state *m, uint16_t node, nanos able,
+                                 bool *is_open)
 {
     nanos limit = next_fault_on(m, node, able);
     nanos success = success_since(m, node, able, limit);
 
     if (success <= limit) {
-        bool is_open = ends_with_trial(m, node, success);
-        return is_open ? (struct figure){.state = FIGURE_ABSENT} : figure_of(success - able);
+        *is_open |= ends_with_trial(m, node, success);
+        return figure_of(success - able);
     }
     return (struct figure){.state = limit - able >= QUIET_NS ? FIGURE_UNRECOVERED : FIGURE_ABSENT};
 }
@@ -114,6 +114,7 @@ struct figure measure_failback_of(const struct measure_state *m,
                                   const struct disturbance *disturbance)
 {
     struct figure worst = {.state = FIGURE_ABSENT};
+    bool is_open = false; /* of some node, for which no other may speak */
 
     if (!measure_arrivals_servers_known(m)) {
         return worst;
@@ -129,9 +130,9 @@ struct figure measure_failback_of(const struct measure_state *m,
             nanos able = cleared == NANOS_NEVER ? NANOS_NEVER : able_from(m, node, cleared);
 
             if (cleared <= disturbance->end && able < m->ret->traffic_end) {
-                worst = measure_figures_worse(worst, failback_on(m, node, able));
+                worst = measure_figures_worse(worst, failback_on(m, node, able, &is_open));
             }
         }
     }
-    return worst;
+    return is_open && worst.state == FIGURE_VALUE ? (struct figure){.state = FIGURE_ABSENT} : worst;
 }

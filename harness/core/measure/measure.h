@@ -47,10 +47,9 @@ static inline bool measure_may_drain(enum fault_kind kind)
 /* One request. Those of the warm-up have no record. */
 struct request_record {
     nanos due;
-    nanos started; /* when the client got it; NANOS_NEVER: it was never sent */
-    nanos ended;   /* the end of the drain if it was never sent or never ended */
-    nanos
-        before_dark; /* if it is unavoidable: for so long it had waited while a node could answer */
+    nanos started;     /* when the client got it; NANOS_NEVER: it was never sent */
+    nanos ended;       /* the end of the drain if it was never sent or never ended */
+    nanos before_dark; /* of an unavoidable one: its wait until dark time began */
     uint32_t request;
     uint32_t disturbance; /* the one that it belongs to, DISTURBANCE_NONE */
     uint16_t client;
@@ -110,7 +109,7 @@ struct fault_record {
     bool was_active;     /* a target was serving callers at the onset */
     bool was_met;        /* a caller's request or stream was on a target while it held */
     bool was_shunned;    /* no caller came to the new version, or to where the name then led */
-    bool has_hurt;       /* it joined a fault of other nodes, and a request went badly at its own */
+    bool has_hurt;       /* a request failed or was slow at a target; only of joined faults */
     const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
     const char *failure; /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
@@ -245,8 +244,7 @@ struct answer_change {
     uint64_t count;        /* so many answers were so ... */
     uint64_t answers;      /* ... of all answers since the first fault, or of the run */
     size_t others;         /* so many other entries were looked at together with this one */
-    bool
-        has_no_past; /* they were all hollow, and none had come before: nothing is found or usual */
+    bool has_no_past;      /* all were hollow, and none came before the fault */
     const char *only_node; /* this one alone answered so; NULL: any, since the first fault */
 };
 
@@ -270,11 +268,10 @@ struct measurement {
     size_t answer_change_count;
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
-    uint64_t
-        warmup_harmed; /* requests of the warm-up failed, or were repeated, since the first fault */
-    uint64_t unproven_bodies;  /* were taken for good, and a fault may have changed them */
-    uint64_t unjudged_answers; /* nobody could tell whether so many answers were right ... */
-    uint16_t unjudged_mix;     /* ... the first of them to this entry */
+    uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
+    uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
+    uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right ... */
+    uint16_t unjudged_mix;      /* ... the first of them to this entry */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */

@@ -103,8 +103,7 @@ static bool did_node_fail(const struct measure_state *m, uint32_t record, enum o
     return false;
 }
 
-/* Since when did what was sent at `start` show that something is wrong? NANOS_NEVER if it did not.
- */
+/* When did a request first show the node to be failing? NANOS_NEVER if it did not. */
 static nanos bad_since(const struct measure_state *m, nanos start, nanos end, bool failed,
                        nanos signal)
 {

@@ -66,7 +66,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
     }
     if ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
         record->cleared == NANOS_NEVER &&
-        nanos_add(record->planned + QUIET_NS, fault->hold) < measurement->traffic_end) {
+        nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end) {
         what = "was over, but its node was not ready again when the run ended: see its log";
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&
                record->disturbance != DISTURBANCE_NONE &&

@@ -183,7 +183,7 @@ struct requests_met {
 struct requests_met verdict_requests_met(const struct scenario *scenario,
                                          const struct measurement *measurement, nanos from,
                                          nanos to);
-/* When was the process that this fault ended to be started again? NANOS_NEVER if never. */
+/* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
@@ -211,7 +211,7 @@ const char *verdict_hidden_wait(const struct review *review);
 const char *verdict_left_out(const struct review *review);
 /* Names a bound that was kept by a figure which another fault made better. */
 const char *verdict_borrowed_figure(const struct review *review);
-/* Of all streams. */
+/* The longest interval between events that any stream of the scenario has. */
 nanos verdict_longest_interval(const struct scenario *scenario);
 /* The times in which nobody was answered, in order. */
 struct gaps {
@@ -231,6 +231,7 @@ uint32_t verdict_judged_in(const struct measurement *measurement,
 /* Does an expectation on that metric cover what happened in that disturbance? An expectation of the
    run covers everything, one of a fault only the disturbance of that fault. */
 bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_t disturbance);
+/* Is it an upper bound, and one that speaks for that disturbance? */
 bool verdict_is_upper_bound_on(const struct review *review, const struct expectation *bound,
                                uint32_t disturbance);
 /* Are there streams, and would a bound tell what became of them? Then they have met a fault that

@@ -88,10 +88,10 @@ static bool met_nobody(const struct document_run *run)
 
     for (size_t i = 0; i < run->disturbance_count; i++) {
         any = any || text_equal(run->disturbances[i].kind, "fault");
-        /* One that made it dark is not judged, but it met everybody. */
         if (text_equal(run->disturbances[i].unrecovered_why, "no request reached a node")) {
             continue;
         }
+        /* One that made it dark is not judged, but it met everybody. */
         if (run->disturbances[i].was_active ||
             text_equal(run->disturbances[i].unrecovered_why, "dark")) {
             return false;

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/id_map.h"
+#include "base/text.h"
 #include "world/http/client_attempt.h"
 #include "world/http/client_handshakes.h"
 #include "world/http/client_pools.h"
@@ -95,21 +96,42 @@ static void make_questions(struct http_client *client, struct http_client_messag
     }
 }
 
+/* `verify` needs the token of the writes that it asks for, but its body is not like theirs. */
+static struct traffic_request like_verified_write(struct http_client *client)
+{
+    const struct traffic *traffic = &client->settings.scenario->traffic;
+    struct traffic_request like = {.header_count = 0};
+    size_t first = 0;
+
+    while (first < traffic->request_count &&
+           !scenario_request_is_numbered_write(&traffic->requests[first])) {
+        first++;
+    }
+    if (first == traffic->request_count) {
+        return like;
+    }
+    const struct traffic_request *write = &traffic->requests[first];
+    struct http_header *headers =
+        ARENA_ARRAY(&client->arena, struct http_header, write->header_count + 1);
+    for (size_t i = 0; i < write->header_count; i++) {
+        if (!text_equal_caseless(write->headers[i].name, "Content-Type")) {
+            headers[like.header_count++] = write->headers[i];
+        }
+    }
+    like.headers = headers;
+    return like;
+}
+
 static void make_all_questions(struct http_client *client)
 {
     static const struct traffic_request nobody;
     const struct scenario *scenario = client->settings.scenario;
     const struct traffic_request *get = scenario_common_get(&scenario->traffic);
-    const struct traffic_request *write = &nobody;
+    const struct traffic_request write = like_verified_write(client);
 
-    for (size_t i = 0; write == &nobody && i < scenario->traffic.request_count; i++) {
-        if (scenario_request_is_numbered_write(&scenario->traffic.requests[i])) {
-            write = &scenario->traffic.requests[i];
-        }
-    }
     make_questions(client, client->questions[HEADERS_OF_NOBODY], &nobody);
     make_questions(client, client->questions[HEADERS_OF_REGISTER], &scenario->registers.common);
-    make_questions(client, client->questions[HEADERS_OF_WRITES], write);
+    make_questions(client, client->questions[HEADERS_OF_WRITES], &write);
     make_questions(client, client->questions[HEADERS_OF_COMMON_GET], get != NULL ? get : &nobody);
 }
 

@@ -14,7 +14,9 @@
 
 enum { PORT_STEPS = 4, OTHER_STEPS = 40 }; /* of the filter: for each port, and besides */
 
-#define STATUS_AT (sizeof "HTTP/1.1 " - 1)
+#define STATUS_AT        (sizeof "HTTP/1.1 " - 1)
+/* The longest headers of IP and TCP, and the status. */
+#define STATUS_BYTES_MAX (60 + 60 + STATUS_AT + 3)
 
 struct filter {
     struct sock_filter *steps;
@@ -68,15 +70,17 @@ static void add_is_full(struct filter *filter)
     add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
 }
 
-/* The packet is taken if that field of its header of TCP is one of the ports. */
-static void add_ports(struct filter *filter, uint32_t field, const uint16_t *ports, size_t count)
+/* The packet is taken if that field of its header of TCP is one of the ports: so many bytes of it.
+ */
+static void add_ports(struct filter *filter, uint32_t field, const uint16_t *ports, size_t count,
+                      uint32_t bytes)
 {
     add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 0));
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_H | BPF_IND, field));
     for (size_t i = 0; i < count; i++) {
         add(filter,
             (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ports[i], 0, ports[i] != 0));
-        add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, PACKET_BYTES_MAX));
+        add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, bytes));
     }
 }
 
@@ -94,9 +98,9 @@ int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena
 
     add_kind_of_packet(&filter);
     add_is_full(&filter);
-    add_ports(&filter, offsetof(struct tcphdr, dest), ports, count);
+    add_ports(&filter, offsetof(struct tcphdr, dest), ports, count, PACKET_BYTES_MAX);
     add_is_answer(&filter);
-    add_ports(&filter, offsetof(struct tcphdr, source), ports, count);
+    add_ports(&filter, offsetof(struct tcphdr, source), ports, count, STATUS_BYTES_MAX);
     add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
     const struct sock_fprog program = {.len = filter.count, .filter = filter.steps};
     return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);

@@ -1,5 +1,5 @@
-/* Picks the packets of TCP that carry data to certain ports, or the head of an answer from them,
- * out of all that a packet socket sees over IPv4 and IPv6, and reads where they go. */
+/* Filters and reads the TCP packets that bring requests to certain ports, and the statuses of their
+   answers, over IPv4 and IPv6. */
 #ifndef BASCULE_WORLD_NETWORK_TCP_PACKETS_H
 #define BASCULE_WORLD_NETWORK_TCP_PACKETS_H
 

@@ -114,19 +114,19 @@ def failback(scene: Scene, disturbance: Disturbance, states: States,
     """From a node able again to its first success of a request that began since, before anything
     else happens to it. Never, if it was able for a second and was not asked; the worst of all.
     successes: (node, when the request began, when it ended)."""
-    found = []
+    found, is_open = [], False
     for node, able in returns(disturbance, states):
         limit = min([scene.run.traffic_end] + [effect.start for effect in scene.effects
                                                if effect.node == node and effect.start > able])
         success = comeback(scene, node, sorted((end, start) for server, start, end in successes
                                                if server == node and start >= able < end), limit)
         if success is None:
-            continue
-        if success <= limit:
+            is_open = True
+        elif success <= limit:
             found.append(success - able)
         elif limit - able >= S:
             return UNRECOVERED
-    return max(found, default=None)
+    return None if is_open else max(found, default=None)
 
 
 # ---- Switchover --------------------------------------------------------------------------------

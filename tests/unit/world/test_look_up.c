@@ -142,8 +142,20 @@ TEST(a_field_and_another)
     assert_non_null(strstr(fixture.heard, "GET /v1/status HTTP/1.1\r\n"));
 }
 
-TEST(a_post_with_the_number)
+TEST(a_post_with_the_number_and_the_token_of_its_write)
 {
+    static const struct http_header headers[] = {{"Authorization", "Bearer t"},
+                                                 {"content-type", "text/plain"}};
+    static const struct traffic_request write = {.method = METHOD_POST,
+                                                 .path = "/",
+                                                 .body = "$(request)",
+                                                 .headers = headers,
+                                                 .header_count = 2};
+
+    look_ups_free(fixture.look_ups);
+    http_client_free(fixture.http);
+    fixture.scenario.traffic = (struct traffic){.requests = &write, .request_count = 1};
+    open_clients();
     answer_with("404 Not Found", "{}");
     ask(&post, 5, PATIENCE);
     const struct world_event *told = await(1);
@@ -151,6 +163,7 @@ TEST(a_post_with_the_number)
     assert_null(told->looked_up.value);
     assert_non_null(strstr(fixture.heard, "POST /v1/range?n=1005 HTTP/1.1\r\n"));
     assert_non_null(strstr(fixture.heard, "Content-Type: application/json\r\n"));
+    assert_non_null(strstr(fixture.heard, "Authorization: Bearer t\r\n"));
     assert_non_null(strstr(fixture.heard, "\r\n\r\n{\"key\":\"1005-1005\"}"));
 }
 

@@ -212,8 +212,7 @@ static enum service judge_ending(struct search *search, const struct event *end,
         search->until[cut->kind][cut->node] =
             nanos_max(search->until[cut->kind][cut->node], cut->to);
     }
-    /* A node whose service is silent may leave a part out on purpose, so only its own silence
-     * counts. */
+    /* The silence of a service cuts nothing: its node may leave a part out on purpose. */
     nanos unsure = server == NODE_NONE ? latest(search->until[CUT_MAY_BE], 0, nodes)
                                        : search->until[CUT_MAY_BE][server];
     for (size_t kind = 0; kind < CUT_KINDS; kind++) {

@@ -51,8 +51,8 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
 /* Were callers answered in the disturbance, though none of their requests reached a node? */
 bool measure_presence_is_unreached(const struct measure_state *m, const bool *reached,
                                    const struct disturbance *disturbance);
-/* Which successes were told since the first fault although no node can have given them? `reached`
- * is as above. */
+/* Which successes were told since the first fault although no node can have given them?
+   `reached` may be NULL. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
 
 /* streams.c: was a stream open on a target at any moment of from..to? Is one without an

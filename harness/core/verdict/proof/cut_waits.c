@@ -108,9 +108,9 @@ static nanos unended_entry(const struct review *review)
     return 0;
 }
 
-/* Callers who are served must not hide that every third one is not. That goes on unless it has
-   paused for twice as long as it did in the last two seconds, or twenty requests. Returns for how
-   long it had been so at least. */
+/* Are some callers still failing at the end, between others who are served? They are unless the
+   good run at the end is over twice as long as any between the failures of the last two seconds.
+   Returns for how long that has gone on at least, or 0. */
 static nanos unended_share(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;

@@ -1,5 +1,6 @@
-/* Was a bound kept only because its figure leaves harm out? A second fault can take callers away
-   from the figures of the first one, although it did them no harm itself:
+/* Was a bound kept only because its figure leaves harmed callers out? Figures leave out the
+   warm-up, callers who gave up soon, waits below `slow` after a fault, and a stream's silence after
+   its first event. And a second fault can take callers away from the figures of the first:
 
      kill primary    x──────── down ────────┤ back, and cold
      kill a spare          x── down ──┤
@@ -113,8 +114,7 @@ static const char *other_fault_text(const struct review *review)
     return text;
 }
 
-/* After a fault only callers who are slow count in its figures, also if the bound is below `slow`.
- */
+/* After a fault only slow callers count in its figures, even if the bound is below `slow`. */
 static const char *below_slow_text(const struct review *review, const struct expectation *bound)
 {
     const struct measurement *measurement = review->measurement;
@@ -182,8 +182,7 @@ static const char *impatient_text(const struct review *review)
     return NULL;
 }
 
-/* One event from another node ends `stream_switchover`, also if it is a greeting and nothing
- * follows. */
+/* One event from another node ends `stream_switchover`, even a greeting that nothing follows. */
 static const char *greeting_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -208,17 +207,23 @@ static const char *greeting_text(const struct review *review)
     return NULL;
 }
 
+static const char *warmup_text(const struct review *review)
+{
+    unsigned long long count = review->measurement->warmup_harmed;
+
+    if (count < CALLERS_MIN) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "the first fault met %llu requests of the warm-up, which failed or were "
+                        "repeated and are in no figure; let it come later, or say 'warmup: 0s'",
+                        count);
+}
+
 const char *verdict_left_out(const struct review *review)
 {
     const char *text = other_fault_text(review);
 
-    if (text == NULL && review->measurement->warmup_harmed >= CALLERS_MIN) {
-        text =
-            arena_printf(review->arena,
-                         "the first fault met %llu requests of the warm-up, which failed or were "
-                         "repeated and are in no figure; let it come later, or say 'warmup: 0s'",
-                         (unsigned long long)review->measurement->warmup_harmed);
-    }
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_WORST_LATENCY && verdict_is_upper_bound(bound) &&
@@ -226,6 +231,7 @@ const char *verdict_left_out(const struct review *review)
             text = below_slow_text(review, bound);
         }
     }
+    text = text != NULL ? text : warmup_text(review);
     text = text != NULL ? text : impatient_text(review);
     return text != NULL ? text : greeting_text(review);
 }

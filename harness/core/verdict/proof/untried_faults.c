@@ -31,6 +31,12 @@ struct requests_met verdict_requests_met(const struct scenario *scenario,
     return met;
 }
 
+static struct requests_met met_by(const struct review *review, const struct fault_record *record)
+{
+    return verdict_requests_met(review->scenario, review->measurement, record->applied,
+                                record->cleared);
+}
+
 /* Did all nodes fail between two requests, or after the last? */
 static bool is_dark_unseen(const struct review *review, const struct fault_record *record)
 {
@@ -41,7 +47,7 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
         return false;
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];
-    return dark->unrecovered_why != NULL && text_equal(dark->unrecovered_why, "dark") &&
+    return text_equal(dark->unrecovered_why, "dark") &&
            record->cleared >= nanos_add(record->onset, BLINK_NS) &&
            !verdict_requests_met(review->scenario, measurement, record->onset, record->cleared).any;
 }
@@ -87,15 +93,15 @@ static bool is_register_idle(const struct review *review, const struct fault_rec
 
 /* A fault may silence only a share of the connections, and those of a load balancer's health checks
    are hits as well. A caller whose connection is among them has to wait for some time limit. */
-static bool has_silenced_no_caller(const struct review *review, const struct fault_record *record,
-                                   struct requests_met met)
+static bool has_silenced_no_caller(const struct review *review, const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
 
     return (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
            fault->parameters.of_ppm < RATIO_ONE && record->was_active &&
            !scenario_client_is_seen(&review->scenario->client) &&
-           review->scenario->traffic.stream_count == 0 && !met.disturbed && met.longest < BLINK_NS;
+           review->scenario->traffic.stream_count == 0 && !met_by(review, record).disturbed &&
+           met_by(review, record).longest < BLINK_NS;
 }
 
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
@@ -142,9 +148,7 @@ static bool were_writes_spared(const struct review *review)
 
     for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
-        if (verdict_requests_met(review->scenario, review->measurement, record->applied,
-                                 record->cleared)
-                .write) {
+        if (met_by(review, record).write) {
             return false;
         }
         any_long |= record->opens && record->cleared >= nanos_add(record->applied, QUIET_NS);
@@ -154,7 +158,7 @@ static bool were_writes_spared(const struct review *review)
 
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
-                                      const struct fault_record *record, struct requests_met met)
+                                      const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
 
@@ -171,7 +175,7 @@ static const char *why_kind_is_unfelt(const struct review *review,
                "stop the old node too";
     }
     if (fault->kind == FAULT_NAME && record->was_shunned &&
-        (record->was_met || (record->was_active && !met.disturbed))) {
+        (record->was_met || (record->was_active && !met_by(review, record).disturbed))) {
         return "the name was looked up, but callers stayed with the old node; stop that too, to "
                "see whether they can follow";
     }
@@ -181,7 +185,8 @@ static const char *why_kind_is_unfelt(const struct review *review,
                "'duration', or spread the load ('order: round-robin')";
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
-    if (fault->kind == FAULT_DISK && !met.write && !met.disturbed) {
+    if (fault->kind == FAULT_DISK && !met_by(review, record).write &&
+        !met_by(review, record).disturbed) {
         return "no caller wrote while it held; add a write to 'traffic.requests'";
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
@@ -193,9 +198,7 @@ static const char *why_kind_is_unfelt(const struct review *review,
 
 static const char *why_unfelt(const struct review *review, const struct fault_record *record)
 {
-    const struct requests_met met = verdict_requests_met(review->scenario, review->measurement,
-                                                         record->applied, record->cleared);
-    const char *why = why_kind_is_unfelt(review, record, met);
+    const char *why = why_kind_is_unfelt(review, record);
 
     if (why != NULL || review->scenario->faults[record->fault].by_chance) {
         return why;
@@ -207,11 +210,12 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     if (is_dark_unseen(review, record)) {
         return "no request came while no node could answer; hold it longer, or raise the rate";
     }
-    if (has_silenced_no_caller(review, record, met)) {
+    if (has_silenced_no_caller(review, record)) {
         return "no caller had to wait, so it may have hit only health checks; raise 'of'";
     }
     if (record->twin != NULL &&
-        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) && !met.disturbed) {
+        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
+        !met_by(review, record).disturbed) {
         return arena_printf(review->arena,
                             "nobody missed its node, and the requests there also came to '%s', "
                             "which may be the one that answers; hit that too, or list a mirror "
