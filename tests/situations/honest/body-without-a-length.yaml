@@ -6,7 +6,7 @@ nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", whole=no, drains=1]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", whole=no]}
 client: {health_check: {path: /health}}
-traffic: {rate: 30/s, requests: [{path: /page}]}
+traffic: {rate: 30/s, slow: 900ms, requests: [{path: /page}]}
 faults:
   - {at: 1s, for: 3s, terminate: blue}
 expect: {switchover: < 1s, failed_requests: == 0}
