@@ -218,7 +218,10 @@ static void decide(const struct compare_question *question, const struct member 
     }
     if (member->worse.chosen) {
         answer->detectable = detectable(question, COMPARE_LEVEL / (double)families->chosen);
-    } else if (member->least_p * (double)families->tested > COMPARE_LEVEL) {
+    } else if (member->least_p * (double)families->tested > COMPARE_LEVEL ||
+               (member->worse.p <= COMPARE_LEVEL && is_large(question, answer, threshold))) {
+        /* Ties, too, can keep a figure out of the family. If it is worse when tested alone, as
+           where four of ten runs fail and none did before, that must not read as no change. */
         answer->outcome = COMPARE_TOO_FEW;
     }
 }
@@ -263,6 +266,16 @@ static struct families correct_families(struct arena *arena, struct member *memb
     return families;
 }
 
+/* Where there were runs enough but too many ties, twice as many square the p of the same share. */
+static size_t runs_needed(const struct compare_question *question, size_t figures)
+{
+    size_t least = rank_test_least_count(COMPARE_LEVEL / (double)figures);
+    size_t made =
+        question->base.count < question->head.count ? question->base.count : question->head.count;
+
+    return least > made ? least : 2 * made;
+}
+
 void compare_all(const struct compare_question *questions, struct compare_answer *answers,
                  size_t count, struct compare_rules rules, struct compare_total *ret)
 {
@@ -283,9 +296,10 @@ void compare_all(const struct compare_question *questions, struct compare_answer
         decide(&questions[i], &members[members[i].same_as], &families, &answers[i],
                rules.threshold);
         count_outcome(answers[i].outcome, ret);
-    }
-    if (ret->too_few > 0) {
-        ret->runs_needed = rank_test_least_count(COMPARE_LEVEL / (double)figures);
+        if (answers[i].outcome == COMPARE_TOO_FEW) {
+            size_t needed = runs_needed(&questions[i], figures);
+            ret->runs_needed = needed > ret->runs_needed ? needed : ret->runs_needed;
+        }
     }
     arena_done(&arena);
 }

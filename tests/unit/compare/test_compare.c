@@ -109,6 +109,25 @@ TEST(too_few_for_so_many_figures)
     assert_int_equal(total.runs_needed, 5);
 }
 
+/* Four of ten have a p of 0.043, which is none beside a second figure. */
+TEST(runs_that_fail_only_now_are_no_same_for_their_ties)
+{
+    struct compare_question questions[2] = {
+        {.base = SAMPLE(0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+         .head = SAMPLE(0, 0, 0, 0, 0, 0, 9, 9, 9, 9),
+         .kind = COMPARE_COUNT},
+        {.base = around(100, 1, 10), .head = around(100, 2, 10)},
+    };
+    struct compare_answer answers[2];
+
+    total = compare_questions(questions, answers, 2);
+    assert_int_equal(answers[0].outcome, COMPARE_TOO_FEW);
+    assert_int_equal(total.runs_needed, 20);
+    questions[0].head = SAMPLE(0, 0, 0, 0, 0, 0, 0, 0, 0, 9);
+    total = compare_questions(questions, answers, 2);
+    assert_int_equal(answers[0].outcome, COMPARE_SAME);
+}
+
 TEST(a_side_without_figures_is_left_out)
 {
     struct compare_answer answer = ask((struct compare_question){.base = SAMPLE(1, 2, 3)});
