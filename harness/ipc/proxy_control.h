@@ -37,13 +37,14 @@ enum proxy_order_kind {
     PROXY_CLEAR, /* it ends; answered by ACK with its hits */
     PROXY_SHUT,  /* the port of relay.node refuses connections; not answered */
     PROXY_OPEN,  /* it takes them again; not answered */
+    PROXY_AWAIT, /* it does so as soon as the node does; not answered */
 };
 
 struct proxy_relay {
-    uint16_t node;          /* index: the relay's name in all orders */
-    uint16_t public_port;   /* where clients connect */
-    uint16_t upstream_port; /* where the node listens; it may be down: then the client is reset */
-    uint16_t notes;         /* 1: callers' requests that pass are told */
+    uint16_t node;             /* index: the relay's name in all orders */
+    uint16_t public_port;      /* where clients connect */
+    uint16_t upstream_port;    /* where the node listens; if it does not, the client is reset */
+    uint16_t notes;            /* 1: callers' requests that pass are told */
     uint32_t upstream_address; /* IPv4, host byte order; 0: 127.0.0.1 */
     uint32_t run;              /* notes: of the X-Request-Ids that count */
     uint32_t public_address;   /* of loopback, as upstream_address */

@@ -140,6 +140,10 @@ static int obey(struct proxy *proxy, const struct proxy_order *order, struct err
         relay_shut(relay);
         return 0;
     }
+    if (order->kind == PROXY_AWAIT && relay != NULL) {
+        relay_await_node(relay);
+        return 0;
+    }
     if (order->kind == PROXY_OPEN && relay != NULL) {
         return relay->listener.fd >= 0 ? 0 : relay_listen(relay, relay->pairs.faults.seed, reterr);
     }

@@ -12,6 +12,7 @@
 
 #define ACCEPTS_MAX  64 /* in one go, so that open connections do not wait */
 #define ACCEPT_PAUSE (10 * NANOS_PER_MS)
+#define KNOCK_PAUSE  (5 * NANOS_PER_MS)
 #define BACKLOG      4096
 
 #define RELAY_OF(pointer, member)                                                                  \
@@ -131,6 +132,55 @@ static void pause_ends(struct proxy_alarm *alarm, nanos now)
     }
 }
 
+static void stop_knocking(struct relay *relay)
+{
+    alarms_set(&relay->pairs.kit->alarms, &relay->knock_again.alarm, NANOS_NEVER);
+    if (relay->knock_fd >= 0) {
+        (void)close(relay->knock_fd);
+        relay->knock_fd = -1;
+    }
+}
+
+static bool is_knock_answered(const struct relay *relay)
+{
+    struct sockaddr_storage peer;
+    socklen_t length = sizeof peer;
+
+    return relay->knock_fd >= 0 &&
+           getpeername(relay->knock_fd, (struct sockaddr *)&peer, &length) == 0;
+}
+
+/* On one machine a connection is mostly made or refused before `connect` returns. Where it is not,
+   the next knock finds it. */
+static void knock(struct proxy_alarm *alarm, nanos now)
+{
+    struct relay *relay = RELAY_OF(alarm, knock_again);
+
+    if (!is_knock_answered(relay)) {
+        union socket_place place;
+        socklen_t length =
+            socket_place_fill(&place, relay->pairs.node_address, relay->pairs.node_port);
+
+        stop_knocking(relay);
+        relay->knock_fd = open_socket(socket_place_family(relay->pairs.node_address));
+        if (relay->knock_fd >= 0) {
+            (void)connect(relay->knock_fd, &place.any, length);
+        }
+    }
+    /* If the port cannot be had, that is told when the node is ready and it is tried again. */
+    if (!is_knock_answered(relay) ||
+        relay_listen(relay, relay->pairs.faults.seed, &(struct error){0}) != 0) {
+        alarms_set(&relay->pairs.kit->alarms, &alarm->alarm, nanos_add(now, KNOCK_PAUSE));
+    }
+}
+
+void relay_await_node(struct relay *relay)
+{
+    if (relay->listener.fd < 0) {
+        knock(&relay->knock_again, loop_clock());
+    }
+}
+
 void relay_init(struct relay *relay, const struct proxy_relay *order, struct loop *loop,
                 struct flow_kit *kit, uint64_t pairs_max)
 {
@@ -143,6 +193,8 @@ void relay_init(struct relay *relay, const struct proxy_relay *order, struct loo
                       order->upstream_address != 0 ? order->upstream_address : INADDR_LOOPBACK},
         .listener = {.fd = -1, .ready = listener_ready},
         .accept_again = {.ring = pause_ends},
+        .knock_again = {.ring = knock},
+        .knock_fd = -1,
         .spare_fd = -1,
         .pairs_max = pairs_max,
     };
@@ -150,6 +202,7 @@ void relay_init(struct relay *relay, const struct proxy_relay *order, struct loo
 
 int relay_listen(struct relay *relay, uint64_t seed, struct error *reterr)
 {
+    stop_knocking(relay);
     relay->pairs.faults.seed = seed;
     relay->listener.fd = open_listener(relay->order.public_address, relay->order.public_port);
     if (relay->listener.fd < 0) {
@@ -161,6 +214,7 @@ int relay_listen(struct relay *relay, uint64_t seed, struct error *reterr)
 
 void relay_shut(struct relay *relay)
 {
+    stop_knocking(relay);
     if (relay->listener.fd >= 0) {
         alarms_set(&relay->pairs.kit->alarms, &relay->accept_again.alarm, NANOS_NEVER);
         (void)loop_watch(relay->pairs.loop, &relay->listener, 0, NULL);
@@ -171,6 +225,7 @@ void relay_shut(struct relay *relay)
 
 void relay_done(struct relay *relay)
 {
+    stop_knocking(relay);
     if (relay->listener.fd >= 0) {
         (void)close(relay->listener.fd);
     }

@@ -13,6 +13,8 @@ struct relay {
     struct pair_owner pairs;
     struct loop_watch listener;      /* fd -1: nobody can connect */
     struct proxy_alarm accept_again; /* off: not paused */
+    struct proxy_alarm knock_again;  /* off: the node is not awaited */
+    int knock_fd;                    /* the last try whether it listens; -1: none */
     int spare_fd; /* a socket towards the node, for the next connection; -1: none */
     uint64_t pairs_max;
 };
@@ -23,6 +25,8 @@ void relay_init(struct relay *relay, const struct proxy_relay *order, struct loo
 int relay_listen(struct relay *relay, uint64_t seed, struct error *reterr);
 /* Listens no more. Open connections go on. */
 void relay_shut(struct relay *relay);
+/* Listens again as soon as the node takes a connection, whether it answers or not. */
+void relay_await_node(struct relay *relay);
 
 void relay_done(struct relay *relay);
 

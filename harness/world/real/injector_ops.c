@@ -25,6 +25,9 @@ static void ops_start(void *context, uint16_t node)
     supervisor_start(real->supervisor, node);
     if (supervisor_state(real->supervisor, node) != PROCESS_DOWN) {
         ability_started(real->ability, node, loop_clock());
+        if (real->settings.scenario->nodes[node].kind != NODE_STUB) { /* ready once it listens */
+            real_mirror_port(real, node, PROXY_AWAIT);
+        }
     }
 }
 
@@ -44,7 +47,7 @@ static bool ops_signal(void *context, uint16_t node, int signal)
 {
     const struct real *real = context;
     if (signal == SIGKILL) {
-        real_mirror_port(real, node, false);
+        real_mirror_port(real, node, PROXY_SHUT);
     }
     return supervisor_signal(real->supervisor, node, signal);
 }

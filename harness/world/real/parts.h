@@ -75,9 +75,9 @@ void real_tell(void *context, const struct world_event *event);
 /* Also tells those parts of the world that depend on faults and on callers' answers. */
 void real_tell_watchers(void *context, const struct world_event *told);
 void real_problem(struct real *real, enum reason reason, const char *text);
-/* A relay that is there only in case it is needed must not change what callers see of a dead node:
-   its port refuses them for as long as that of the node would. */
-void real_mirror_port(const struct real *real, uint16_t node, bool listens);
+/* A relay must not change what callers see of a dead node: they send a write elsewhere after a
+   refusal, but not after a reset. So its port refuses them for as long as that of the node does. */
+void real_mirror_port(const struct real *real, uint16_t node, enum proxy_order_kind kind);
 void real_process_event(void *context, const struct process_event *event);
 void real_proxy_event(void *context, const struct proxy_event *event);
 /* Waits once, and takes what is ready; all of it where a deadline has passed. */

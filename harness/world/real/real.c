@@ -32,11 +32,10 @@ void real_problem(struct real *real, enum reason reason, const char *text)
     real_tell(real, &problem);
 }
 
-void real_mirror_port(const struct real *real, uint16_t node, bool listens)
+void real_mirror_port(const struct real *real, uint16_t node, enum proxy_order_kind kind)
 {
-    if (real->settings.keeps_relays && real->prepared &&
-        node < real->settings.scenario->node_count) {
-        struct proxy_order order = {.kind = listens ? PROXY_OPEN : PROXY_SHUT, .relay.node = node};
+    if (real->proxy != NULL && real->prepared && node < real->settings.scenario->node_count) {
+        struct proxy_order order = {.kind = kind, .relay.node = node};
         (void)proxy_link_order(real->proxy, &order); /* the death of the proxy is told anyway */
     }
 }
@@ -50,7 +49,8 @@ void real_process_event(void *context, const struct process_event *event)
     real->doubt = real->doubt || event->kind == PROCESS_EVENT_NOT_READY;
     real->was_stopped = real->was_stopped || event->kind == PROCESS_EVENT_STOPPED;
     if (event->kind == PROCESS_EVENT_READY || event->kind == PROCESS_EVENT_EXITED) {
-        real_mirror_port(real, event->node, event->kind == PROCESS_EVENT_READY);
+        real_mirror_port(real, event->node,
+                         event->kind == PROCESS_EVENT_READY ? PROXY_OPEN : PROXY_SHUT);
     }
     injector_see(real->injector, event);
 }

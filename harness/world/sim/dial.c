@@ -69,7 +69,8 @@ static void syn_arrives(struct sim *sim, struct sim_alarm *alarm)
         return;
     }
     nanos back = sim->clock + sim_hop(node);
-    if (node->relay == NULL && !node->listens) {
+    bool is_dead = node->closed || node->state != PROCESS_READY;
+    if (!node->listens && (node->relay == NULL || is_dead)) {
         connection->dial.ring = refused;
         sim_alarm_set(sim, &connection->dial, back);
         return;

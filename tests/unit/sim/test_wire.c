@@ -68,9 +68,20 @@ TEST(reset_in_the_middle_of_an_answer)
     bench_close(&bench);
 }
 
-TEST(node_that_is_down_behind_the_relay_resets)
+TEST(node_that_is_down_refuses_behind_the_relay_too)
 {
     open_with("delay: backup, by: 1ms}\n  - {at: 2s, kill: primary");
+    bench_apply(&bench, 1, 0);
+    bench_run(&bench, 10 * NANOS_PER_MS);
+    const struct world_event *end = bench_answer(&bench, 0, GET);
+    ASSERT_OUTCOME(end, OUTCOME_REFUSED);
+    assert_false(end->attempt.sent);
+    bench_close(&bench);
+}
+
+TEST(node_that_lives_and_does_not_listen_resets_behind_the_relay)
+{
+    open_with("delay: backup, by: 1ms}\n  - {at: 2s, refuse: primary");
     bench_apply(&bench, 1, 0);
     bench_run(&bench, 10 * NANOS_PER_MS);
     const struct world_event *end = bench_answer(&bench, 0, GET);
