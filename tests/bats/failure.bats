@@ -331,13 +331,7 @@ interrupt() {
 
 # As `nohup` has it, and a script for what it starts in the background.
 @test "failure: a signal that is ignored when it begins stays ignored" {
-    scenario spared <<'YAML'
-seed: 7
-warmup: 100ms
-duration: 1200ms
-traffic: {rate: 100/s}
-expect: {failed_requests: == 0}
-YAML
+    endless spared
     local kind
     for kind in auto never; do
         under=(env --ignore-signal=HUP --ignore-signal=INT)
@@ -346,7 +340,8 @@ YAML
         wait_until "$patience_s" are_stubs "spared-$kind" 3
         kill -HUP "${pid_of[spared-$kind]}"
         kill -INT "${pid_of[spared-$kind]}"
-        finish "spared-$kind" 0
+        kill -TERM "${pid_of[spared-$kind]}" # the first one that counts decides the status
+        finish "spared-$kind" 143
     done
 }
 
