@@ -193,6 +193,35 @@ YAML
     [[ $output == *"idle: 20 seeds, all proved nothing ("* ]]
 }
 
+@test "simulate: a seed in which callers never recover is not one that proved nothing" {
+    scenario silent <<'YAML'
+client: {profile: apiservice, attempt_timeout: 1s}
+traffic: {streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+chaos: {from: 3s, every: 5s, heal: 2s, faults: {kill: 1, respond: 1, pause: 1}}
+expect: {stream_gap: < 8s, failed_requests: 0}
+YAML
+    scenario unnoticed <<'YAML'
+duration: 15s
+client: {order: round-robin, health_check: none, failover_on: [connect, reset, timeout]}
+chaos: {every: 20s, heal: 5s, faults: {kill: 1, gray: 1}}
+expect: {detection: < 2s}
+YAML
+    run -3 bascule simulate --seeds 20 silent.yaml
+    [[ $output =~ "silent: 20 seeds, "[0-9]+" inconclusive" && $output == *"a stream had been silent"* ]]
+    run -3 bascule simulate --seeds 20 unnoticed.yaml
+    [[ $output =~ "unnoticed: 20 seeds, "[0-9]+" inconclusive" && $output == *"gives the node up"* ]]
+}
+
+@test "simulate: seeds that pass only as their fault missed the callers proved nothing" {
+    scenario lucky <<'YAML'
+faults: [{at: 2s, kill: one}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seeds 20 lucky.yaml
+    [[ $output =~ "lucky: 20 seeds, "[0-9]+" proved nothing, the first at seed "[0-9]+", "[0-9]+" passed" ]]
+    run -3 bascule simulate --strict --seeds 20 lucky.yaml
+}
+
 @test "simulate: CI=true is one plain line a scenario, and no escape sequence" {
     drawn drawn
     calm calm

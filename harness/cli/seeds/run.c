@@ -6,19 +6,6 @@
 #include "engine/runner.h"
 #include "report/text/terminal.h"
 
-/* The drawn fault hit a node that served nobody, or fell between two requests. This says nothing
-   about the client, and other seeds will. */
-static bool proves_nothing(const struct scenario_result *result)
-{
-    for (size_t i = 0; i < result->reasons.count; i++) {
-        enum reason reason = result->reasons.items[i].reason;
-        if (reason != REASON_NOT_MEASURED && reason != REASON_FAULT_UNCONFIRMED) {
-            return false;
-        }
-    }
-    return result->reasons.count > 0;
-}
-
 static enum seed_ending ending_of(const struct scenario_result *result)
 {
     if (result->must_unmet) {
@@ -37,7 +24,7 @@ static enum seed_ending ending_of(const struct scenario_result *result)
     case VERDICT_SKIPPED:
         break;
     }
-    return proves_nothing(result) ? SEED_IDLE : SEED_INCONCLUSIVE;
+    return verdict_lacks_only_luck(result) ? SEED_IDLE : SEED_INCONCLUSIVE;
 }
 
 static int64_t plain(struct figure figure)

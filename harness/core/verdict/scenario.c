@@ -251,6 +251,49 @@ bool verdict_has_chance_missed(const struct scenario_result *result)
     return has_missed;
 }
 
+static bool was_anybody_harmed(const struct scenario *scenario,
+                               const struct measurement *measurement)
+{
+    static const enum metric harms[] = {
+        METRIC_DOWNTIME,    METRIC_DUPLICATES,        METRIC_LOST,        METRIC_CORRUPTED,
+        METRIC_STREAM_LOST, METRIC_STREAM_DUPLICATED, METRIC_STALE_READS, METRIC_DIVERGED,
+    };
+    bool was_harmed = measurement->metrics[METRIC_STREAM_GAP].value >
+                      scenario->traffic.slow + verdict_longest_interval(scenario);
+
+    for (size_t i = 0; i < sizeof harms / sizeof harms[0]; i++) {
+        was_harmed |= measurement->metrics[harms[i]].value > 0;
+    }
+    return was_harmed;
+}
+
+/* A figure may also be missing because callers never recovered, or the client never noticed. */
+static bool has_missed_callers(const struct scenario *scenario, const struct run_result *run)
+{
+    bool is_wait_open = run->hollow && reason_list_has(&run->reasons, REASON_NOT_MEASURED);
+
+    return run->measurement.met_nobody || verdict_shows_nothing(scenario, run) ||
+           (!is_wait_open && !was_anybody_harmed(scenario, &run->measurement));
+}
+
+bool verdict_lacks_only_luck(const struct scenario_result *result)
+{
+    for (size_t i = 0; i < result->reasons.count; i++) {
+        enum reason reason = result->reasons.items[i].reason;
+        if (reason != REASON_NOT_MEASURED && reason != REASON_FAULT_UNCONFIRMED) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < result->run_count; i++) {
+        const struct run_result *run = &result->runs[i];
+        if (verdict_run_counts(run) && run->verdict != VERDICT_PASS &&
+            !has_missed_callers(result->scenario, run)) {
+            return false;
+        }
+    }
+    return result->reasons.count > 0;
+}
+
 /* One run may ask whether a spare is missed. Who repeats it wants chance to find the callers. */
 static void doubt_chance(struct arena *arena, struct scenario_result *result)
 {

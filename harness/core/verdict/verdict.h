@@ -112,6 +112,8 @@ bool verdict_wants_rerun(const struct run_result *run);
 
 /* Did chance aim faults, and did they meet no caller in any run? */
 bool verdict_has_chance_missed(const struct scenario_result *result);
+/* Is it inconclusive only since its faults missed the callers, so that another seed may tell? */
+bool verdict_lacks_only_luck(const struct scenario_result *result);
 
 /* Fills verdict, reasons and results from the runs (superseded ones do not count); applies
    known_issue and must. */
