@@ -118,6 +118,7 @@ has_answered() { # has_answered COUNT
     kill -INT "${pid_of[watch]}"
     finish watch 3
     report reports/watch.json 'is_busy or any(.reasons[]; .text | test("404 instead of 200"))'
+    report reports/watch.json is_busy || grep -F -- '--right STATUS' watch.out
 }
 
 refuses() { # refuses WORDS ARGUMENT...

@@ -8,6 +8,7 @@
 #include "report/words/texts.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 static const char *url_of(const struct watch_command *watch, size_t index)
@@ -115,6 +116,17 @@ static void print_rows(const struct watch_command *watch, const struct measureme
     (void)puts("");
 }
 
+/* Reasons name the line that a scenario file lacks, and whoever watches has none. */
+static void print_option_for(const struct reason_list *reasons, const char *key, const char *option)
+{
+    for (size_t i = 0; i < reasons->count; i++) {
+        if (strstr(reasons->items[i].text, key) != NULL) {
+            (void)puts(option);
+            return;
+        }
+    }
+}
+
 void watch_tell_result(void *context, const struct run_result *run, const struct journal *journal)
 {
     struct watch_command *watch = context;
@@ -128,6 +140,8 @@ void watch_tell_result(void *context, const struct run_result *run, const struct
     if (run->measurement.fault_count > 0 && !run->measurement.faults[0].operation->reached) {
         (void)puts(TEXT_WATCH_UNREACHED);
     }
+    print_option_for(&run->reasons, "'right", TEXT_WATCH_RIGHT);
+    print_option_for(&run->reasons, "to expect", TEXT_WATCH_EXPECT);
     (void)puts("");
     if (watch->url_count > 1) {
         print_rows(watch, &run->measurement);

@@ -267,6 +267,8 @@
 #define TEXT_WATCH_OVER       "%s  %s is well again: downtime %s since %s\n"
 #define TEXT_WATCH_NOT_OVER   "%s  %s is still disturbed: downtime %s since %s\n"
 #define TEXT_WATCH_UNREACHED  "Nothing shows that the operation reached the URL."
+#define TEXT_WATCH_RIGHT      "Here 'right' is an option: --right STATUS, or --right TEXT for 'has'."
+#define TEXT_WATCH_EXPECT     "Here a line of 'expect' is an option, as in --expect 'downtime < 1s'."
 #define TEXT_WATCH_UNSERVED   "unserved"
 #define TEXT_WATCH_REQUESTS   "requests"
 
