@@ -129,7 +129,7 @@ struct figure measure_failback_of(const struct measure_state *m,
             nanos cleared = clear_of(m, disturbance->faults[i], node);
             nanos able = cleared == NANOS_NEVER ? NANOS_NEVER : able_from(m, node, cleared);
 
-            if (cleared <= disturbance->end && able < m->ret->traffic_end) {
+            if (able < m->ret->traffic_end) {
                 worst = measure_figures_worse(worst, failback_on(m, node, able, &is_open));
             }
         }

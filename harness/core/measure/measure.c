@@ -125,6 +125,23 @@ void measure(struct arena *arena, struct arena *scratch, const struct scenario *
     }
 }
 
+void measure_without_bystanders(struct arena *arena, const struct scenario *scenario,
+                                const struct journal *journal, const struct measurement *whole,
+                                struct measurement *ret)
+{
+    struct measure_state m = {.whole = whole,
+                              .arena = arena,
+                              .scratch = arena,
+                              .scenario = scenario,
+                              .journal = journal,
+                              .ret = ret};
+
+    measure_up_to_figures(&m);
+    measure_streams_fill(&m);
+    measure_operations_fill(&m);
+    measure_lateness_fill(&m);
+}
+
 void measure_forget_requests(struct measurement *measurement)
 {
     measurement->requests = NULL;

@@ -108,6 +108,7 @@ struct fault_record {
     bool opens; /* it opens a disturbance: not a client command, nor the start of a dead node */
     bool was_active;     /* a target was serving callers at the onset */
     bool was_met;        /* a caller's request or stream was on a target while it held */
+    bool is_bystander;   /* it struck where nobody was, and is not what callers suffered from */
     bool was_shunned;    /* no caller came to the new version, or to where the name then led */
     bool has_hurt;       /* a request failed or was slow at a target; only of joined faults */
     const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
@@ -303,6 +304,12 @@ struct measurement {
 /* Everything in ret lives in arena. scratch may be freed after the call. */
 void measure(struct arena *arena, struct arena *scratch, const struct scenario *scenario,
              const struct journal *journal, struct measurement *ret);
+
+/* Measures the disturbances of a run once more, as if its bystanders had opened, joined and ended
+   none. Only `faults` and `disturbances` of ret are meant to be read. */
+void measure_without_bystanders(struct arena *arena, const struct scenario *scenario,
+                                const struct journal *journal, const struct measurement *whole,
+                                struct measurement *ret);
 
 /* Drops the requests, which are large, so that many runs can be kept. */
 void measure_forget_requests(struct measurement *measurement);

@@ -173,6 +173,7 @@ struct measure_past {
 
 struct measure_state {
     const struct measure_past *past; /* NULL: the journal is whole */
+    const struct measurement *whole; /* of the same run: its bystanders are left out; NULL */
     struct arena *arena;
     struct arena *scratch;
     const struct scenario *scenario;

@@ -47,6 +47,7 @@ struct review {
     struct arena *arena;
     const struct scenario *scenario;
     const struct measurement *measurement;
+    const struct journal *journal;
     struct reason_list *reasons;
 };
 
@@ -132,6 +133,10 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance);
 
+/* Judges an expectation by the worst of the disturbances that it is about. */
+struct expectation_result verdict_judge_disturbances(const struct review *review,
+                                                     const struct expectation *expectation);
+
 /* ---- doubt/: each adds the reasons that it finds ---- */
 
 /* What broke after the first fault. A run is there to find that, so it is no reason to doubt the
@@ -211,6 +216,8 @@ const char *verdict_hidden_wait(const struct review *review);
 const char *verdict_left_out(const struct review *review);
 /* Names a bound that was kept by a figure which another fault made better. */
 const char *verdict_borrowed_figure(const struct review *review);
+/* Names a bound that was kept only because of a fault that met nobody. */
+const char *verdict_kept_by_bystanders(const struct review *review);
 /* The longest interval between events that any stream of the scenario has. */
 nanos verdict_longest_interval(const struct scenario *scenario);
 /* The times in which nobody was answered, in order. */

@@ -194,8 +194,8 @@ bool verdict_is_worse(const struct expectation_result *a, const struct expectati
            verdict_shortfall(b->actual, expectation->comparison, expectation->limit);
 }
 
-static struct expectation_result judge_worst_disturbance(const struct review *review,
-                                                         const struct expectation *expectation)
+struct expectation_result verdict_judge_disturbances(const struct review *review,
+                                                     const struct expectation *expectation)
 {
     struct figure absent = {.state = FIGURE_ABSENT};
     struct expectation_result worst = verdict_judge(expectation, absent, 0);
@@ -251,9 +251,22 @@ static bool has_only_started(const struct review *review, uint32_t fault)
     return false;
 }
 
-/* What a figure of the run needs, where that is easily overlooked. */
+/* What a figure needs, where that is easily overlooked. */
 static const char *need_text(enum metric metric)
 {
+    if (metric == METRIC_FAILBACK) {
+        return "; it needs a node that is back ('for') at least 1 s before the end or its next "
+               "fault";
+    }
+    if (metric == METRIC_STREAM_SWITCHOVER) {
+        return "; it needs a stream that was on a node of that fault";
+    }
+    if (metric == METRIC_DETECTION) {
+        return "; it needs a client that gives the node up, and tells so";
+    }
+    if (metric == METRIC_FIRST_SUCCESS) {
+        return "; it needs a success at another node while the fault holds";
+    }
     if (metric == METRIC_LOST || metric == METRIC_DUPLICATES) {
         return "; of writes it needs one that a node is known to have accepted, and one since the "
                "first fault";
@@ -264,6 +277,30 @@ static const char *need_text(enum metric metric)
     return metric == METRIC_SWITCH_TIME ? "; it needs an order that the client takes, to a node "
                                           "that does not serve it already"
                                         : "";
+}
+
+static const char *lacking_text(const struct review *review, const struct expectation *expectation,
+                                const struct disturbance *disturbance)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (disturbance->unreached) {
+        return arena_printf(review->arena,
+                            "'%s' was not measured: callers were answered while the fault held, "
+                            "but no request of theirs reached a node",
+                            expectation->name);
+    }
+    const char *whose =
+        disturbance->kind == DISTURBANCE_FAULT && disturbance->fault_count > 0
+            ? arena_printf(
+                  review->arena, "of '%s'",
+                  review->scenario->faults[measurement->faults[disturbance->faults[0]].fault].id)
+            : "that it is about";
+    bool is_one_of_many = expectation->fault == FAULT_NONE && review->scenario->fault_count > 1;
+    return arena_printf(
+        review->arena, "'%s' could not be measured in the disturbance %s%s%s", expectation->name,
+        whose, need_text(expectation->metric),
+        is_one_of_many ? "; if another fault is meant, move the bound to its 'expect'" : "");
 }
 
 static const char *not_measured_text(const struct review *review,
@@ -288,13 +325,8 @@ static const char *not_measured_text(const struct review *review,
                             expectation->name, need_text(expectation->metric));
     }
     if (result->disturbance != DISTURBANCE_NONE) {
-        return arena_printf(
-            review->arena,
-            review->measurement->disturbances[result->disturbance].unreached
-                ? "'%s' was not measured: callers were answered while the fault held, but no "
-                  "request of theirs reached a node"
-                : "'%s' could not be measured in the disturbance that it is about",
-            expectation->name);
+        return lacking_text(review, expectation,
+                            &review->measurement->disturbances[result->disturbance]);
     }
     if (was_swallowed(review->measurement, expectation->fault)) {
         return arena_printf(
@@ -327,7 +359,7 @@ static struct expectation_result judge_expectation(const struct review *review,
     struct arena *arena = review->arena;
     struct expectation_result result =
         verdict_is_per_disturbance(expectation->metric, expectation->fault)
-            ? judge_worst_disturbance(review, expectation)
+            ? verdict_judge_disturbances(review, expectation)
             : verdict_judge(
                   expectation,
                   verdict_run_figure(review->measurement, expectation->metric, expectation->node),
@@ -478,6 +510,7 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
     const struct review review = {.arena = arena,
                                   .scenario = scenario,
                                   .measurement = &run->measurement,
+                                  .journal = journal,
                                   .reasons = &run->reasons};
     struct breakage breakage = verdict_find_doubts(&review, journal);
     if (scenario->client.page.given) {

@@ -78,14 +78,14 @@ def outage_begins(scene: Scene, disturbance: Disturbance) -> int:
 
 
 def returns(disturbance: Disturbance, states: States) -> Iterable[tuple[int, int]]:
-    """(node, when it was able again) for each fault and target cleared not after the end."""
+    """(node, when it was able again) for each fault and target, also where a later fault ended the disturbance."""
     for fault in disturbance.faults:
         for node, target in fault.targets.items():
             if node >= len(states):
                 continue  # a service serves nobody itself
             able = next((time for time, state, _ in states[node][1:]
                          if state == "able" and time >= target.cleared), NEVER)
-            if target.cleared <= disturbance.end and able != NEVER:
+            if able != NEVER:
                 yield node, able
 
 

@@ -278,18 +278,36 @@ static size_t count_missing(const struct measure_state *m, uint32_t index)
     return count;
 }
 
+/* Stubs do not depend on each other, and a built-in client does not mind a node that it does not
+   ask. Of all others only callers can tell. */
+static bool may_be_missed(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->process_count; i++) {
+        if (scenario->nodes[i].kind != NODE_STUB) {
+            return true;
+        }
+    }
+    return !scenario_client_is_seen(&scenario->client);
+}
+
 /* A target that callers missed was in use, even if another node seemed to serve them: it may be the
    replica that the primary waits for, or a service. */
 static void find_missed(struct measure_state *m)
 {
+    bool may_be_any = may_be_missed(m->scenario);
+
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         const struct disturbance *disturbance = &m->ret->disturbances[i];
         size_t missing = count_missing(m, i);
-        for (size_t k = 0; missing > 0 && k < disturbance->fault_count; k++) {
+        for (size_t k = 0; disturbance->kind == DISTURBANCE_FAULT && k < disturbance->fault_count;
+             k++) {
             struct fault_record *fault = &m->ret->faults[disturbance->faults[k]];
             bool hits_service = measure_disturbances_nodes(m, fault->targets, fault->target_count) <
                                 fault->target_count;
-            fault->was_active = fault->was_active || hits_service || missing >= missed_min;
+            bool is_missed = missing >= (hits_service ? 1 : missed_min);
+            fault->is_bystander =
+                !fault->was_active && !(is_missed && (may_be_any || fault->was_met));
+            fault->was_active = fault->was_active || is_missed;
         }
     }
 }

@@ -2,10 +2,6 @@
    warm-up, callers who gave up soon, waits below `slow` after a fault, and a stream's silence after
    its first event. And a second fault can take callers away from the figures of the first:
 
-     kill primary    x──────── down ────────┤ back, and cold
-     kill a spare          x── down ──┤
-     callers         ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ o o o o     the aftermath of a fault that is not judged
-
      pause primary   x──────── frozen ──────────┤
      restart backup                          x┤ dark
      callers         o o o o o o o o o o o o o  ┤        all ended soon after dark time: unavoidable
@@ -25,7 +21,7 @@ struct uncounted {
 
 /* Returns the bound on that disturbance which these callers alone would have missed, or NULL. */
 static const struct expectation *missed_bound(const struct review *review, uint32_t disturbance,
-                                              struct uncounted callers, bool is_relapse)
+                                              struct uncounted callers)
 {
     for (size_t i = 0; callers.count >= CALLERS_MIN && i < review->scenario->expectation_count;
          i++) {
@@ -33,9 +29,7 @@ static const struct expectation *missed_bound(const struct review *review, uint3
         bool is_missed =
             (bound->metric == METRIC_WORST_LATENCY && callers.longest > bound->limit) ||
             (bound->metric == METRIC_SLOW_REQUESTS && callers.count > bound->limit) ||
-            (is_relapse ? verdict_forbids_relapses(review, bound, disturbance) ||
-                              (bound->metric == METRIC_RELAPSES && bound->limit == 0)
-                        : bound->metric == METRIC_SWITCHOVER && callers.longest > bound->limit);
+            (bound->metric == METRIC_SWITCHOVER && callers.longest > bound->limit);
         if (is_missed && verdict_is_upper_bound_on(review, bound, disturbance)) {
             return bound;
         }
@@ -49,28 +43,10 @@ static void add_caller(struct uncounted *callers, nanos wait)
     callers->longest = nanos_max(callers->longest, wait);
 }
 
-static const char *after_spare_text(const struct review *review, uint32_t judged, uint32_t idle,
-                                    struct uncounted callers)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct expectation *bound = missed_bound(review, judged, callers, true);
-    const struct fault_record *spare =
-        &measurement->faults[measurement->disturbances[idle].faults[0]];
-
-    return bound == NULL
-               ? NULL
-               : arena_printf(
-                     review->arena,
-                     "'%s' leaves out %lld callers who were disturbed after '%s', "
-                     "since that fault met nobody and is not judged; give it a scenario of its own",
-                     bound->name, (long long)callers.count,
-                     review->scenario->faults[spare->fault].id);
-}
-
 static const char *before_dark_text(const struct review *review, uint32_t disturbance,
                                     struct uncounted callers)
 {
-    const struct expectation *bound = missed_bound(review, disturbance, callers, false);
+    const struct expectation *bound = missed_bound(review, disturbance, callers);
 
     return bound == NULL
                ? NULL
@@ -87,29 +63,18 @@ static const char *other_fault_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     size_t count = measurement->disturbance_count;
-    struct uncounted *disturbed = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
     struct uncounted *excused = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
-    uint32_t judged = DISTURBANCE_NONE;
     const char *text = NULL;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->disturbance < count && record->disturbed) {
-            add_caller(&disturbed[record->disturbance], record->ended - record->due);
-        } else if (record->disturbance < count &&
-                   record->before_dark > review->scenario->traffic.slow) {
+        if (record->disturbance < count && !record->disturbed &&
+            record->before_dark > review->scenario->traffic.slow) {
             add_caller(&excused[record->disturbance], record->before_dark);
         }
     }
     for (uint32_t i = 0; text == NULL && i < count; i++) {
-        const struct disturbance *disturbance = &measurement->disturbances[i];
         text = before_dark_text(review, i, excused[i]);
-        if (disturbance->was_active) {
-            judged = i;
-        } else if (text == NULL && judged != DISTURBANCE_NONE && disturbance->fault_count > 0 &&
-                   !measurement->faults[disturbance->faults[0]].was_active) {
-            text = after_spare_text(review, judged, i, disturbed[i]);
-        }
     }
     return text;
 }
