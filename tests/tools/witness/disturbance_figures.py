@@ -78,7 +78,7 @@ def outage_begins(scene: Scene, disturbance: Disturbance) -> int:
 
 
 def returns(disturbance: Disturbance, states: States) -> Iterable[tuple[int, int]]:
-    """(node, when it was able again) for each fault and target, also where a later fault ended the disturbance."""
+    """(node, when it was able again) for each fault and target, also after the end of the disturbance."""
     for fault in disturbance.faults:
         for node, target in fault.targets.items():
             if node >= len(states):
