@@ -46,8 +46,8 @@ static nanos next_fault_on(const struct measure_state *m, uint16_t node, nanos a
     return next;
 }
 
-/* Should callers be on that node then, if it is well? Any other is owed no more than a trial. */
-static bool is_preferred(const struct measure_state *m, uint16_t node, nanos at)
+/* Does the client then go by the order of the nodes? */
+static bool keeps_order(const struct measure_state *m, nanos at)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
@@ -55,7 +55,27 @@ static bool is_preferred(const struct measure_state *m, uint16_t node, nanos at)
             return false;
         }
     }
-    return node == 0 && !scenario_client_spreads(&m->scenario->client);
+    return !scenario_client_spreads(&m->scenario->client);
+}
+
+/* Should callers be on that node then, if it is well? Any other is owed no more than a trial. */
+static bool is_preferred(const struct measure_state *m, uint16_t node, nanos at)
+{
+    return node == 0 && keeps_order(m, at);
+}
+
+/* A built-in client that an earlier node serves has no reason to return to a later one. */
+static bool is_needless(const struct measure_state *m, uint16_t node, nanos able, nanos limit)
+{
+    for (uint16_t earlier = 0; earlier < node; earlier++) {
+        const struct serving *successes = m->successes[earlier];
+        size_t count = m->success_counts[earlier];
+        if (COUNT_UP_TO(successes, count, ended, limit) >
+            COUNT_UP_TO(successes, count, ended, able)) {
+            return scenario_client_is_seen(&m->scenario->client) && keeps_order(m, limit);
+        }
+    }
+    return false;
 }
 
 /* When the first success ended of a request that began since the node was able. A frozen node that
@@ -107,7 +127,8 @@ static struct figure failback_on(const struct measure_state *m, uint16_t node, n
         *is_open |= ends_with_trial(m, node, success);
         return figure_of(success - able);
     }
-    return (struct figure){.state = limit - able >= QUIET_NS ? FIGURE_UNRECOVERED : FIGURE_ABSENT};
+    bool is_never = limit - able >= QUIET_NS && !is_needless(m, node, able, able + QUIET_NS);
+    return (struct figure){.state = is_never ? FIGURE_UNRECOVERED : FIGURE_ABSENT};
 }
 
 struct figure measure_failback_of(const struct measure_state *m,

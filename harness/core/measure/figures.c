@@ -94,17 +94,35 @@ static void note_success(const struct measure_state *m, struct figure_tally *tal
     }
 }
 
+/* Does a fault leave its targets unable as a whole? That of a spare, which joined a fault that met
+   callers, does not speak for the disturbance. */
+static bool does_any_disable(const struct measure_state *m, const struct disturbance *disturbance)
+{
+    bool any = false;
+    bool any_met = false;
+    bool any_met_disables = false;
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        bool disables = measure_harm_disables(&m->scenario->faults[fault->fault]);
+        any |= disables;
+        any_met |= !fault->was_idle;
+        any_met_disables |= disables && !fault->was_idle;
+    }
+    return disturbance->kind != DISTURBANCE_RECOVERY && (any_met ? any_met_disables : any);
+}
+
 /* Callers miss the nodes that faults left unable as a whole: one that is only a little slower may
    serve them. If there is no such node, they miss all targets. */
 static void find_missed(const struct measure_state *m, const struct disturbance *disturbance,
                         struct figure_tally *tally)
 {
+    bool any_disables = does_any_disable(m, disturbance);
     size_t missed = 0;
 
-    for (size_t i = 0; i < disturbance->fault_count; i++) {
+    for (size_t i = 0; any_disables && i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        bool disables = disturbance->kind != DISTURBANCE_RECOVERY &&
-                        measure_harm_disables(&m->scenario->faults[fault->fault]);
+        bool disables = measure_harm_disables(&m->scenario->faults[fault->fault]);
         for (size_t k = 0; disables && k < fault->target_count; k++) {
             tally->is_missed[fault->targets[k]] = true;
         }

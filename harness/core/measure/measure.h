@@ -106,13 +106,14 @@ struct fault_record {
     uint64_t hits;
     enum confirmed_by confirmed_by;
     bool opens; /* it opens a disturbance: not a client command, nor the start of a dead node */
-    bool was_active;     /* a target was serving callers at the onset */
-    bool was_met;        /* a caller's request or stream was on a target while it held */
-    bool is_bystander;   /* it struck where nobody was, and is not what callers suffered from */
-    bool was_shunned;    /* no caller came to the new version, or to where the name then led */
-    bool has_hurt;       /* a request failed or was slow at a target; only of joined faults */
-    const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *failure; /* why it failed; NULL: it did not */
+    bool was_active;   /* a target was serving callers at the onset, or they missed it */
+    bool was_met;      /* a caller's request or stream was on a target while it held */
+    bool was_idle;     /* no target was serving at the onset, though callers may have missed one */
+    bool is_bystander; /* it struck where nobody was, and is not what callers suffered from */
+    bool was_shunned;  /* no caller came to the new version, or to where the name then led */
+    bool has_hurt;     /* a request failed or was slow at a target; only of joined faults */
+    const char *twin;  /* a node that no fault hit got the same requests as its targets; NULL */
+    const char *failure;                      /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */
     const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */

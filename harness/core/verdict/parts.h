@@ -214,8 +214,8 @@ const char *verdict_hidden_harm(const struct review *review);
 const char *verdict_hidden_wait(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
-/* Names a bound that was kept by a figure which another fault made better. */
-const char *verdict_borrowed_figure(const struct review *review);
+/* Names a bound on `failback` that was kept between two faults, and missed after the last. */
+const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */
 const char *verdict_kept_by_bystanders(const struct review *review);
 /* The longest interval between events that any stream of the scenario has. */

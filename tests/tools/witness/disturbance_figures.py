@@ -16,8 +16,9 @@ NOT_MEASURED = ("switchover_ms", "first_success_ms", "detection_ms", "outage_ms"
 
 
 def disabled(run: Run, disturbance: Disturbance) -> set[int]:
-    """Nodes that its faults left unable as a whole."""
-    if disturbance.kind == "recovery":
+    """Nodes that its faults left unable as a whole, unless only spares were, beside a node that served."""
+    met = [fault for fault in disturbance.faults if not fault.was_idle]
+    if disturbance.kind == "recovery" or (met and not any(fault.disables() for fault in met)):
         return set()
     return {node for fault in disturbance.faults if fault.disables()
             for node in fault.targets if node < len(run.nodes)}
@@ -109,6 +110,12 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
     return first
 
 
+def keeps_order(scene: Scene, until: int) -> bool:
+    """Is the client known to ask the first node that is well?"""
+    return (scene.run.scenario["order"] == "primary-first" and scene.run.looked_into
+            and not any(f.kind == "switch_to" and f.planned <= until for f in scene.faults))
+
+
 def failback(scene: Scene, disturbance: Disturbance, states: States,
              successes: list[tuple[int, int, int]]) -> Figure:
     """From a node able again to its first success of a request that began since, before anything
@@ -124,7 +131,8 @@ def failback(scene: Scene, disturbance: Disturbance, states: States,
             is_open = True
         elif success <= limit:
             found.append(success - able)
-        elif limit - able >= S:
+        elif limit - able >= S and not (keeps_order(scene, able + S) and any(
+                server < node and able < end <= able + S for server, _, end in successes)):
             return UNRECOVERED
     return None if is_open else max(found, default=None)
 

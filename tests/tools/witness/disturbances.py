@@ -248,6 +248,8 @@ def find_missed(scene: Scene, disturbances: list[Disturbance]) -> None:
     for disturbance in disturbances:
         missed = sum(r.disturbance is disturbance and r.due < disturbance.end for r in scene.disturbed)
         served = any(r.ended <= disturbance.onset for r in scene.successes)
+        for fault in disturbance.faults if disturbance.kind == "fault" else []:
+            fault.was_idle = not fault.was_active
         if disturbance.kind == "fault" and served and missed > 0:
             for fault in disturbance.faults:
                 hits_service = any(node >= len(scene.run.nodes) for node in fault.targets)

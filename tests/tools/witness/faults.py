@@ -82,6 +82,7 @@ class Fault:
     refused: str | None = None
     disturbance: Disturbance | None = None
     was_active: bool = False
+    was_idle: bool = False  # at its onset, even if callers then missed a target
 
     def times(self, name: str) -> list[int]:
         return [getattr(target, name) for target in self.targets.values()]

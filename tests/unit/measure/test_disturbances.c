@@ -109,8 +109,8 @@ TEST(an_idle_target_is_inactive)
 
     assert_int_equal(measured->disturbance_count, 1);
     assert_false(measured->disturbances[0].was_active);
-    /* Able again for 2 s of traffic, and never asked. */
-    ASSERT_NEVER(measured->disturbances[0].figures[METRIC_FAILBACK]);
+    /* Able again for 2 s of traffic, and never needed: the primary serves. */
+    ASSERT_ABSENT(measured->disturbances[0].figures[METRIC_FAILBACK]);
 }
 
 /* In flight when a second pause comes at 7 s: due before, but disturbed only by it. The first

@@ -305,8 +305,8 @@ static void find_missed(struct measure_state *m)
             bool hits_service = measure_disturbances_nodes(m, fault->targets, fault->target_count) <
                                 fault->target_count;
             bool is_missed = missing >= (hits_service ? 1 : missed_min);
-            fault->is_bystander =
-                !fault->was_active && !(is_missed && (may_be_any || fault->was_met));
+            fault->was_idle = !fault->was_active;
+            fault->is_bystander = fault->was_idle && !(is_missed && (may_be_any || fault->was_met));
             fault->was_active = fault->was_active || is_missed;
         }
     }

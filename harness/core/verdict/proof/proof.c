@@ -238,7 +238,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||
         add_if_any(review, REASON_UNBOUNDED_HARM, verdict_hidden_harm(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_kept_by_bystanders(review)) ||
-        add_if_any(review, REASON_NOT_MEASURED, verdict_borrowed_figure(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_passing_failback(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unmissable_text(review))) {
         return true;
