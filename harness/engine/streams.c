@@ -95,9 +95,10 @@ static void step(struct engine *engine, uint16_t client, const struct stream_inp
             close_stream(engine, output->ref, output->close.outcome, output->close.why);
         } else {
             record(engine, seen_at, output->ref,
-                   (struct event){
-                       .kind = EVENT_STREAM_EVENT,
-                       .stream = {.number = input->number, .dropped = output->event.dropped}});
+                   (struct event){.kind = EVENT_STREAM_EVENT,
+                                  .stream = {.number = input->number,
+                                             .dropped = output->event.dropped,
+                                             .is_heartbeat = input->is_heartbeat}});
         }
     }
 }
@@ -193,6 +194,7 @@ void engine_stream_seen(struct engine *engine, const struct world_event *seen)
         .retry = seen->stream.retry,
         .status = seen->stream.status,
         .outcome = seen->stream.outcome,
+        .is_heartbeat = seen->stream.is_heartbeat,
     };
     CHECK(ref.stream < engine->stream_count && engine->stream_slots[ref.stream].opening == ref.id);
     if (engine->external != NULL && seen->node != NODE_NONE) {

@@ -63,6 +63,7 @@ struct stream_input {
     nanos retry;           /* ENDED: the node asked for so long a pause; 0: it did not */
     uint16_t status;       /* ENDED: 0 without an HTTP answer */
     enum outcome outcome;  /* ENDED */
+    bool is_heartbeat;     /* EVENT: for the journal; the client takes it like any other */
 };
 
 enum stream_output_kind {

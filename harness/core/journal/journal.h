@@ -342,6 +342,7 @@ struct event {
             uint8_t outcome; /* STREAM_END: TIMEOUT, MOVED and UNFINISHED if the client ended it,
                                 ANSWER if the node said no, or goodbye */
             bool dropped; /* STREAM_EVENT: the client knew it already and kept it from the caller */
+            bool is_heartbeat; /* STREAM_EVENT: it says of itself that it is no more */
         } stream;
         struct {
             const char *text; /* never NULL */

@@ -12,6 +12,9 @@
 
 #include <stdlib.h>
 
+/* Fewer events may be what a server says once to a new caller. */
+enum { REGULAR_EVENTS = 3 };
+
 /* ---- What the journal tells of each caller ---- */
 
 /* Events that were kept from the caller do not count. */
@@ -44,6 +47,45 @@ static void read_openings(struct measure_state *m)
     }
 }
 
+/* Had the other events of a caller come in time before the first fault, and often enough to tell?
+ */
+static bool needs_no_heartbeats(const struct measure_state *m, const struct caller *caller)
+{
+    nanos patience =
+        nanos_add(m->scenario->traffic.slow, m->scenario->traffic.streams[caller->entry].interval);
+    nanos last = NANOS_NEVER;
+    size_t count = 0;
+
+    for (size_t i = 0; i < caller->events.count; i++) {
+        const struct event *event = caller->events.events[i];
+        if (event->at >= m->ret->first_fault || event->stream.is_heartbeat) {
+            continue;
+        }
+        if (count++ > 0 && event->at - last > patience) {
+            return false;
+        }
+        last = event->at;
+    }
+    return count >= REGULAR_EVENTS && m->ret->first_fault - last <= patience;
+}
+
+/* A standby that has lost its source goes on sending heartbeats. They count as events only where
+   the stream had needed them all along. */
+static void drop_heartbeats(const struct measure_state *m, struct caller *caller)
+{
+    size_t kept = 0;
+
+    if (!needs_no_heartbeats(m, caller)) {
+        return;
+    }
+    for (size_t i = 0; i < caller->events.count; i++) {
+        if (!caller->events.events[i]->stream.is_heartbeat) {
+            caller->events.events[kept++] = caller->events.events[i];
+        }
+    }
+    caller->events.count = kept;
+}
+
 void measure_streams_read(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
@@ -58,6 +100,7 @@ void measure_streams_read(struct measure_state *m)
         for (uint32_t i = 0; i < traffic->streams[entry].count; i++, caller++) {
             m->callers[caller].entry = entry;
             m->callers[caller].events = events[caller];
+            drop_heartbeats(m, &m->callers[caller]);
         }
     }
     for (size_t i = 0; i < all.count; i++) {

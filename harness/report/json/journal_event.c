@@ -312,6 +312,9 @@ static void add_stream(struct text *line, const struct event *event)
     } else if (event->kind == EVENT_STREAM_EVENT) {
         add_number(line, "number", event->stream.number);
         add_bool(line, "dropped", event->stream.dropped);
+        if (event->stream.is_heartbeat) {
+            add_bool(line, "heartbeat", true);
+        }
     } else if (event->kind == EVENT_STREAM_OPENED) {
         add_number(line, "status", event->stream.status);
     } else {

@@ -4,10 +4,9 @@
 
 #include "base/check.h"
 #include "core/stream/sse_parser.h"
-#include "file/foreign_json.h"
+#include "world/http/stream_message.h"
 #include "world/http/websocket_link.h"
 
-#include <jansson.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -53,15 +52,20 @@ struct stream_client {
 
 /* ---- what is reported ---- */
 
+static const struct stream_message no_message = {.number = 0};
+
 static void report(const struct channel *channel, nanos at, enum world_event_kind kind,
-                   uint64_t number)
+                   struct stream_message message)
 {
     const struct stream_client_settings *settings = &channel->client->settings;
     const struct world_event event = {
         .at = at,
         .kind = kind,
         .node = channel->what.node,
-        .stream = {.ref = channel->what.ref, .number = number, .status = channel->status},
+        .stream = {.ref = channel->what.ref,
+                   .number = message.number,
+                   .status = channel->status,
+                   .is_heartbeat = message.is_heartbeat},
     };
     settings->report(settings->context, &event);
 }
@@ -118,7 +122,7 @@ static bool sse_headers(void *context, uint16_t status, const char *content_type
     if (status != STATUS_OK) {
         return false;
     }
-    report(channel, loop_clock(), WORLD_EVENT_STREAM_OPENED, 0);
+    report(channel, loop_clock(), WORLD_EVENT_STREAM_OPENED, no_message);
     return true;
 }
 
@@ -126,13 +130,6 @@ static bool sse_headers(void *context, uint16_t status, const char *content_type
 static bool is_stub(const struct channel *channel)
 {
     return channel->client->settings.scenario->nodes[channel->what.node].kind == NODE_STUB;
-}
-
-/* Returns the N of {"event":N,...}, or 0 if there is none. */
-static uint64_t number_in(const json_t *message)
-{
-    uint64_t number = 0;
-    return foreign_json_count(json_object_get(message, "event"), &number) ? number : 0;
 }
 
 /* Returns the number of an event, or 0 if it has none. */
@@ -148,15 +145,11 @@ static uint64_t number_of(const char *id)
 
 /* Stubs number their events alike. What others call an `id` is a text of their own: each may count
    from its start, so that the next server seems to have lost thousands, or to say all again. */
-static uint64_t event_number(const struct channel *channel, const struct sse_event *event)
+static struct stream_message message_of(const struct channel *channel,
+                                        const struct sse_event *event)
 {
-    if (is_stub(channel)) {
-        return number_of(event->id);
-    }
-    json_t *message = foreign_json_load(event->data, event->data_length);
-    uint64_t number = number_in(message);
-    json_decref(message);
-    return number;
+    return is_stub(channel) ? (struct stream_message){.number = number_of(event->id)}
+                            : stream_message_read(event->type, event->data, event->data_length);
 }
 
 static bool sse_body(void *context, const char *bytes, size_t length)
@@ -183,10 +176,10 @@ static bool sse_body(void *context, const char *bytes, size_t length)
         if (!is_stub(channel) && event.id[0] != '\0') {
             (void)stpcpy(channel->client->last_ids[channel->what.ref.stream], event.id);
         }
-        report(channel, now, WORLD_EVENT_STREAM_EVENT, event_number(channel, &event));
+        report(channel, now, WORLD_EVENT_STREAM_EVENT, message_of(channel, &event));
     }
     if (!any) {
-        report(channel, now, WORLD_EVENT_STREAM_ALIVE, 0);
+        report(channel, now, WORLD_EVENT_STREAM_ALIVE, no_message);
     }
     return true;
 }
@@ -243,24 +236,22 @@ static void websocket_opened(void *context, uint16_t status)
 {
     struct channel *channel = context;
     channel->status = status;
-    report(channel, loop_clock(), WORLD_EVENT_STREAM_OPENED, 0);
+    report(channel, loop_clock(), WORLD_EVENT_STREAM_OPENED, no_message);
 }
 
 /* A stub says {"event":N,...} and {"resumed":N,...}; anything else of it is a sign of life.
    Whatever a server of the user's says is an event, with that number or with none. */
 static void take_text(struct channel *channel, const struct websocket_message *message)
 {
-    json_t *value = foreign_json_load(message->bytes, message->length);
-    uint64_t number = number_in(value);
-    if (json_object_get(value, "resumed") != NULL) {
+    struct stream_message read = stream_message_read("", message->bytes, message->length);
+    if (read.has_resumed) {
         channel->waits_for_resume = false;
     }
-    if (!is_stub(channel) || (number > 0 && !channel->waits_for_resume)) {
-        report(channel, loop_clock(), WORLD_EVENT_STREAM_EVENT, number);
+    if (!is_stub(channel) || (read.number > 0 && !channel->waits_for_resume)) {
+        report(channel, loop_clock(), WORLD_EVENT_STREAM_EVENT, read);
     } else {
-        report(channel, loop_clock(), WORLD_EVENT_STREAM_ALIVE, 0);
+        report(channel, loop_clock(), WORLD_EVENT_STREAM_ALIVE, no_message);
     }
-    json_decref(value);
 }
 
 static void websocket_message(void *context, const struct websocket_message *message)
@@ -269,9 +260,9 @@ static void websocket_message(void *context, const struct websocket_message *mes
     if (message->kind == WEBSOCKET_TEXT) {
         take_text(channel, message);
     } else if (message->kind == WEBSOCKET_BINARY && !is_stub(channel)) {
-        report(channel, loop_clock(), WORLD_EVENT_STREAM_EVENT, 0);
+        report(channel, loop_clock(), WORLD_EVENT_STREAM_EVENT, no_message);
     } else if (message->kind != WEBSOCKET_CLOSE) {
-        report(channel, loop_clock(), WORLD_EVENT_STREAM_ALIVE, 0);
+        report(channel, loop_clock(), WORLD_EVENT_STREAM_ALIVE, no_message);
     }
 }
 

@@ -48,14 +48,26 @@ class Silence:
     disturbance: Disturbance | None = None
 
 
+def needs_no_heartbeats(run: Run, caller: Caller) -> bool:
+    """Had three or more other events come before the first fault, none of them late?"""
+    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    times = [event["at"] for event in run.events["stream_event"]
+             if event["stream"] == caller.number and event["at"] < first_fault
+             and not event["dropped"] and not event.get("heartbeat")]
+    return len(times) >= 3 and all(later - earlier <= run.slow + caller.interval
+                                   for earlier, later in zip(times, times[1:] + [first_fault]))
+
+
 def read_callers(run: Run) -> list[Caller]:
     """With the events that reached them."""
     callers: list[Caller] = []
     for entry, stream in enumerate(run.scenario["streams"]):
         callers += [Caller(len(callers) + i, entry, stream["interval_ns"])
                     for i in range(stream["count"])]
+    beating = {event["stream"] for event in run.events["stream_event"] if event.get("heartbeat")}
+    regular = {number: needs_no_heartbeats(run, callers[number]) for number in beating}
     for event in run.events["stream_event"]:
-        if not event["dropped"]:
+        if not event["dropped"] and not (event.get("heartbeat") and regular[event["stream"]]):
             callers[event["stream"]].events.append((event["at"], event["number"], run.node(event)))
     for event in run.events["stream_open"]:
         callers[event["stream"]].openings.append(

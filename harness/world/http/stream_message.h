@@ -1,0 +1,18 @@
+/* What does a message on a stream of the user's servers say of itself? It knows no connection. */
+#ifndef BASCULE_WORLD_HTTP_STREAM_MESSAGE_H
+#define BASCULE_WORLD_HTTP_STREAM_MESSAGE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct stream_message {
+    uint64_t number;   /* of {"event":N}; 0: it has none */
+    bool is_heartbeat; /* its type, its `type` member or its whole text is a word like "ping" */
+    bool has_resumed;  /* it is the {"resumed":N} of a stub */
+};
+
+/* type: of a Server-Sent Event; "" for a message of a WebSocket. */
+struct stream_message stream_message_read(const char *type, const char *bytes, size_t length);
+
+#endif
