@@ -47,7 +47,7 @@ static bool announces_body(char *headers)
     return *length >= '1' && *length <= '9';
 }
 
-uint32_t request_form_of_head(const char *bytes, size_t size)
+uint32_t request_form_of_head(const char *bytes, size_t size, const char *prefix)
 {
     char head[HEAD_MAX + 1];
 
@@ -62,6 +62,7 @@ uint32_t request_form_of_head(const char *bytes, size_t size)
     }
     *end = '\0';
     *path++ = '\0';
+    path += strncmp(path, prefix, strlen(prefix)) == 0 ? strlen(prefix) : 0;
 
     char *rest = path + strcspn(path, "? ");
     bool has_query = rest[0] == '?' && rest[1] != ' ';

@@ -22,7 +22,8 @@ uint64_t request_wording_add(uint64_t wording, const char *bytes, size_t size);
 uint32_t request_form(const char *method, const char *path, bool has_query, bool has_body,
                       uint64_t wording);
 
-/* The form is unknown unless the bytes begin with the whole head of a request. */
-uint32_t request_form_of_head(const char *bytes, size_t size);
+/* The form is unknown unless the bytes begin with the whole head of a request. The prefix, which
+   each node may have its own of, is no part of the path. */
+uint32_t request_form_of_head(const char *bytes, size_t size, const char *prefix);
 
 #endif

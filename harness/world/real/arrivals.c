@@ -194,15 +194,20 @@ static bool is_our_question(const char *bytes, size_t size)
 }
 
 /* "GET /items HTTP/1.1", up to what is replaced by a number. */
-static bool is_like_traffic(const struct scenario *scenario, const char *bytes, size_t size)
+static bool is_like_traffic(const struct scenario *scenario, const char *prefix, const char *bytes,
+                            size_t size)
 {
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         const struct traffic_request *request = &scenario->traffic.requests[i];
         const char *method = http_method_word(request->method);
         size_t head = strlen(method);
         size_t path = strcspn(request->path, "$");
-        if (size > head + 1 + path && memcmp(bytes, method, head) == 0 && bytes[head] == ' ' &&
-            memcmp(bytes + head + 1, request->path, path) == 0) {
+        size_t begin = head + 1;
+        if (size > begin + strlen(prefix) && memcmp(bytes + begin, prefix, strlen(prefix)) == 0) {
+            begin += strlen(prefix);
+        }
+        if (size > begin + path && memcmp(bytes, method, head) == 0 && bytes[head] == ' ' &&
+            memcmp(bytes + begin, request->path, path) == 0) {
             return true;
         }
     }
@@ -242,10 +247,12 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     uint32_t run;
     uint32_t request;
     struct request_id_search search = take_search(arrivals, &flow);
+    const char *prefix = arrivals->settings.scenario->nodes[flow.node].url.prefix;
     bool is_ours = is_our_question(bytes, size);
-    bool is_nameless = !is_ours && is_like_traffic(arrivals->settings.scenario, bytes, size);
+    bool is_nameless =
+        !is_ours && is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
-    uint32_t form = request_form_of_head(bytes, size);
+    uint32_t form = request_form_of_head(bytes, size, prefix);
     arrivals->packets++;
     arrivals->called[flow.node] |= !is_ours;
     arrivals->nameless[flow.node] += is_nameless;

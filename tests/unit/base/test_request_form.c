@@ -7,7 +7,7 @@
 
 static uint32_t form_of(const char *head)
 {
-    return request_form_of_head(head, strlen(head));
+    return request_form_of_head(head, strlen(head), "");
 }
 
 TEST(form_ignores_numbers_and_how_a_body_is_announced)
@@ -17,6 +17,15 @@ TEST(form_ignores_numbers_and_how_a_body_is_announced)
     assert_int_equal(form_of("POST /seats/812?a=b HTTP/1.1\r\ncontent-LENGTH: 10\r\n\r\n"), form);
     assert_int_equal(form_of("POST /seats/1?a=b7 HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"),
                      form);
+}
+
+TEST(form_leaves_out_the_prefix_of_the_node)
+{
+    static const char head[] = "GET /blue/seats HTTP/1.1\r\n\r\n";
+
+    assert_int_equal(request_form_of_head(head, strlen(head), "/blue"),
+                     form_of("GET /seats HTTP/1.1\r\n\r\n"));
+    assert_int_equal(request_form_of_head(head, strlen(head), "/green"), form_of(head));
 }
 
 TEST(form_tells_what_a_retry_may_lose)
