@@ -1,8 +1,10 @@
 /* The readers and writers of a register. Each key begins with a write of its own, and most are
    never written again: they show later what was lost. The first few that are acknowledged become
-   busy, and all other writes and all reads go to these. Where nothing can be written twice, the
-   busy keys are the latest, and every other read goes to any key. */
+   busy, and all other writes and three reads in four go to these. Where nothing can be written
+   twice, the busy keys are the latest, and every other read goes to any key. */
 #include "engine/register.h"
+
+enum { YOUNG_KEYS = 4 };
 
 static const struct traffic_request *entry_of(const struct engine *engine, uint32_t request)
 {
@@ -28,13 +30,21 @@ void engine_register_init(struct engine *engine)
     }
 }
 
-/* The latest keys alone would never show a copy to be older than they are. */
-static uint32_t choose_key(struct engine *engine)
+/* The busy keys alone would never show a copy to be older than they are, nor a node that is late to
+   learn of new keys: by a moment, which the youngest show, or by long. */
+static uint32_t choose_key(struct engine *engine, enum register_role role)
 {
     struct register_run *run = engine->registers;
+    size_t among = 0; /* so many of the latest keys */
 
-    if (engine->scenario->registers.write.path == NULL && prng_below(&run->choice, 2) == 0) {
-        uint32_t key = (uint32_t)prng_below(&run->choice, run->key_count);
+    if (engine->scenario->registers.write.path == NULL) {
+        among = prng_below(&run->choice, 2) == 0 ? run->key_count : 0;
+    } else if (role == REGISTER_READS && prng_below(&run->choice, 4) == 0) {
+        among = prng_below(&run->choice, 2) == 0 || run->key_count < YOUNG_KEYS ? run->key_count
+                                                                                : YOUNG_KEYS;
+    }
+    if (among > 0) {
+        uint32_t key = (uint32_t)(run->key_count - among + prng_below(&run->choice, among));
         if (run->keys[key].is_readable) {
             return key;
         }
@@ -57,7 +67,7 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
         run->key_of[request] = (uint32_t)run->key_count++;
         return run->creating_mix;
     }
-    run->key_of[request] = choose_key(engine);
+    run->key_of[request] = choose_key(engine, role);
     run->covered_from[request] = role == REGISTER_WRITES ? REQUEST_NONE : 0;
     return mix;
 }
