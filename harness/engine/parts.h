@@ -199,6 +199,10 @@ bool engine_cues_are_waiting(const struct engine *engine);
 
 /* world_events.c: whatever the world has seen since. */
 void engine_do_world_events(struct engine *engine);
+/* After the traffic: waits until something happens, and takes it. */
+void engine_wait_once(struct engine *engine, nanos until);
+/* Goes on so until that time, unless the user wants to stop. */
+void engine_wait_until(struct engine *engine, nanos until);
 
 /* The lookup of every question for the leader; those of verification are places. */
 #define LOOKUP_LEADER UINT32_MAX

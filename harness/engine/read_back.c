@@ -24,20 +24,6 @@ struct read_back {
     nanos limit;
 };
 
-static void wait_once(struct engine *engine, nanos until)
-{
-    engine->ops->wait(engine->world, until);
-    engine->now = engine->ops->now(engine->world);
-    engine_do_world_events(engine);
-}
-
-static void wait_until(struct engine *engine, nanos until)
-{
-    while (engine->now < until && engine->signal == 0) {
-        wait_once(engine, until);
-    }
-}
-
 /* Waits for the nodes that are starting. Returns the state of each node. */
 static uint8_t *await_nodes(struct engine *engine)
 {
@@ -48,7 +34,7 @@ static uint8_t *await_nodes(struct engine *engine)
 
     while (engine->ops->is_restarting(engine->world) && engine->now < limit &&
            engine->signal == 0) {
-        wait_once(engine, limit);
+        engine_wait_once(engine, limit);
     }
     for (size_t i = 0; i < journal->count; i++) {
         const struct event *event = journal_at(journal, i);
@@ -124,7 +110,7 @@ void engine_read_back_hear(struct engine *engine, const struct world_event *seen
 static void await_answers(struct engine *engine, uint32_t most_out)
 {
     while (engine->registers->read_back->out > most_out && engine->signal == 0) {
-        wait_once(engine, engine->now + ANSWER_LIMIT);
+        engine_wait_once(engine, engine->now + ANSWER_LIMIT);
     }
 }
 
@@ -214,7 +200,7 @@ static void ask_all(struct engine *engine, enum register_step step,
     for (nanos next = engine->now, began = next;
          began < grace_end && engine->signal == 0 && find_open(engine);
          next = nanos_min(engine->now + ROUND_PAUSE, grace_end)) {
-        wait_until(engine, next);
+        engine_wait_until(engine, next);
         began = engine->now;
         for (uint16_t node = 0; node < nodes; node++) {
             if (back->states[node] == NODE_STATE_READY) {
@@ -237,8 +223,8 @@ void engine_read_back(struct engine *engine)
         return;
     }
     engine->ops->release(engine->world);
-    wait_once(engine, engine->now);
-    wait_until(engine, run->written_at + settings->settle);
+    engine_wait_once(engine, engine->now);
+    engine_wait_until(engine, run->written_at + settings->settle);
     run->read_back = ARENA_NEW(engine->arena, struct read_back);
     run->read_back->states = await_nodes(engine);
     run->read_back->values =

@@ -204,9 +204,7 @@ static void begin(struct engine *engine, uint32_t request)
 static bool wait_for(struct engine *engine, uint32_t fewer_than, nanos limit)
 {
     while (engine->verifying >= fewer_than) {
-        engine->ops->wait(engine->world, limit);
-        engine->now = engine->ops->now(engine->world);
-        engine_do_world_events(engine);
+        engine_wait_once(engine, limit);
         if (engine->signal != 0 || engine->now >= limit) {
             return false;
         }
@@ -284,7 +282,13 @@ void engine_verify(struct engine *engine)
 {
     uint64_t count = scenario_request_count(engine->scenario);
 
-    if (engine->verifications == NULL || engine->signal != 0) {
+    if (engine->verifications == NULL) {
+        return;
+    }
+    /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask
+       again instead would let a load balancer find whichever node has it. */
+    engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
+    if (engine->signal != 0) {
         return;
     }
     if (engine->ops->release != NULL) {

@@ -238,3 +238,17 @@ void engine_do_world_events(struct engine *engine)
         take_world_event(engine, &seen);
     }
 }
+
+void engine_wait_once(struct engine *engine, nanos until)
+{
+    engine->ops->wait(engine->world, until);
+    engine->now = engine->ops->now(engine->world);
+    engine_do_world_events(engine);
+}
+
+void engine_wait_until(struct engine *engine, nanos until)
+{
+    while (engine->now < until && engine->signal == 0) {
+        engine_wait_once(engine, until);
+    }
+}

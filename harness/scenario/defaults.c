@@ -46,6 +46,8 @@ const char *const stream_kind_words[STREAM_KINDS + 1] = {
 
 const struct traffic_stream defaults_stream = {.path = "", .count = 1, .interval = NANOS_PER_S};
 
+const struct verify_settings defaults_verify = {.settle = NANOS_PER_S};
+
 const struct register_settings defaults_register = {
     .enabled = true, .common = {.weight = 1}, .keys = 3, .settle = NANOS_PER_S};
 

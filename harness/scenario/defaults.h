@@ -32,6 +32,7 @@ extern const int stop_signals[STOP_SIGNALS];
 extern const char *const stop_signal_words[STOP_SIGNALS + 1];
 /* A GET. Where another method is given, `idempotent` follows from the method. */
 extern const struct traffic_request defaults_request;
+extern const struct verify_settings defaults_verify;
 extern const struct register_settings defaults_register;
 /* By enum stream_kind, and a NULL. */
 extern const char *const stream_kind_words[STREAM_KINDS + 1];

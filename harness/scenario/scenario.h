@@ -161,6 +161,7 @@ struct leader_settings {
 struct verify_settings {
     bool enabled;
     struct question question;
+    nanos settle; /* from the end of the last request to the first question */
 };
 
 /* How one value is written and read. A request that is not given has no path. The reader has made

@@ -1,5 +1,6 @@
 /* Questions to nodes: who leads, and whether what was acknowledged is there. */
 #include "base/text.h"
+#include "scenario/defaults.h"
 #include "scenario/own_writers.h"
 #include "scenario/read/body_json.h"
 #include "scenario/read/reader.h"
@@ -98,6 +99,7 @@ const struct setting leader_keys[] = {
 
 const struct setting verify_keys[] = {
     QUESTION_KEYS(struct verify_settings, SUBSTITUTE_REQUEST),
+    SETTING(struct verify_settings, "settle", DURATION, settle, .max = 600 * NANOS_PER_S, .about = "so long after the traffic the writes are asked for"),
     {0},
 };
 /* clang-format on */
@@ -118,6 +120,7 @@ void read_verify(struct reader *reader, const struct yaml_value *value)
 {
     static const struct section section = {.where = "'verify'", .keys = verify_keys};
     struct verify_settings *verify = &reader->scenario->verify;
+    *verify = defaults_verify;
     if (value != NULL && read_settings(reader, &section, value, verify)) {
         check_method(reader, value, section.where);
         verify->question.at = value->at;

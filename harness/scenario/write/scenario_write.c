@@ -103,7 +103,9 @@ const char *scenario_write(struct arena *arena, const struct scenario *scenario,
     write_bare(&yaml, "\n");
     write_traffic(&yaml, scenario);
     write_mapping(&yaml, "leader", leader_keys, &scenario->leader, &usual.leader);
-    write_mapping(&yaml, "verify", verify_keys, &scenario->verify, &usual.verify);
+    if (scenario->verify.enabled) {
+        write_mapping(&yaml, "verify", verify_keys, &scenario->verify, &defaults_verify);
+    }
     if (scenario->registers.enabled) {
         write_begin(&yaml, "register");
         write_settings(&yaml, register_keys, &scenario->registers, &defaults_register);
