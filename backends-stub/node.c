@@ -145,6 +145,26 @@ static void log_exchange(struct node *node, struct node_request request, struct 
     execution_record_commit(exchange->record);
 }
 
+/* A request that meets `hang` was sent all the same. One with an Idempotency-Key is left out, so
+   that it is never taken for a write that may have been executed twice. */
+static void log_hang(struct node *node, struct node_request request, nanos start)
+{
+    uint32_t run = 0;
+    uint32_t number = 0;
+
+    if (request.key != NULL || !request_id_parse(request.id, &run, &number)) {
+        return;
+    }
+    struct execution_record *record = execution_log_begin(&node->log);
+    if (record != NULL) {
+        record->run = run;
+        record->request = number;
+        record->flags = EXECUTION_HUNG;
+        record->start = start;
+        execution_record_commit(record);
+    }
+}
+
 /* Counts hits before any byte of the answer leaves: somebody who kills the node after it finds them
    counted. */
 static void note_hits(struct node *node)
@@ -169,6 +189,7 @@ void node_execute(struct node *node, struct node_request request, struct exchang
     };
     note_hits(node);
     if (ret->decision.answer == DECISION_SILENCE) {
+        log_hang(node, request, start);
         return;
     }
     work_queue_admit(&node->work, start, &ret->decision);

@@ -40,6 +40,7 @@ enum {
     EXECUTION_EXECUTED = 1 << 0,   /* not set: answered so by a fault, without executing */
     EXECUTION_CUT = 1 << 1,        /* the answer was deliberately not sent whole */
     EXECUTION_UNNUMBERED = 1 << 2, /* a write without X-Request-Id */
+    EXECUTION_HUNG = 1 << 3,       /* it was read, and neither executed nor answered */
 };
 
 /* How often an answer fault changed a request, kept where it survives the process that counted. */

@@ -48,7 +48,8 @@ static void see_traffic(struct monitor *monitor, const struct event *event)
 {
     struct node_view *node = &monitor->nodes[event->node];
     bool is_seen = scenario_client_is_seen(&monitor->live.client);
-    bool serves = event->kind == EVENT_ARRIVED;
+    bool serves =
+        event->kind == EVENT_ARRIVED && monitor->live.nodes[event->node].kind != NODE_STUB;
 
     if (event->kind == EVENT_ATTEMPT) {
         monitor->starts[event->attempt.attempt % MONITOR_STARTS] = *event;

@@ -202,8 +202,9 @@ enum event_kind {
     EVENT_OPERATION,  /* the fault `run` has come to its next stage */
     EVENT_VERIFIED,   /* an acknowledged write was looked for after the run */
     EVENT_REGISTER,   /* a value was written or read */
-    EVENT_ARRIVED,    /* a relay saw a caller's request on its way to a node that keeps no log */
-    EVENT_REPLIED,    /* such a node was seen to begin its answer; as `arrived` */
+    EVENT_ARRIVED, /* a caller's request came to a node that keeps no log, or to a stub that hangs
+                    */
+    EVENT_REPLIED, /* such a node was seen to begin its answer; as `arrived` */
     EVENT_UNNUMBERED, /* a write reached a node without the number of a request; as `arrived` */
     EVENT_ASKED, /* the harness itself asked a node that was told to end, or started again; at =
                     start */

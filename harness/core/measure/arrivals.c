@@ -148,4 +148,12 @@ void measure_arrivals_read(struct measure_state *m)
         find_server(m, (uint32_t)i);
         m->ret->requests[i].maybe_cached = may_be_cached(m, &m->ret->requests[i]);
     }
+    /* What met `hang` was an attempt, but none that can explain an answer. */
+    for (size_t i = 0; i < m->events[EVENT_ARRIVED].count; i++) {
+        uint32_t record = record_of(m, m->events[EVENT_ARRIVED].events[i]->arrived.request);
+        if (record != RECORD_NONE && m->ret->requests[record].attempts < UINT16_MAX) {
+            m->ret->requests[record].attempts++;
+            m->ret->requests[record].has_hung = true;
+        }
+    }
 }

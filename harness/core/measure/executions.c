@@ -186,11 +186,45 @@ static uint64_t count_attempted_twice(const struct measure_state *m)
 {
     uint64_t count = 0;
 
-    if (measure_arrivals_testify(m)) {
-        return 0;
-    }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         count += !entry_of(m, &m->ret->requests[i])->idempotent && was_attempted_twice(m, i);
+    }
+    return count;
+}
+
+/* Did a built-in client send the request to a stub that was told to hang? */
+static bool was_sent_into_hang(const struct measure_state *m, size_t record)
+{
+    for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
+        const struct attempt *attempt = &m->attempts[id];
+        for (size_t i = 0; attempt->sent && attempt->status == 0 && i < m->ret->fault_count; i++) {
+            const struct fault_record *fault = &m->ret->faults[i];
+            if (m->scenario->faults[fault->fault].kind == FAULT_HANG &&
+                fault->effective <= attempt->start && attempt->start < fault->cleared &&
+                measure_is_among(fault->targets, fault->target_count, attempt->node)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A stub that hangs drops what it has read, so its log can show no duplicate. A server that hangs
+   has often done the work. */
+static uint64_t count_hung_and_repeated(const struct measure_state *m)
+{
+    const struct client_settings *client = &m->scenario->client;
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->attempts < 2 || entry_of(m, record)->idempotent) {
+            continue;
+        }
+        count +=
+            scenario_client_is_seen(client)
+                ? !client->idempotency_key && was_attempted_twice(m, i) && was_sent_into_hang(m, i)
+                : record->has_hung;
     }
     return count;
 }
@@ -252,12 +286,13 @@ void measure_executions_fill(struct measure_state *m)
     }
     /* Servers that keep no log do not tell what they executed. But a write that must not be
        repeated, and whose bytes came to them twice, may have been executed twice. */
-    m->ret->writes_sent_twice = scenario_client_is_seen(&m->scenario->client)
-                                    ? count_attempted_twice(m)
-                                    : count_arrived_twice(m);
     if (!measure_arrivals_testify(m)) {
+        m->ret->writes_sent_twice = scenario_client_is_seen(&m->scenario->client)
+                                        ? count_attempted_twice(m)
+                                        : count_arrived_twice(m);
         return;
     }
+    m->ret->writes_sent_twice = count_hung_and_repeated(m);
     struct counts counts = count_all(m);
     bool is_tested = counts.exposed > 0 || m->ret->first_fault == NANOS_NEVER;
     bool is_proof =

@@ -99,6 +99,18 @@ static bool is_of_run(const struct real *real, const struct execution_record *re
     return opens_stream ? real->client != NULL : record->run == real->settings.run;
 }
 
+/* Of a built-in client the attempts tell that already. */
+static void append_hung(const struct log_reading *reading, const struct execution_log *log,
+                        const struct execution_record *record)
+{
+    if (!scenario_client_is_seen(&reading->real->settings.scenario->client)) {
+        journal_append(reading->journal, (struct event){.at = record->start - reading->real->t0,
+                                                        .node = log->header->node,
+                                                        .kind = EVENT_ARRIVED,
+                                                        .arrived = {.request = record->request}});
+    }
+}
+
 static void append_log(void *context, const struct execution_log *log)
 {
     struct log_reading *reading = context;
@@ -118,6 +130,10 @@ static void append_log(void *context, const struct execution_log *log)
             continue;
         }
         if (!is_of_run(reading->real, record)) {
+            continue;
+        }
+        if ((record->flags & EXECUTION_HUNG) != 0) {
+            append_hung(reading, log, record);
             continue;
         }
         nanos end = atomic_load_explicit(&record->end, memory_order_acquire);

@@ -116,6 +116,8 @@ def counts(run: Run, requests: list[Request]) -> dict[str, Figure]:
     sent = [request for request in requests if request.sent]
     successes = sum(request.success for request in requests)
     judged = all(request.service != UNJUDGED for request in requests)
+    numbers = {r.number for r in requests}
+    hung = sum(event["request"] in numbers for event in run.events["arrived"]) if run.has_logs else 0
     return {
         "downtime": downtime(run, requests) if requests and judged else None,
         "requests": len(requests),
@@ -126,7 +128,7 @@ def counts(run: Run, requests: list[Request]) -> dict[str, Figure]:
         "unavoidable": sum(r.unavoidable for r in requests),
         "success_ratio": (ratio(successes, sum(not r.cancelled for r in requests)) if judged
                           else None),
-        "attempts_per_request": (ratio(sum(len(r.attempts) for r in requests), len(sent))
+        "attempts_per_request": (ratio(sum(len(r.attempts) for r in requests) + hung, len(sent))
                                  if run.tells_servers else None),
     }
 
