@@ -230,3 +230,35 @@ nanos measure_shutdown_able(const struct measure_state *m, uint16_t node, nanos 
     }
     return was_asked ? able : ready;
 }
+
+static const struct fault_record *find_lingering(const struct measure_state *m, uint16_t node,
+                                                 nanos from, nanos to)
+{
+    for (size_t i = 0; m->scenario->nodes[node].kind != NODE_STUB && i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if (measure_may_drain(m->scenario->faults[fault->fault].kind) && fault->applied <= from &&
+            fault->effective >= to && measure_is_among(fault->targets, fault->target_count, node)) {
+            return fault;
+        }
+    }
+    return NULL;
+}
+
+bool measure_shutdown_lingers(const struct measure_state *m, uint16_t node, nanos from, nanos to)
+{
+    return find_lingering(m, node, from, to) != NULL;
+}
+
+bool measure_shutdown_has_closed(const struct measure_state *m, uint16_t node, nanos from, nanos to)
+{
+    const struct fault_record *fault = find_lingering(m, node, from, to);
+    struct questions questions = {.list = &m->events[EVENT_ASKED], .node = node};
+    const struct event *event = NULL;
+
+    while (fault != NULL && (event = next_question(&questions)) != NULL && event->at <= from) {
+        if (event->at >= fault->applied && event->asked.outcome == OUTCOME_REFUSED) {
+            return true;
+        }
+    }
+    return false;
+}

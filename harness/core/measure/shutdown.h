@@ -34,4 +34,12 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
    and `ready` if nobody asked. */
 nanos measure_shutdown_able(const struct measure_state *m, uint16_t node, nanos down, nanos ready);
 
+/* Had the node been told to end before that time, and not ended until after it? Then it may answer
+   on the connections that it has, although it counts as unable. */
+bool measure_shutdown_lingers(const struct measure_state *m, uint16_t node, nanos from, nanos to);
+
+/* Has it moreover refused a question by then? */
+bool measure_shutdown_has_closed(const struct measure_state *m, uint16_t node, nanos from,
+                                 nanos to);
+
 #endif

@@ -172,6 +172,13 @@ def find_active(run: Run, requests: list[Request], faults: list[Fault]) -> None:
 # ---- Callers whom no node served ---------------------------------------------------------------
 
 
+def lingers(run: Run, effects: list[Effect], effect: Effect, start: int, end: int) -> bool:
+    """Is a program unable only as it was told to end, and has not yet? It may serve open connections."""
+    return (not run.keeps_log(effect.node) and (effect.fault is None or effect.fault.kind in MAY_DRAIN)
+            and any(other.node == effect.node and other.fault is not None and other.fault.kind in MAY_DRAIN
+                    and other.fault.applied <= start and other.fault.effective >= end for other in effects))
+
+
 def reached(run: Run, effects: list[Effect], requests: list[Request]) -> set[int]:
     """Requests that came to a node while it could answer them in time."""
     ends = {request.number: request.ended for request in requests}
@@ -179,6 +186,7 @@ def reached(run: Run, effects: list[Effect], requests: list[Request]) -> set[int
             if event["at"] <= ends.get(event["request"], -NEVER)
             and not any(effect.node == run.node(event) and effect.disables()
                         and effect.start <= event["at"] and effect.end >= ends[event["request"]]
+                        and not lingers(run, effects, effect, event["at"], ends[event["request"]])
                         for effect in effects)}
 
 

@@ -8,6 +8,8 @@
  */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/shutdown.h"
+
 /* Stubs keep logs. What reaches a program is read off its packets, which takes rights that not
    everybody has: an `arrived` event without a request says that somebody looks. */
 const bool *measure_presence_find_watched(const struct measure_state *m)
@@ -32,7 +34,12 @@ static bool was_in_vain(const struct measure_state *m, uint16_t node, nanos from
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
         if (effect->node == node && effect->unable && effect->from <= from && effect->to >= to) {
-            return true;
+            bool is_of_shutdown =
+                effect->fault == FAULT_NONE ||
+                measure_may_drain(m->scenario->faults[m->ret->faults[effect->fault].fault].kind);
+            if (!is_of_shutdown || !measure_shutdown_lingers(m, node, from, to)) {
+                return true;
+            }
         }
     }
     return false;

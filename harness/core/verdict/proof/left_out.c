@@ -1,6 +1,7 @@
 /* Was a bound kept only because its figure leaves harmed callers out? Figures leave out the
-   warm-up, callers who gave up soon, waits below `slow` after a fault, and a stream's silence after
-   its first event. And a second fault can take callers away from the figures of the first:
+   warm-up, callers who gave up soon, those without an open connection, waits below `slow` after a
+   fault, and a stream's silence after its first event. And a second fault can take callers away
+   from the figures of the first:
 
      pause primary   x──────── frozen ──────────┤
      restart backup                          x┤ dark
@@ -172,6 +173,34 @@ static const char *greeting_text(const struct review *review)
     return NULL;
 }
 
+/* A server that is told to end may close its listener, and serve on whoever is connected. */
+static const char *newcomers_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos closed = measurement->closed_to_newcomers;
+    nanos down = closed + measurement->metrics[METRIC_DOWNTIME].value;
+    bool is_bounded = false;
+    bool is_missed = false;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if ((bound->metric == METRIC_DOWNTIME || bound->metric == METRIC_OUTAGE) &&
+            verdict_is_upper_bound(bound)) {
+            is_bounded = true;
+            is_missed |= (bound->metric == METRIC_DOWNTIME ? down : closed) > bound->limit;
+        }
+    }
+    if (closed <= review->scenario->traffic.slow || (is_bounded && !is_missed)) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "for %s no node took a new connection, and only those that were open were "
+                        "served; 'client: {keepalive: false}' shows what newcomers suffer, or, if "
+                        "that is allowed, add to expect: 'downtime: < %s'",
+                        verdict_nanos_text(review->arena, closed),
+                        verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));
+}
+
 static const char *warmup_text(const struct review *review)
 {
     unsigned long long count = review->measurement->warmup_harmed;
@@ -196,6 +225,7 @@ const char *verdict_left_out(const struct review *review)
             text = below_slow_text(review, bound);
         }
     }
+    text = text != NULL ? text : newcomers_text(review);
     text = text != NULL ? text : warmup_text(review);
     text = text != NULL ? text : impatient_text(review);
     return text != NULL ? text : greeting_text(review);
