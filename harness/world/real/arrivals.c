@@ -247,7 +247,7 @@ static void read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
     uint32_t run;
     uint32_t request;
     struct request_id_search search = take_search(arrivals, &flow);
-    const char *prefix = arrivals->settings.scenario->nodes[flow.node].url.prefix;
+    const char *prefix = arrivals->settings.places->own[flow.node].prefix;
     bool is_ours = is_our_question(bytes, size);
     bool is_nameless =
         !is_ours && is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);

@@ -137,7 +137,8 @@ TEST(silence_is_no_execution)
     node_execute(node, request("POST", "/api/reservations", "{}"), &exchange);
     assert_int_equal(exchange.decision.answer, DECISION_SILENCE);
     exchange_done(&exchange);
-    assert_int_equal(execution_log_count(&node->log), 0);
+    assert_int_equal(execution_log_count(&node->log), 1);
+    assert_int_equal(node->log.records[0].flags, EXECUTION_HUNG);
     assert_int_equal(node->api.reservations, 0);
 }
 
