@@ -253,9 +253,10 @@ export class Person {
         if (flaw.reason === 'page_unreached') {
             return flaw;
         }
+        const doubt = this.#sight.error === undefined ? '' : "; if that is no error, 'not' names too much";
         return now() >= limit && starved() > this.options.patience
             ? { reason: 'browser_starved', text: 'the browser did not get to do the task once within a minute' }
-            : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}` };
+            : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }
 
     async repeat() {

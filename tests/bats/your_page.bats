@@ -8,7 +8,7 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 # The page and its scenarios are copied to where npm may install. Most tests serve its build, which costs least.
 setup_file() {
     use_build
-    export tree=$BUILD/page lacks=
+    export tree=$BUILD/page built=$BATS_FILE_TMPDIR/dist lacks=
     local page=$tree/clients/page
     mkdir -p "$page"
     tar --exclude=node_modules --exclude=dist -cf - clients/page scenarios/page | tar -C "$tree" -xf -
@@ -19,8 +19,8 @@ setup_file() {
     elif ! timeout 200 tests/browser/install clients/page "$page"; then
         lacks="npm ci failed"
     else
-        (cd "$page" && node node_modules/.bin/vite build --logLevel error)
-        cp tests/page/sly.html "$page/dist"
+        (cd "$page" && node node_modules/.bin/vite build --logLevel error --outDir "$built")
+        cp tests/page/sly.html "$built"
     fi
 }
 
@@ -36,8 +36,8 @@ warmup: 0s
 services:
   - name: web
     port: $web_port
-    cwd: $tree/clients/page/dist
-    command: [$python, -m, http.server, --bind, 127.0.0.1, "\$(port)"]
+    cwd: $tree/clients/page
+    command: [$python, -m, http.server, --directory, $built, --bind, 127.0.0.1, "\$(port)"]
     ready: {within: 60s}
 client: {page: {$1}}
 $(cat)
@@ -255,6 +255,14 @@ YAML
     skip_if_busy
     report "$result" '.verdict == "inconclusive" and codes == ["page_not_ready"] and
         (.reasons[0].text | test("Home. to change"))'
+}
+
+@test "page: a success that 'not' takes for an error is said to be one or the other" {
+    page "patience: 3s, ${signs_in/role=alert/Welcome}" <<<'duration: 1s'
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "inconclusive" and codes == ["page_not_ready"] and
+        (.reasons[0].text | test("if that is no error, .not. names too much"))'
 }
 
 @test "page: a task that reaches no node proves nothing" {
