@@ -284,6 +284,32 @@ static void find_unnumbered(struct measure_state *m, uint32_t index)
     }
 }
 
+/* Did a server count from 1 again, and take its time over the numbers that the client knew? What is
+   said again comes at once, so these were new events, and the client threw them away. */
+static bool were_numbers_reused(const struct measure_state *m)
+{
+    const struct event_list *all = &m->events[EVENT_STREAM_EVENT];
+    const struct event **restarts =
+        ARENA_ARRAY(m->scratch, const struct event *, m->caller_count + 1);
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        uint32_t caller = event->stream.stream;
+        if (caller >= m->caller_count) {
+            continue;
+        }
+        if (!event->stream.dropped || event->stream.number == 1) {
+            restarts[caller] = event->stream.dropped ? event : NULL;
+        } else if (restarts[caller] != NULL &&
+                   is_too_long(
+                       m, caller,
+                       (struct stream_silence){.from = restarts[caller]->at, .to = event->at})) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
     const struct caller *caller = &m->callers[index];
@@ -470,7 +496,7 @@ void measure_streams_fill(struct measure_state *m)
         tally_numbers(m, i, &tally);
         find_lag(m, i);
     }
-    if (tally.any && (!m->ret->stream_is_blind || tally.lost > 0)) {
+    if (tally.any && (tally.lost > 0 || (!m->ret->stream_is_blind && !were_numbers_reused(m)))) {
         m->ret->metrics[METRIC_STREAM_LOST] = figure_of(tally.lost);
     }
     if (tally.any && (!m->ret->stream_is_blind || tally.duplicated > 0)) {

@@ -128,6 +128,19 @@ def is_blind(run: Run, caller: Caller) -> bool:
     return until - since > 3 * lull + run.slow + caller.interval
 
 
+def reuses_numbers(run: Run, caller: Caller) -> bool:
+    """Were its events dropped from number 1 on, for longer than a silence may last?"""
+    since = NEVER
+    for event in run.events["stream_event"]:
+        if event["stream"] != caller.number:
+            continue
+        if not event["dropped"] or event["number"] == 1:
+            since = event["at"] if event["dropped"] else NEVER
+        elif event["at"] - since > run.slow + caller.interval:
+            return True
+    return False
+
+
 def metrics(run: Run, callers: list[Caller]) -> dict[str, Figure]:
     lost = duplicated = 0
     numbered = False
@@ -141,7 +154,7 @@ def metrics(run: Run, callers: list[Caller]) -> dict[str, Figure]:
     gaps = [end - start for caller in callers for start, end, _ in silences(run, caller)]
     return {
         "stream_gap": max(gaps, default=None),
-        "stream_lost": lost if known or lost else None,
+        "stream_lost": lost if (known and not any(reuses_numbers(run, c) for c in callers)) or lost else None,
         "stream_duplicated": duplicated if known or duplicated else None,
     }
 
