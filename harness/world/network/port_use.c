@@ -13,7 +13,8 @@
 #include <linux/tcp.h>
 
 /* States of the kernel's connections (TCP_ESTABLISHED and its like), as bits. */
-#define OPEN_STATES (1U << 1 | 1U << 8)
+#define CLOSE_WAIT  (1U << 8)
+#define OPEN_STATES (1U << 1 | CLOSE_WAIT)
 #define TIME_WAIT   (1U << 6)
 
 /* For so long the kernel remembers a connection that has ended, and so lately one has been of use.
@@ -52,7 +53,10 @@ static bool carried_bytes(const struct nlmsghdr *message, uint32_t within_ms)
         if (attribute.nla_type == INET_DIAG_INFO) {
             size -= sizeof attribute;
             memcpy(&info, attributes + sizeof attribute, size < sizeof info ? size : sizeof info);
-            return info.tcpi_bytes_received > 0;
+            /* One that its client has closed has ended, however late the server notices. */
+            bool has_ended = (1U << connection->idiag_state & CLOSE_WAIT) != 0;
+            return info.tcpi_bytes_received > 0 &&
+                   (!has_ended || info.tcpi_last_data_recv < within_ms);
         }
         size_t step = aligned(size);
         attributes += step;

@@ -70,7 +70,8 @@ static struct log_position *reading_of(struct served *served,
 
 static void note(struct served *served, const struct execution_record *record, uint16_t node)
 {
-    if (record->run != served->run || record->request >= served->request_count) {
+    if (record->run != served->run || record->request >= served->request_count ||
+        (record->flags & EXECUTION_HUNG) != 0) {
         return;
     }
     struct execution *execution = &served->executions[record->request];

@@ -89,6 +89,8 @@ TEST(a_port_is_used_by_bytes)
     assert_true(port_is_used(port, 0));
     close(client);
     assert_int_equal(recv(server, &byte, 1, 0), 0);
+    assert_false(port_is_used(port, 0)); /* It has ended, though the server is late to close it. */
+    assert_true(port_is_used(port, NANOS_PER_S));
     close(server);
     assert_false(port_is_used(port, 0));
     assert_true(port_is_used(port, NANOS_PER_S)); /* It was used a moment ago. */
