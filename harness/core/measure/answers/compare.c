@@ -264,7 +264,7 @@ static bool is_usual_somewhere(const struct answer_survey *survey, const struct 
         const struct entry_answers *entry = &survey->entries[mix];
         const struct answer_kind *usual = &entry->kinds[entry->usual];
         if (entry->kind_count > 0 && (usual->before > 0 || usual->status == 201) &&
-            usual->status == kind->status && usual->is_hollow == kind->is_hollow &&
+            usual->status == kind->status && (usual->is_hollow || !kind->is_hollow) &&
             text_equal(usual->media_type, kind->media_type)) {
             return true;
         }
