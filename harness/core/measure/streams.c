@@ -284,12 +284,13 @@ static void find_unnumbered(struct measure_state *m, uint32_t index)
     }
 }
 
-/* Did a server count from 1 again, and take its time over the numbers that the client knew? What is
-   said again comes at once, so these were new events, and the client threw them away. */
+/* Did a server take its time over numbers that the client knew? What is said again comes at once,
+ * so these may have been new events of one that counts for itself, and the client threw them away.
+ */
 static bool were_numbers_reused(const struct measure_state *m)
 {
     const struct event_list *all = &m->events[EVENT_STREAM_EVENT];
-    const struct event **restarts =
+    const struct event **first_dropped =
         ARENA_ARRAY(m->scratch, const struct event *, m->caller_count + 1);
 
     for (size_t i = 0; i < all->count; i++) {
@@ -298,12 +299,12 @@ static bool were_numbers_reused(const struct measure_state *m)
         if (caller >= m->caller_count) {
             continue;
         }
-        if (!event->stream.dropped || event->stream.number == 1) {
-            restarts[caller] = event->stream.dropped ? event : NULL;
-        } else if (restarts[caller] != NULL &&
-                   is_too_long(
-                       m, caller,
-                       (struct stream_silence){.from = restarts[caller]->at, .to = event->at})) {
+        if (!event->stream.dropped || first_dropped[caller] == NULL ||
+            first_dropped[caller]->stream.opening != event->stream.opening) {
+            first_dropped[caller] = event->stream.dropped ? event : NULL;
+        } else if (is_too_long(m, caller,
+                               (struct stream_silence){.from = first_dropped[caller]->at,
+                                                       .to = event->at})) {
             return true;
         }
     }

@@ -272,8 +272,8 @@ static const char *need_text(enum metric metric)
                "first fault";
     }
     if (metric == METRIC_STREAM_LOST || metric == METRIC_STREAM_DUPLICATED) {
-        return "; it needs events that have numbers, {\"event\":N}, up to the end, and that do not "
-               "begin anew with a connection";
+        return "; it needs events that have numbers, {\"event\":N}, up to the end, and that go on "
+               "from node to node";
     }
     return metric == METRIC_SWITCH_TIME ? "; it needs an order that the client takes, to a node "
                                           "that does not serve it already"

@@ -129,13 +129,13 @@ def is_blind(run: Run, caller: Caller) -> bool:
 
 
 def reuses_numbers(run: Run, caller: Caller) -> bool:
-    """Were its events dropped from number 1 on, for longer than a silence may last?"""
-    since = NEVER
+    """Were the events of one of its openings dropped for longer than a silence may last?"""
+    since, opening = NEVER, None
     for event in run.events["stream_event"]:
         if event["stream"] != caller.number:
             continue
-        if not event["dropped"] or event["number"] == 1:
-            since = event["at"] if event["dropped"] else NEVER
+        if not event["dropped"] or since == NEVER or event["opening"] != opening:
+            since, opening = event["at"] if event["dropped"] else NEVER, event["opening"]
         elif event["at"] - since > run.slow + caller.interval:
             return True
     return False
