@@ -156,6 +156,12 @@ struct fault_parameters scenario_fault_defaults(enum fault_kind kind)
     return parameters;
 }
 
+bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process)
+{
+    return scenario->client.profile == PROFILE_DIRECT &&
+           scenario->nodes[process].port == scenario->client.direct.port;
+}
+
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind)
 {
     for (size_t i = 0; i < scenario->fault_count; i++) {

@@ -289,6 +289,8 @@ enum fault_kind scenario_fault_acts_as(const struct fault *fault);
 /* The parameters of a fault of that kind where nothing is said of them. */
 struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
+/* Is that node or service the one address of a `direct` client? */
+bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 
 /* May a request wait in the relay, and be executed only when the faults are over? */

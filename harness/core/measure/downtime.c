@@ -27,12 +27,15 @@ static bool owes_it_to_a_kept_connection(const struct measure_state *m,
 {
     const struct intervals *dark = measure_dark_of(m, record->mix);
     size_t next = measure_dark_after(dark, record->due);
+    bool is_dark = next < dark->count && dark->items[next].from <= record->due;
+    bool has_no_choice = m->scenario->client.profile == PROFILE_NONE;
 
-    if (!record->success || next == dark->count || dark->items[next].from > record->due) {
-        return false;
-    }
-    for (uint16_t node = 0; node < m->scenario->node_count; node++) {
-        if (measure_shutdown_has_closed(m, node, record->due, record->ended)) {
+    for (uint16_t node = 0;
+         record->success && m->events[EVENT_ASKED].count > 0 && node < m->scenario->process_count;
+         node++) {
+        if ((is_dark || (has_no_choice && node == record->node) ||
+             scenario_is_asked_directly(m->scenario, node)) &&
+            measure_shutdown_has_closed(m, node, record->due, record->ended)) {
             return true;
         }
     }

@@ -283,7 +283,7 @@ struct measurement {
                             long; 0 */
     nanos stream_lag;    /* so far a stream fell behind without any silence that was too long ... */
     nanos stream_lag_at_end;    /* ... and so far one was behind in the end */
-    nanos closed_to_newcomers;  /* dark time in which kept connections were still served */
+    nanos closed_to_newcomers;  /* for so long only kept connections were served */
     nanos stream_unnumbered;    /* for so long the events of one had lost their numbers */
     bool stream_is_blind;       /* the events of one went on, but their numbers had stopped */
     bool verify_is_unanswered;  /* of some write no node could tell */

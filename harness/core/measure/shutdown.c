@@ -22,7 +22,9 @@ static const struct event *next_question(struct questions *questions)
 
 static struct questions questions_to(const struct measure_state *m, uint16_t node)
 {
-    struct questions questions = {.list = &m->events[EVENT_ASKED], .node = node};
+    static const struct event_list none; /* A service is asked for no more than a connection. */
+    struct questions questions = {
+        .list = node < m->scenario->node_count ? &m->events[EVENT_ASKED] : &none, .node = node};
     const struct event *event = NULL;
 
     while ((event = next_question(&questions)) != NULL) {
@@ -254,11 +256,13 @@ bool measure_shutdown_has_closed(const struct measure_state *m, uint16_t node, n
     const struct fault_record *fault = find_lingering(m, node, from, to);
     struct questions questions = {.list = &m->events[EVENT_ASKED], .node = node};
     const struct event *event = NULL;
+    bool is_closed = false;
 
     while (fault != NULL && (event = next_question(&questions)) != NULL && event->at <= from) {
-        if (event->at >= fault->applied && event->asked.outcome == OUTCOME_REFUSED) {
-            return true;
-        }
+        is_closed =
+            event->at >= fault->applied &&
+            (event->asked.outcome == OUTCOME_REFUSED || event->asked.outcome == OUTCOME_TIMEOUT ||
+             event->asked.outcome == OUTCOME_CONNECT_TIMEOUT);
     }
-    return false;
+    return is_closed;
 }

@@ -38,7 +38,7 @@ nanos measure_shutdown_able(const struct measure_state *m, uint16_t node, nanos 
    on the connections that it has, although it counts as unable. */
 bool measure_shutdown_lingers(const struct measure_state *m, uint16_t node, nanos from, nanos to);
 
-/* Has it moreover refused a question by then? */
+/* Had it moreover refused the latest question by then, or left it waiting? */
 bool measure_shutdown_has_closed(const struct measure_state *m, uint16_t node, nanos from,
                                  nanos to);
 

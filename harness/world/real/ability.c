@@ -54,9 +54,16 @@ static bool is_program(const struct ability_asker *ability, uint16_t node)
             (scenario->nodes[node].kind == NODE_CONTAINER && scenario->nodes[node].port != 0));
 }
 
+/* Of the service that callers ask it is only wanted whether it takes connections while it ends. */
+static bool is_front(const struct ability_asker *ability, uint16_t node)
+{
+    const struct scenario *scenario = ability->settings.scenario;
+    return node >= scenario->node_count && scenario_is_asked_directly(scenario, node);
+}
+
 static void begin(struct ability_asker *ability, uint16_t node, enum ability_stage stage, nanos now)
 {
-    if (is_program(ability, node)) {
+    if (is_program(ability, node) || (is_front(ability, node) && stage == ABILITY_ENDING)) {
         ability->nodes[node].stage = stage;
         ability->nodes[node].next = now;
         ability->has_work = true;
@@ -157,12 +164,13 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
                 nanos limit, nanos now)
 {
     const struct ability_settings *settings = &ability->settings;
-    const char *ready_path = settings->scenario->nodes[node].ready.http;
+    const char *path =
+        ability->path != NULL ? ability->path : settings->scenario->nodes[node].ready.http;
     const struct node_question_what what = {
         .loop = settings->loop,
         .http = settings->http,
         .place = &settings->places->own[node],
-        .path = ability->path != NULL ? ability->path : ready_path,
+        .path = is_front(ability, node) ? NULL : path,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,
         .limit = nanos_add(now, limit),
@@ -211,7 +219,7 @@ static bool is_to_ask(const struct asked_node *asked)
 nanos ability_deadline(const struct ability_asker *ability)
 {
     nanos deadline = NANOS_NEVER;
-    for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->node_count;
+    for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->process_count;
          node++) {
         const struct asked_node *asked = &ability->nodes[node];
         deadline = nanos_min(deadline, is_to_ask(asked) ? asked->next
@@ -245,7 +253,7 @@ static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
 void ability_poll(struct ability_asker *ability, nanos now)
 {
     bool has_work = false;
-    for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->node_count;
+    for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->process_count;
          node++) {
         const struct asked_node *asked = &ability->nodes[node];
         poll_node(ability, node, now);

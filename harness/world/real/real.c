@@ -144,8 +144,7 @@ void real_look_for_signal(struct real *real)
    before its nodes would find them all down, and believe it for the first seconds of the run. */
 static bool is_in_front(const struct scenario *scenario, uint16_t node)
 {
-    return scenario->client.profile == PROFILE_DIRECT && node >= scenario->node_count &&
-           scenario->nodes[node].port == scenario->client.direct.port;
+    return node >= scenario->node_count && scenario_is_asked_directly(scenario, node);
 }
 
 static uint32_t count_in_front(const struct scenario *scenario)

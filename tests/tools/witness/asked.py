@@ -20,7 +20,7 @@ class Asked:
 
     def __init__(self, run: Run, node: int, attempts: dict[int, Attempt]) -> None:
         self.run, self.node = run, node
-        self.questions = [event for event in run.events["asked"] if run.node(event) == node]
+        self.questions = [event for event in run.events["asked"] if run.node(event) == node < len(run.nodes)]
         self.ever_right = any(event["right"] for event in self.questions)
         self.attempts = [a for a in attempts.values() if a.node == node and a.purpose != "probe"]
         if not run.looked_into:

@@ -144,12 +144,6 @@ static bool was_anybody_served(const struct survey *survey, nanos at)
            measure_streams_events(survey->m, INT64_MIN, at) > 0;
 }
 
-static bool is_url_of_client(const struct measure_state *m, uint16_t node)
-{
-    return m->scenario->client.profile == PROFILE_DIRECT && node >= m->scenario->node_count &&
-           m->scenario->nodes[node].port == m->scenario->client.direct.port;
-}
-
 /* May the next request go to that node? If there are only streams, they ask for a node only while
    they have none. */
 static bool may_be_next(const struct survey *survey, uint16_t node, nanos at)
@@ -181,7 +175,7 @@ static bool is_active(const struct survey *survey, const struct presence *presen
     for (size_t i = 0; i < fault->target_count; i++) {
         uint16_t node = fault->targets[i];
         if (node >= m->scenario->node_count
-                ? is_url_of_client(m, node)
+                ? scenario_is_asked_directly(m->scenario, node)
                 : presence->under_way[node] > 0 || may_be_next(survey, node, at)) {
             return true;
         }

@@ -194,7 +194,7 @@ static const char *newcomers_text(const struct review *review)
         return NULL;
     }
     return arena_printf(review->arena,
-                        "for %s no node took a new connection, and only those that were open were "
+                        "for %s nobody took a new connection, and only those that were open were "
                         "served; 'client: {keepalive: false}' shows what newcomers suffer, or, if "
                         "that is allowed, add to expect: 'downtime: < %s'",
                         verdict_nanos_text(review->arena, closed),
