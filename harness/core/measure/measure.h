@@ -269,6 +269,7 @@ struct measurement {
     nanos traffic_end, drain_end;
     const struct answer_change *answer_changes; /* by entry */
     size_t answer_change_count;
+    uint64_t cut_answers;       /* looked like successes, and have failed as they were cut off */
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */

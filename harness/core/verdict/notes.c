@@ -147,6 +147,14 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         note_fault(arena, run, &run->measurement.faults[i]);
     }
+    if (run->measurement.cut_answers > 0) {
+        add(arena, run,
+            arena_printf(
+                arena,
+                "%llu answers with a good status count as cut off: they had no length, or were far "
+                "too short, just when their node was hit (docs/metrics.md, \"Right answers\")",
+                (unsigned long long)run->measurement.cut_answers));
+    }
     if (has_tls && scenario->tls.trusts_anybody) {
         add(arena, run,
             "certificates were not checked (verify: false): callers who check them may fare worse");

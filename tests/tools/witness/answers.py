@@ -179,6 +179,12 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
             doubtful[request.number] = FAILED
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
+    sure = [r for r in requests
+            if r.success and r.number not in doubtful and r.facts.get("length") is not None]
+    for request in open_ended:  # suspected for its length alone, and others were no longer
+        if not request.facts.get("open_ended") and any(
+                r.mix == request.mix and r.facts["length"] <= request.facts["length"] for r in sure):
+            doubtful.pop(request.number, None)
     whole = {(r.mix, r.told) for r in requests
              if r.success and r.number not in doubtful and r.told is not None}
     for request in open_ended:

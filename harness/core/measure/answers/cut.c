@@ -270,6 +270,8 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
         size_t place = stats_below(whole, count, key);
         if (!m->replies[request].has_body_hash || place == count || whole[place] != key) {
             m->replies[request].service = judged[request];
+            m->ret->cut_answers +=
+                judged[request] == SERVICE_FAILED && m->record_of[request] != RECORD_NONE;
         }
     }
 }
@@ -329,6 +331,31 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
            length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
 }
 
+/* A list may shrink while the run goes on. An answer that is suspected only for its length is whole
+   if one that nothing can have cut was no longer. */
+static void acquit_usual_ones(const struct measure_state *m, uint8_t *judged)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    size_t mixes = m->scenario->traffic.request_count;
+    uint32_t *least = ARENA_ARRAY(m->scratch, uint32_t, mixes + 1);
+
+    memset(least, 0xff, mixes * sizeof *least);
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (has_length(m, end) && judged[end->request_end.request] == SERVICE_RIGHT) {
+            uint32_t *own = &least[m->replies[end->request_end.request].mix];
+            *own = end->request_end.answer.length < *own ? end->request_end.answer.length : *own;
+        }
+    }
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (has_length(m, end) && (end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 &&
+            end->request_end.answer.length >= least[m->replies[end->request_end.request].mix]) {
+            judged[end->request_end.request] = SERVICE_RIGHT;
+        }
+    }
+}
+
 /* Nobody knows whom an operation ends, or when. */
 static bool is_in_operation(const struct measure_state *m, const struct event *end)
 {
@@ -367,6 +394,7 @@ void measure_answers_judge_cut(struct measure_state *m)
                                                : (uint8_t)judge_ending(&search, end, is_short);
     }
     if (judged != NULL) {
+        acquit_usual_ones(m, judged);
         fail_cut_answers(m, judged);
     }
 }
