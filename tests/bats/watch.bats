@@ -60,8 +60,8 @@ source "$BATS_TEST_DIRNAME/operations.bash"
 }
 
 @test "watch: each URL has a row, the worst one counts, and requests are as they were asked for" {
-    watches 1 "${url}steady" "$url" -X PUT -H 'Host: shop.test' -H 'Authorization: s3cret' -d echoed --right echoed \
-        --right 201,200 --expect 'downtime < 700ms' -- sh -c 'echo 500 >mood; sleep 1; rm mood'
+    watches 1 "${url}steady" "$url" -X PUT -H 'Host: shop.test' -H 'Authorization: s3cret' -d ech -d oed \
+        --right 'ech&oed' --right 201,200 --expect 'downtime < 700ms' -- sh -c 'echo 500 >mood; sleep 1; rm mood'
     logs_confirm
     grep -E "^ +0 ms +0 .*/steady$" watch.out
     report reports/watch.json '.runs[0] | [.addresses[].downtime_ms] == [0, .metrics.downtime]'

@@ -18,7 +18,7 @@ const struct option option_rows[] = {
     {"timeout", OF_WATCH, 0, "TIME", .help = "a request has failed after that", .usual = "10s"},
     {"method", OF_WATCH, 'X', "WORD", .help = "of the requests", .usual = "GET, with --data POST"},
     {"header", OF_WATCH, 'H', "LINE", .help = "as 'Host: shop.test'; may come again"},
-    {"data", OF_WATCH, 'd', "TEXT", .help = "body of the requests"},
+    {"data", OF_WATCH, 'd', "TEXT", .help = "body of the requests; more are joined by &"},
     {"right", OF_WATCH, 0, "WHAT", .help = "status or text of a right answer; may come again"},
     {"cacert", OF_WATCH, 0, "FILE", .help = "authorities to trust", .usual = "the system's"},
     {"cert", OF_WATCH, 0, "FILE", .help = "certificate of the client"},

@@ -147,11 +147,25 @@ static const char *node_at(struct arena *arena, json_t *nodes, const char *origi
     return name;
 }
 
+/* Several are the fields of one form, as for curl. NULL: there is none. */
+static const char *data_of(const struct watch_draft *draft)
+{
+    size_t count = 0;
+    const char *const *parts =
+        options_values(draft->watch->options, draft->watch->arena, "data", &count);
+    const char *body = count == 0 ? NULL : parts[0];
+
+    for (size_t i = 1; i < count; i++) {
+        body = arena_printf(draft->watch->arena, "%s&%s", body, parts[i]);
+    }
+    return body;
+}
+
 static json_t *request_value(const struct watch_draft *draft, json_t *nodes, const char *url)
 {
     struct arena *arena = draft->watch->arena;
     const char *host = strstr(url, "://");
-    const char *body = given_or(draft, "data", NULL);
+    const char *body = data_of(draft);
 
     if (host == NULL) {
         (void)error_plain(
