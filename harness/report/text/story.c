@@ -128,9 +128,9 @@ static const char *known_text(struct arena *arena, const char *why, const struct
                : arena_printf(arena, TEXT_FAILED_IN_RUNS, why, tally->failed, tally->counted);
 }
 
-/* Why a run was repeated, if callers fared badly in it before any fault: that may have been the
-   machine, or servers that are well only now and then. NULL: none was. */
-static const char *set_aside_for(const struct document *document)
+/* Why a run was repeated, if callers failed in it, or fared badly before any fault: that may have
+   been the machine, or servers that are well only now and then. NULL: none was. */
+static const char *set_aside_for(struct arena *arena, const struct document *document)
 {
     for (size_t i = 0; i < document->run_count; i++) {
         const struct document_reasons *reasons = &document->runs[i].reasons;
@@ -138,6 +138,12 @@ static const char *set_aside_for(const struct document *document)
             if (text_equal(reasons->items[k].code, "baseline_unhealthy")) {
                 return reasons->items[k].text;
             }
+        }
+        struct figure failed = document_words_number(
+            UNIT_COUNT, document_metric(&document->runs[i], "failed_requests"));
+        if (document->runs[i].superseded && failed.value > 0) {
+            return arena_printf(arena, TEXT_FAILED_WHILE_LATE, (long long)failed.value,
+                                TEXT_PLURAL(failed.value));
         }
     }
     return NULL;
@@ -169,7 +175,7 @@ static const char *remark_of(struct arena *arena, const struct document *documen
         return NULL;
     }
     if (tally->idle == 0) {
-        const char *why = set_aside_for(document);
+        const char *why = set_aside_for(arena, document);
         return why == NULL ? NULL : arena_printf(arena, TEXT_AT_SECOND_TRY, story->name, why);
     }
     return tally->idle == tally->counted ? arena_printf(arena, TEXT_MET_NO_CALLER, story->name)

@@ -120,3 +120,20 @@ TEST(units)
     assert_true(document_words_number(UNIT_NANOS, huge).value > INT64_C(8000000000000000000));
     assert_true(document_words_number(UNIT_RATIO, huge).value > INT64_C(8000000000000000000));
 }
+
+TEST_WITH(a_pass_after_a_try_in_which_callers_failed, fixture_setup, fixture_teardown)
+{
+    struct fixture *fixture = *state;
+    struct run_result runs[] = {fixture->result.runs[0], fixture->result.runs[0]};
+
+    runs[0].superseded = true;
+    runs[0].measurement.metrics[METRIC_FAILED_REQUESTS] = figure_of(0);
+    runs[1].index = 1;
+    runs[1].rerun_of = 0;
+    fixture->result.runs = runs;
+    fixture->result.run_count = 2;
+    fixture->result.verdict = VERDICT_PASS;
+    assert_null(told(fixture).remark);
+    runs[0].measurement.metrics[METRIC_FAILED_REQUESTS] = figure_of(101);
+    assert_non_null(strstr(told(fixture).remark, "bascule was late, 101 requests failed"));
+}
