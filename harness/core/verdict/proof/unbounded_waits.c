@@ -41,14 +41,17 @@ struct gaps verdict_find_gaps(const struct review *review)
 }
 
 static const char *wait_text(const struct review *review, const char *who, nanos longest,
-                             const char *metric)
+                             enum metric metric)
 {
-    nanos bound = (longest / NANOS_PER_S + 1) * NANOS_PER_S;
+    /* The bound has to hold for those, too, who waited longer and are not meant here. */
+    nanos bound =
+        (nanos_max(longest, review->measurement->metrics[metric].value) / NANOS_PER_S + 1) *
+        NANOS_PER_S;
 
     return arena_printf(review->arena,
                         "%s for %s, and nothing bounds that; if it is allowed, add to expect: "
                         "'%s: < %s'",
-                        who, verdict_nanos_text(review->arena, longest), metric,
+                        who, verdict_nanos_text(review->arena, longest), metric_word(metric),
                         verdict_nanos_text(review->arena, bound));
 }
 
@@ -98,7 +101,7 @@ static const char *waiting_text(const struct review *review)
                             "the client a time limit, or end the fault ('for')",
                             verdict_nanos_text(review->arena, longest));
     }
-    return longest == 0 ? NULL : wait_text(review, "a caller waited", longest, "latency.max");
+    return longest == 0 ? NULL : wait_text(review, "a caller waited", longest, METRIC_LATENCY_MAX);
 }
 
 /* Callers who wait for 4.9 s each, and that for a minute, have been harmed as well, and so they
@@ -156,7 +159,7 @@ static const char *slowness_text(const struct review *review)
             const char *who =
                 arena_printf(review->arena, "for %s %u %% of the callers had to wait, one of them",
                              verdict_nanos_text(review->arena, found.time), found.percent);
-            return wait_text(review, who, found.slowest, "latency.max");
+            return wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
         }
     }
     return NULL;
@@ -181,7 +184,7 @@ static const char *outside_text(const struct review *review)
                                            "'%s' leaves out %zu slow callers outside of the "
                                            "disturbances that count; one waited",
                                            bound->name, found.count);
-            return wait_text(review, who, found.slowest, "latency.max");
+            return wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
         }
     }
     return NULL;
@@ -253,7 +256,7 @@ static const char *silence_text(const struct review *review)
         return NULL;
     }
     if (is_long) {
-        return wait_text(review, "a stream was silent", gap.value, "stream_gap");
+        return wait_text(review, "a stream was silent", gap.value, METRIC_STREAM_GAP);
     }
     return measurement->silent_at_end == 0
                ? NULL
