@@ -9,7 +9,8 @@
 
 static bool is_heartbeat(const char *text, size_t length)
 {
-    static const char *const words[] = {"ping", "pong", "heartbeat", "keepalive", "keep-alive"};
+    static const char *const words[] = {"ping",      "pong",       "heartbeat",
+                                        "keepalive", "keep-alive", "error"};
 
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (length == strlen(words[i]) && strncasecmp(text, words[i], length) == 0) {
@@ -28,9 +29,10 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     if (!foreign_json_count(json_object_get(value, "event"), &message.number)) {
         message.number = 0;
     }
-    message.is_heartbeat = message.number == 0 &&
-                           (is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length) ||
-                            is_heartbeat(json_string_value(member), json_string_length(member)));
+    message.is_heartbeat =
+        message.number == 0 &&
+        (length == 0 || is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length) ||
+         is_heartbeat(json_string_value(member), json_string_length(member)));
     json_decref(value);
     return message;
 }

@@ -8,7 +8,8 @@
 
 struct stream_message {
     uint64_t number;   /* of {"event":N}; 0: it has none */
-    bool is_heartbeat; /* its type, its `type` member or its whole text is a word like "ping" */
+    bool is_heartbeat; /* its type, its `type` member or its whole text is a word like "ping", or it
+                          is empty */
     bool has_resumed;  /* it is the {"resumed":N} of a stub */
 };
 
