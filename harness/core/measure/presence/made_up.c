@@ -27,10 +27,36 @@ static bool have_grown(const struct measure_state *m, const bool *reached)
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);
 }
 
+/* By request: did it come to a program that was seen to answer others, and no node answered it? */
+static const bool *find_unanswered(const struct measure_state *m)
+{
+    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    bool *is_heard = ARENA_ARRAY(m->scratch, bool, m->scenario->process_count + 1);
+    bool *unanswered = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        is_heard[replied->events[i]->node] = true;
+    }
+    for (size_t i = 0; i < arrived->count; i++) {
+        if (arrived->events[i]->arrived.request < m->request_ids) {
+            unanswered[arrived->events[i]->arrived.request] = is_heard[arrived->events[i]->node];
+        }
+    }
+    for (size_t i = 0; i < replied->count; i++) {
+        if (replied->events[i]->arrived.request < m->request_ids) {
+            unanswered[replied->events[i]->arrived.request] = false;
+        }
+    }
+    return unanswered;
+}
+
 /* Did every success reach a node but for some in the first second of a fault? One that was due
-   before the fault was seen to hold may have come from the dying node, and tells nothing. */
+   before the fault was seen to hold may have come from the dying node, unless that was seen not to
+   answer it. */
 static bool come_with_faults(const struct measure_state *m, const bool *reached)
 {
+    const bool *unanswered = find_unanswered(m);
     bool any = false;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -44,7 +70,7 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached)
             if (fault->opens && record->ended >= fault->applied &&
                 record->due < nanos_add(fault->effective, QUIET_NS)) {
                 is_near = true;
-                any |= record->due >= fault->effective &&
+                any |= (record->due >= fault->effective || unanswered[record->request]) &&
                        nanos_add(record->ended, m->scenario->traffic.slow) <= fault->cleared;
             }
         }
