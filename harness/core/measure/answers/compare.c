@@ -248,7 +248,8 @@ static void ask_about(struct answer_survey *survey, uint16_t mix, uint32_t kinds
     }
 }
 
-/* It harms nobody if a list that was empty before has got its first items. */
+/* It harms nobody if a list that was empty before has got its first items. A write that was
+ * answered `{}` and now gets words is told of an error. */
 static bool is_fuller(const struct answer_kind *kind, const struct answer_kind *usual)
 {
     return usual->is_hollow && !kind->is_hollow && kind->status == usual->status &&
@@ -264,7 +265,9 @@ static bool is_usual_somewhere(const struct answer_survey *survey, const struct 
         const struct entry_answers *entry = &survey->entries[mix];
         const struct answer_kind *usual = &entry->kinds[entry->usual];
         if (entry->kind_count > 0 && (usual->before > 0 || usual->status == 201) &&
-            usual->status == kind->status && (usual->is_hollow || !kind->is_hollow) &&
+            usual->status == kind->status &&
+            (usual->is_hollow == kind->is_hollow ||
+             (usual->is_hollow && !is_write_to(survey->m, mix))) &&
             text_equal(usual->media_type, kind->media_type)) {
             return true;
         }
@@ -338,6 +341,7 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
     uint32_t refusals = 0;
     uint32_t others = 0;
     bool is_one_entry = mix < survey->m->scenario->traffic.request_count;
+    bool is_write = is_write_to(survey->m, mix) || mix > survey->m->scenario->traffic.request_count;
     bool any_injected = false;
     bool any_new_type = false;
 
@@ -345,7 +349,8 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
         if (!answer_is_2xx(entry->kinds[i].status)) {
             refusals |= UINT32_C(1) << i;
             any_injected |= is_injected(survey->m, &entry->kinds[i]);
-        } else if (i != entry->usual && !is_fuller(&entry->kinds[i], &entry->kinds[entry->usual]) &&
+        } else if (i != entry->usual &&
+                   (is_write || !is_fuller(&entry->kinds[i], &entry->kinds[entry->usual])) &&
                    (is_one_entry || !is_usual_somewhere(survey, &entry->kinds[i]))) {
             others |= UINT32_C(1) << i;
             any_new_type |= is_one_entry && is_new_type(survey->m, entry, &entry->kinds[i]);
