@@ -15,6 +15,13 @@
 /* Fewer events may be what a server says once to a new caller. */
 enum { REGULAR_EVENTS = 3 };
 
+bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence)
+{
+    nanos interval = m->scenario->traffic.streams[m->callers[caller].entry].interval;
+
+    return silence > nanos_add(m->scenario->traffic.slow, interval);
+}
+
 /* ---- What the journal tells of each caller ---- */
 
 /* Events that were kept from the caller do not count. */
@@ -47,35 +54,35 @@ static void read_openings(struct measure_state *m)
     }
 }
 
-/* Had the other events of a caller come in time before the first fault, and often enough to tell?
- */
-static bool needs_no_heartbeats(const struct measure_state *m, const struct caller *caller)
+/* Had the other events come in time before the first fault, and often enough to tell? */
+static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
 {
-    nanos patience =
-        nanos_add(m->scenario->traffic.slow, m->scenario->traffic.streams[caller->entry].interval);
+    const struct event_list *all = &m->callers[caller].events;
     nanos last = NANOS_NEVER;
     size_t count = 0;
 
-    for (size_t i = 0; i < caller->events.count; i++) {
-        const struct event *event = caller->events.events[i];
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
         if (event->at >= m->ret->first_fault || event->stream.is_heartbeat) {
             continue;
         }
-        if (count++ > 0 && event->at - last > patience) {
+        if (count++ > 0 && measure_streams_is_too_long(m, caller, event->at - last)) {
             return false;
         }
         last = event->at;
     }
-    return count >= REGULAR_EVENTS && m->ret->first_fault - last <= patience;
+    return count >= REGULAR_EVENTS && m->ret->first_fault != NANOS_NEVER &&
+           !measure_streams_is_too_long(m, caller, m->ret->first_fault - last);
 }
 
 /* A standby that has lost its source goes on sending heartbeats. They count as events only where
    the stream had needed them all along. */
-static void drop_heartbeats(const struct measure_state *m, struct caller *caller)
+static void drop_heartbeats(const struct measure_state *m, uint32_t index)
 {
+    struct caller *caller = &m->callers[index];
     size_t kept = 0;
 
-    if (!needs_no_heartbeats(m, caller)) {
+    if (!needs_no_heartbeats(m, index)) {
         return;
     }
     for (size_t i = 0; i < caller->events.count; i++) {
@@ -100,7 +107,7 @@ void measure_streams_read(struct measure_state *m)
         for (uint32_t i = 0; i < traffic->streams[entry].count; i++, caller++) {
             m->callers[caller].entry = entry;
             m->callers[caller].events = events[caller];
-            drop_heartbeats(m, &m->callers[caller]);
+            drop_heartbeats(m, caller);
         }
     }
     for (size_t i = 0; i < all.count; i++) {
@@ -150,14 +157,6 @@ static bool next_silence(const struct measure_state *m, const struct caller *cal
     return true;
 }
 
-static bool is_too_long(const struct measure_state *m, uint32_t caller,
-                        struct stream_silence silence)
-{
-    nanos interval = m->scenario->traffic.streams[m->callers[caller].entry].interval;
-
-    return silence.to - silence.from > nanos_add(m->scenario->traffic.slow, interval);
-}
-
 static void judge_silence(struct measure_state *m, uint32_t index, struct stream_silence silence)
 {
     const struct caller *caller = &m->callers[index];
@@ -167,7 +166,7 @@ static void judge_silence(struct measure_state *m, uint32_t index, struct stream
     nanos due = nanos_add(silence.from, interval);
 
     /* A stream that returns after dark time has its next event an interval later. */
-    if (!is_too_long(m, index, silence) ||
+    if (!measure_streams_is_too_long(m, index, silence.to - silence.from) ||
         measure_dark_excuses(dark, silence.to, silence.is_cut ? 0 : slow + interval)) {
         return;
     }
@@ -222,7 +221,7 @@ void measure_streams_classify(struct measure_state *m)
         while (next_silence(m, &m->callers[i], &next, &silence)) {
             nanos length = silence.to - silence.from;
             longest = nanos_max(longest, length);
-            if (silence.is_cut && is_too_long(m, i, silence)) {
+            if (silence.is_cut && measure_streams_is_too_long(m, i, silence.to - silence.from)) {
                 m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, length);
             }
             judge_silence(m, i, silence);
@@ -237,104 +236,6 @@ void measure_streams_classify(struct measure_state *m)
         m->ret->baseline_silences += m->silences[i].since < m->ret->first_fault;
     }
     merge_silences(m);
-}
-
-/* ---- Numbers of events ---- */
-
-struct stream_tally {
-    int64_t lost;
-    int64_t duplicated;
-    bool any;
-};
-
-/* The longest time without a number before the first fault: signs of life may have filled it. */
-static nanos usual_lull(const struct measure_state *m, const struct event_list *all)
-{
-    nanos since = all->events[0]->at;
-    nanos lull = 0;
-
-    for (size_t i = 0; i < all->count && all->events[i]->at < m->ret->first_fault; i++) {
-        lull = nanos_max(lull, all->events[i]->at - since);
-        since = all->events[i]->stream.number > 0 ? all->events[i]->at : since;
-    }
-    return lull;
-}
-
-/* Finds for how long events went on without numbers, and whether they did to the end. On one node
-   three times the usual lull is allowed. */
-static void find_unnumbered(struct measure_state *m, uint32_t index)
-{
-    const struct event_list *all = &m->callers[index].events;
-    const struct event *numbered = NULL; /* the last one that is */
-    nanos allowed = 3 * usual_lull(m, all);
-
-    for (size_t i = 0; i < all->count; i++) {
-        const struct event *event = all->events[i];
-        numbered = event->stream.number > 0 ? event : numbered;
-        if (numbered == NULL) {
-            continue;
-        }
-        if (event->at - numbered->at > allowed) {
-            m->ret->stream_unnumbered =
-                nanos_max(m->ret->stream_unnumbered, event->at - numbered->at);
-        }
-        const struct stream_silence since = {
-            .from = numbered->at + (event->node == numbered->node ? allowed : 0), .to = event->at};
-        m->ret->stream_is_blind |= i + 1 == all->count && is_too_long(m, index, since);
-    }
-}
-
-/* Did a server take its time over numbers that the client knew? What is said again comes at once,
- * so these may have been new events of one that counts for itself, and the client threw them away.
- */
-static bool were_numbers_reused(const struct measure_state *m)
-{
-    const struct event_list *all = &m->events[EVENT_STREAM_EVENT];
-    const struct event **first_dropped =
-        ARENA_ARRAY(m->scratch, const struct event *, m->caller_count + 1);
-
-    for (size_t i = 0; i < all->count; i++) {
-        const struct event *event = all->events[i];
-        uint32_t caller = event->stream.stream;
-        if (caller >= m->caller_count) {
-            continue;
-        }
-        if (!event->stream.dropped || first_dropped[caller] == NULL ||
-            first_dropped[caller]->stream.opening != event->stream.opening) {
-            first_dropped[caller] = event->stream.dropped ? event : NULL;
-        } else if (is_too_long(m, caller,
-                               (struct stream_silence){.from = first_dropped[caller]->at,
-                                                       .to = event->at})) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
-{
-    const struct caller *caller = &m->callers[index];
-    int64_t *numbers = ARENA_ARRAY(m->scratch, int64_t, caller->events.count + 1);
-    size_t count = 0;
-    int64_t distinct = 1;
-
-    for (size_t i = 0; i < caller->events.count; i++) {
-        uint64_t number = caller->events.events[i]->stream.number;
-        if (number > 0 && number <= INT64_MAX) {
-            numbers[count++] = (int64_t)number;
-        }
-    }
-    if (count == 0) {
-        return;
-    }
-    find_unnumbered(m, index);
-    stats_sort(numbers, count);
-    for (size_t i = 1; i < count; i++) {
-        distinct += numbers[i] != numbers[i - 1];
-    }
-    tally->any = true;
-    tally->lost += numbers[count - 1] - numbers[0] + 1 - distinct;
-    tally->duplicated += (int64_t)count - distinct;
 }
 
 /* ---- Which nodes served ---- */
@@ -481,7 +382,7 @@ static void find_lag(struct measure_state *m, uint32_t index)
                   (all->events[before - 1]->at - all->events[0]->at) / (nanos)(before - 1));
     for (size_t i = before; i < all->count; i++) {
         struct stream_silence silence = {.from = all->events[i - 1]->at, .to = all->events[i]->at};
-        if (!is_too_long(m, index, silence)) {
+        if (!measure_streams_is_too_long(m, index, silence.to - silence.from)) {
             lag = nanos_max(0, lag + silence.to - silence.from - pace - pace / 4);
             m->ret->stream_lag = nanos_max(m->ret->stream_lag, lag);
         }
@@ -491,17 +392,9 @@ static void find_lag(struct measure_state *m, uint32_t index)
 
 void measure_streams_fill(struct measure_state *m)
 {
-    struct stream_tally tally = {.any = false};
-
+    measure_stream_numbers_fill(m);
     for (uint32_t i = 0; i < m->caller_count; i++) {
-        tally_numbers(m, i, &tally);
         find_lag(m, i);
-    }
-    if (tally.any && (tally.lost > 0 || (!m->ret->stream_is_blind && !were_numbers_reused(m)))) {
-        m->ret->metrics[METRIC_STREAM_LOST] = figure_of(tally.lost);
-    }
-    if (tally.any && (!m->ret->stream_is_blind || tally.duplicated > 0)) {
-        m->ret->metrics[METRIC_STREAM_DUPLICATED] = figure_of(tally.duplicated);
     }
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];

@@ -2,6 +2,7 @@
    question:
 
      run.c                 did one run keep its expectations, and may that be believed?
+       not_measured.c        why has an expectation no figure?
        doubt/doubt.c         what speaks against trusting the run at all?
          baseline.c            did it work before the first fault?
          health_checks.c       could the client's health checks ever pass?
@@ -17,7 +18,8 @@
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
-         borrowed_figures.c    did another fault make a figure better?
+         bystanders.c          was a bound kept only because of a fault that met nobody?
+         passing_failback.c    does a `failback` rest on a moment between two faults?
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
        notes.c, disk_notes.c what has a reader to know, whatever the verdict?
@@ -136,6 +138,11 @@ bool verdict_forbids_relapses(const struct review *review, const struct expectat
 /* Judges an expectation by the worst of the disturbances that it is about. */
 struct expectation_result verdict_judge_disturbances(const struct review *review,
                                                      const struct expectation *expectation);
+
+/* ---- not_measured.c ---- */
+
+const char *verdict_why_not_measured(const struct review *review,
+                                     const struct expectation_result *result);
 
 /* ---- doubt/: each adds the reasons that it finds ---- */
 

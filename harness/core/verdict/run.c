@@ -226,133 +226,6 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
     return worst;
 }
 
-/* Did a fault meet callers, and is not judged since it left no node that could answer? */
-static bool was_swallowed(const struct measurement *measurement, uint32_t fault)
-{
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        if ((fault == FAULT_NONE || record->fault == fault) && record->was_active &&
-            record->disturbance < measurement->disturbance_count &&
-            !measurement->disturbances[record->disturbance].was_active) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool has_only_started(const struct review *review, uint32_t fault)
-{
-    for (size_t i = 0; i < review->measurement->fault_count; i++) {
-        const struct fault_record *record = &review->measurement->faults[i];
-        if (record->fault == fault) {
-            return review->scenario->faults[fault].kind == FAULT_RESTART && !record->opens;
-        }
-    }
-    return false;
-}
-
-/* What a figure needs, where that is easily overlooked. */
-static const char *need_text(enum metric metric)
-{
-    if (metric == METRIC_FAILBACK) {
-        return "; it needs a node that is back ('for') at least 1 s before the end or its next "
-               "fault";
-    }
-    if (metric == METRIC_STREAM_SWITCHOVER) {
-        return "; it needs a stream that was on a node of that fault";
-    }
-    if (metric == METRIC_DETECTION) {
-        return "; it needs a client that gives the node up, and tells so";
-    }
-    if (metric == METRIC_FIRST_SUCCESS) {
-        return "; it needs a success at another node while the fault holds";
-    }
-    if (metric == METRIC_LOST || metric == METRIC_DUPLICATES) {
-        return "; of writes it needs one that a node is known to have accepted, and one since the "
-               "first fault";
-    }
-    if (metric == METRIC_STREAM_LOST || metric == METRIC_STREAM_DUPLICATED) {
-        return "; it needs events that have numbers, {\"event\":N}, up to the end, and that go on "
-               "from node to node";
-    }
-    return metric == METRIC_SWITCH_TIME ? "; it needs an order that the client takes, to a node "
-                                          "that does not serve it already"
-                                        : "";
-}
-
-static const char *lacking_text(const struct review *review, const struct expectation *expectation,
-                                const struct disturbance *disturbance)
-{
-    const struct measurement *measurement = review->measurement;
-
-    if (disturbance->unreached) {
-        return arena_printf(review->arena,
-                            "'%s' was not measured: callers were answered while the fault held, "
-                            "but no request of theirs reached a node",
-                            expectation->name);
-    }
-    const char *whose =
-        disturbance->kind == DISTURBANCE_FAULT && disturbance->fault_count > 0
-            ? arena_printf(
-                  review->arena, "of '%s'",
-                  review->scenario->faults[measurement->faults[disturbance->faults[0]].fault].id)
-            : "that it is about";
-    bool is_one_of_many = expectation->fault == FAULT_NONE && review->scenario->fault_count > 1;
-    return arena_printf(
-        review->arena, "'%s' could not be measured in the disturbance %s%s%s", expectation->name,
-        whose, need_text(expectation->metric),
-        is_one_of_many ? "; if another fault is meant, move the bound to its 'expect'" : "");
-}
-
-static const char *not_measured_text(const struct review *review,
-                                     const struct expectation_result *result)
-{
-    const struct expectation *expectation = result->expectation;
-
-    if (expectation->metric == METRIC_LOST && review->measurement->verify_finds_anything) {
-        return arena_printf(review->arena, "'%s' was not measured: " VERDICT_VERIFY_FINDS_ANYTHING,
-                            expectation->name);
-    }
-    if (expectation->metric == METRIC_LOST && review->measurement->verify_is_unanswered) {
-        return arena_printf(
-            review->arena,
-            "'%s' was not measured: for some write 'verify' got no answer that settles it; check "
-            "its path, have the serving node say 404 for what it lacks, and bring back the nodes "
-            "that are down ('for')",
-            expectation->name);
-    }
-    if (!verdict_is_per_disturbance(expectation->metric, expectation->fault)) {
-        return arena_printf(review->arena, "'%s' could not be measured in this run%s",
-                            expectation->name, need_text(expectation->metric));
-    }
-    if (result->disturbance != DISTURBANCE_NONE) {
-        return lacking_text(review, expectation,
-                            &review->measurement->disturbances[result->disturbance]);
-    }
-    if (was_swallowed(review->measurement, expectation->fault)) {
-        return arena_printf(
-            review->arena,
-            "'%s' was not measured: no node was left that could answer; spare one, "
-            "or bring one back ('for') and bound 'outage' in the 'expect' at the top",
-            expectation->name);
-    }
-    if (expectation->fault != FAULT_NONE && has_only_started(review, expectation->fault)) {
-        return arena_printf(review->arena,
-                            "'%s' was not measured: '%s' starts a node that is down, which "
-                            "disturbs nobody; move the bound to the fault that ended it",
-                            expectation->name, review->scenario->faults[expectation->fault].id);
-    }
-    const char *fault = expectation->fault == FAULT_NONE
-                            ? "no fault"
-                            : arena_printf(review->arena, "fault '%s'",
-                                           review->scenario->faults[expectation->fault].id);
-    return arena_printf(
-        review->arena,
-        "'%s' was not measured: %s disturbed %s node that was serving ('current' is the one that "
-        "does)",
-        expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no");
-}
-
 static struct expectation_result judge_expectation(const struct review *review,
                                                    const struct run_result *run,
                                                    const struct expectation *expectation)
@@ -371,7 +244,7 @@ static struct expectation_result judge_expectation(const struct review *review,
         result.why = verdict_register_text(review, expectation->metric);
     }
     if (result.reason == REASON_NOT_MEASURED && result.why == NULL) {
-        result.why = not_measured_text(review, &result);
+        result.why = verdict_why_not_measured(review, &result);
     } else if (result.reason == REASON_WITHIN_ERROR) {
         int64_t shortfall =
             verdict_shortfall(result.actual, expectation->comparison, expectation->limit);
