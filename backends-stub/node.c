@@ -152,7 +152,8 @@ static void log_hang(struct node *node, struct node_request request, nanos start
     uint32_t run = 0;
     uint32_t number = 0;
 
-    if (request.key != NULL || !request_id_parse(request.id, &run, &number)) {
+    if (request.key != NULL || text_equal(request.path, BEHAVIOUR_HEALTH_PATH) ||
+        !request_id_parse(request.id, &run, &number)) {
         return;
     }
     struct execution_record *record = execution_log_begin(&node->log);

@@ -605,7 +605,7 @@ with Stub(expect_exit=-9) as stub, stub.connect() as connection:
 PY
 }
 
-@test "hang: no byte, connection open, not executed, not logged; others after it go on" {
+@test "hang: no byte, connection open, logged and not executed; others after it go on" {
     drive <<'PY'
 with Stub() as stub:
     number = stub.set("hang")
@@ -618,7 +618,7 @@ with Stub() as stub:
     assert stub.get().status == 200
     for connection in silent:
         assert connection.settle(0.05) and connection.pending == b"", "hung ones stay as they are"
-    assert stub.records() == []
+    assert [record.flags for record in stub.records()] == [HUNG, HUNG], "a health check is in no log"
     held = stub.open_files()
     silent[0].socket.close()
     silent[1].socket.close()
