@@ -215,7 +215,7 @@ PY
 
 # ---- Bytes -----------------------------------------------------------------------------------------
 
-@test "wire: reset, of all and of half of the connections, as many hits as failures" {
+@test "wire: reset, of all and of half of the connections, a hit for each failure" {
     single all <<'YAML'
 duration: 1s
 traffic: {rate: 100/s}
@@ -231,7 +231,8 @@ duration: 1s
 traffic: {rate: 100/s}
 faults: [{at: 200ms, for: 500ms, reset: primary, after_bytes: 100B}]
 YAML
-    # A reset that arrives before the client looked whether it is connected counts as a refusal.
+    # A reset that arrives before the client looked whether it is connected counts as a refusal. One that
+    # meets a connection at the onset whose answer has passed already is a hit, and no failure.
     local name
     for name in all half late; do
         start "$name" --journal "$name.yaml"
@@ -239,7 +240,7 @@ YAML
     for name in all half late; do
         finish "$name" 0
         report "$name.reports/$name.json" '.runs[-1] | .faults[0].confirmed_by == "proxy"
-            and .faults[0].hits == .metrics.failed_requests'
+            and (.faults[0].hits - .metrics.failed_requests | IN(0, 1, 2, 3))'
         journal "$name" 'map(select(.event == "request_end" and .outcome != "answer")) | length > 0
             and all(.[]; .outcome == "reset" or .outcome == "refused")'
     done
