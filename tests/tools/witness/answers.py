@@ -181,9 +181,10 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
             doubtful[request.number] = UNJUDGED
     sure = [r for r in requests
             if r.success and r.number not in doubtful and r.facts.get("length") is not None]
-    for request in open_ended:  # suspected for its length alone, and others were no longer
+    for request in open_ended:  # suspected for its length alone, and others were as long
         if not request.facts.get("open_ended") and any(
-                r.mix == request.mix and r.facts["length"] <= request.facts["length"] for r in sure):
+                abs(r.facts["length"] - request.facts["length"]) <= request.facts["length"] // 50 + 2
+                for r in sure if r.mix == request.mix):
             doubtful.pop(request.number, None)
     whole = {(r.mix, r.told) for r in requests
              if r.success and r.number not in doubtful and r.told is not None}

@@ -248,8 +248,7 @@ static void ask_about(struct answer_survey *survey, uint16_t mix, uint32_t kinds
     }
 }
 
-/* It harms nobody if a list that was empty before has got its first items. A write that was
- * answered `{}` and now gets words is told of an error. */
+/* It harms nobody if a list that was empty before has got its first items. */
 static bool is_fuller(const struct answer_kind *kind, const struct answer_kind *usual)
 {
     return usual->is_hollow && !kind->is_hollow && kind->status == usual->status &&
@@ -341,6 +340,8 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
     uint32_t refusals = 0;
     uint32_t others = 0;
     bool is_one_entry = mix < survey->m->scenario->traffic.request_count;
+    /* Words in place of `{}` are no fuller list where they answer a write: they tell of an error.
+     */
     bool is_write = is_write_to(survey->m, mix) || mix > survey->m->scenario->traffic.request_count;
     bool any_injected = false;
     bool any_new_type = false;

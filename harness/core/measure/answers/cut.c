@@ -331,26 +331,37 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
            length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
 }
 
-/* A list may shrink while the run goes on. An answer that is suspected only for its length is whole
-   if one that nothing can have cut was no longer. */
+/* Did an answer of that entry which nothing can have cut have about the same length? */
+static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
+                           const struct event *end)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    uint16_t mix = m->replies[end->request_end.request].mix;
+    int64_t length = end->request_end.answer.length;
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *other = ends->events[i];
+        if (has_length(m, other) && judged[other->request_end.request] == SERVICE_RIGHT &&
+            m->replies[other->request_end.request].mix == mix &&
+            llabs(other->request_end.answer.length - length) <= length / 50 + 2) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A list may shrink while the run goes on, so an answer that is suspected only for its length is
+   whole if it has such a twin. That a standby answers shorter still excuses no half. */
 static void acquit_usual_ones(const struct measure_state *m, uint8_t *judged)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    size_t mixes = m->scenario->traffic.request_count;
-    uint32_t *least = ARENA_ARRAY(m->scratch, uint32_t, mixes + 1);
+    const uint8_t *before = memcpy(arena_alloc(m->scratch, m->request_ids), judged, m->request_ids);
 
-    memset(least, 0xff, mixes * sizeof *least);
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        if (has_length(m, end) && judged[end->request_end.request] == SERVICE_RIGHT) {
-            uint32_t *own = &least[m->replies[end->request_end.request].mix];
-            *own = end->request_end.answer.length < *own ? end->request_end.answer.length : *own;
-        }
-    }
-    for (size_t i = 0; i < ends->count; i++) {
-        const struct event *end = ends->events[i];
-        if (has_length(m, end) && (end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 &&
-            end->request_end.answer.length >= least[m->replies[end->request_end.request].mix]) {
+        if (has_length(m, end) && judged[end->request_end.request] != SERVICE_RIGHT &&
+            (end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 &&
+            has_whole_twin(m, before, end)) {
             judged[end->request_end.request] = SERVICE_RIGHT;
         }
     }

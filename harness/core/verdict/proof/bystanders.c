@@ -26,7 +26,7 @@ static const char *nearest_bystander(const struct review *review, nanos onset)
     return nearest == NULL ? NULL : review->scenario->faults[nearest->fault].id;
 }
 
-/* Returns whether the bound is one on each disturbance, and of none that is left out as a whole. */
+/* Is it an upper bound on disturbances that was kept, and not that of a bystander itself? */
 static bool may_depend_on_them(const struct review *review, const struct expectation *bound)
 {
     bool is_of_others = bound->fault == FAULT_NONE;
