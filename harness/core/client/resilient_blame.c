@@ -72,10 +72,14 @@ static void blame(struct policy *policy, uint16_t node, uint32_t generation, enu
     resilient_node_changed(policy, node, health_failed(health, policy->now, generation, cause));
 }
 
-static bool has_another(const struct policy *policy, uint16_t but)
+/* Is there a node in rotation that is known to do better than the suspect did? One that has been
+   silent since may be the very one that is broken. */
+static bool has_better(const struct policy *policy, const struct tried *tried, uint16_t answered)
 {
     for (uint16_t node = 0; node < policy->node_count; node++) {
-        if (node != but && policy->resilient->nodes[node].belief == BELIEF_HEALTHY) {
+        const struct health *health = &policy->resilient->nodes[node];
+        if (node != tried->node && health->belief == BELIEF_HEALTHY &&
+            (node == answered || health->latency_at > tried->ended)) {
             return true;
         }
     }
@@ -83,12 +87,12 @@ static bool has_another(const struct policy *policy, uint16_t but)
 }
 
 /* If no node could answer for a while (they had no leader, say), the first answers confirm the
-   suspicions of all that time. The last node in rotation is not ejected for one that its own
-   answers have refuted since. */
-static bool is_outdated(const struct policy *policy, const struct tried *tried)
+   suspicions of all that time. The last node in rotation that answers is not ejected for one that
+   its own answers have refuted since. */
+static bool is_outdated(const struct policy *policy, const struct tried *tried, uint16_t answered)
 {
     return policy->resilient->nodes[tried->node].latency_at > tried->ended &&
-           !has_another(policy, tried->node);
+           !has_better(policy, tried, answered);
 }
 
 /* Another node answered the request, so it was not the fault of the request: blames the nodes that
@@ -101,7 +105,7 @@ static void blame_suspects(struct policy *policy, uint32_t slot, uint16_t but)
     for (uint32_t i = 0; i < policy->inflight.flights[slot].tried_count; i++) {
         if (tried[i].suspected && tried[i].node != but) {
             tried[i].suspected = false;
-            if (!is_outdated(policy, &tried[i])) {
+            if (!is_outdated(policy, &tried[i], but)) {
                 blame(policy, tried[i].node, tried[i].generation, tried[i].cause);
             }
         }

@@ -112,6 +112,39 @@ TEST(last_node_outlives_what_its_answers_refute)
                "  answer 1: 200 from A, attempt 2, 3 in all\n");
 }
 
+/* The same with a third node, which is frozen and not yet ejected. It is no reason to eject B,
+   or nobody would be left a moment later. */
+TEST(node_that_answers_is_not_given_up_for_a_silent_one)
+{
+    struct client_settings settings = script_settings(PROFILE_RESILIENT);
+
+    settings.retry_backoff = 10 * NANOS_PER_MS;
+    settings.retry_attempts = 4;
+    script_run(&settings, 3,
+               "@0 request 1\n"
+               "  request 0 on A for 1\n"
+               "@1 ended 0 500\n"
+               "  request 1 on B for 1\n"
+               "@2 ended 1 500\n"
+               "  request 2 on C for 1\n"
+               "@3 ended 2 500\n"
+               "@8.061948 time\n"
+               "  request 3 on A for 1\n"
+               "@100 request 2\n"
+               "  request 4 on A for 2\n"
+               "@101 ended 4 500\n"
+               "  request 5 on B for 2\n"
+               "@102 ended 5 200\n"
+               "  A failed: status\n"
+               "  drop A\n"
+               "  active B\n"
+               "  answer 2: 200 from B, attempt 5, 2 in all\n"
+               "@103 ended 3 200\n"
+               "  C failed: status\n"
+               "  drop C\n"
+               "  answer 1: 200 from A, attempt 3, 4 in all\n");
+}
+
 /* If one late answer speaks against the last two nodes, one of them stays. */
 TEST(one_answer_does_not_take_the_last_two_nodes)
 {
