@@ -158,6 +158,18 @@ YAML
     [[ $output =~ switchover.*\ never\ .*\ recovers\ .*better ]]
 }
 
+@test "compare: writes that are executed twice are worse, although fewer callers fail" {
+    local writes=(--set 'traffic.requests=[{method: POST, path: /api/reservations, body: {seat: 1}}]')
+    frozen frozen
+    run -3 series base 6 "${writes[@]}"
+    run -3 series head 6 "${writes[@]}" --set client.retry.methods=all
+    compared 1 base head
+    [ "$(jq -c '[.scenarios[0].figures[] | select(.outcome == "worse").metric]' said)" = '["duplicates"]' ]
+    [[ $output =~ duplicates\ +0\ .*WORSE ]]
+    compared 0 base base
+    [[ $output != *duplicates* ]]
+}
+
 @test "compare: runs that bascule itself doubts are left out, and figures that are missing said" {
     series base 10
     jq '.runs[0:2][] |= (.verdict = "inconclusive" | .reasons = [{code: "starts_late", text: "late"}])

@@ -95,7 +95,13 @@ static bool is_all_never(struct sample sample)
     return sample.count == 0 || sample_is_infinite(sample.values[0]);
 }
 
-/* Where nobody asks for a switchover and none ever came, the fault is of a kind that shows none. */
+static bool is_all_zero(struct sample sample)
+{
+    return sample.count == 0 || sample.values[sample.count - 1] <= 0;
+}
+
+/* Where nobody asks for a switchover and none ever came, the fault is of a kind that shows none.
+   Damage gets a row only if there was any. */
 static void add_rows(struct arena *arena, struct changes_span base, struct changes_span head,
                      struct changes_scenario *ret)
 {
@@ -106,7 +112,9 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         bool none = row.base.sample.count == 0 && row.head.sample.count == 0;
         bool idle = i == ARCHIVE_SWITCHOVER && !asked && is_all_never(row.base.sample) &&
                     is_all_never(row.head.sample);
-        if (!none && !idle) {
+        bool unhurt = archive_is_damage(row.metric) && is_all_zero(row.base.sample) &&
+                      is_all_zero(row.head.sample);
+        if (!none && !idle && !unhurt) {
             ret->rows[ret->row_count++] = row;
         }
     }
@@ -194,11 +202,9 @@ static int pair_up(struct changes *ret, struct arena *arena, const struct archiv
 
 static struct compare_question question_of(const struct changes_row *row, double resolution_ms)
 {
-    static const enum compare_kind kinds[ARCHIVE_METRICS] = {
-        [ARCHIVE_FAILED_REQUESTS] = COMPARE_COUNT,
-        [ARCHIVE_SUCCESS_RATIO] = COMPARE_RATIO,
-    };
-    enum compare_kind kind = kinds[row->metric];
+    enum compare_kind kind = archive_is_time(row->metric)           ? COMPARE_TIME
+                             : row->metric == ARCHIVE_SUCCESS_RATIO ? COMPARE_RATIO
+                                                                    : COMPARE_COUNT;
 
     return (struct compare_question){
         .base = row->base.sample,

@@ -1,7 +1,6 @@
 /* A comparison in words: cells of its table, and the sentence that sums it up. */
 #include "report/compare/changes_words.h"
 
-#include "base/check.h"
 #include "report/document/words.h"
 #include "report/words/texts.h"
 
@@ -14,16 +13,10 @@ const char *changes_words_metric(enum archive_metric metric)
     static const char *const words[] = {TEXT_SWITCHOVER, TEXT_OUTAGE, TEXT_WORST_LATENCY,
                                         TEXT_FAILED, TEXT_SUCCESS_RATIO};
 
-    CHECK((unsigned)metric < ARCHIVE_METRICS);
-    return words[metric];
+    return archive_is_damage(metric) ? archive_metric_word(metric) : words[metric];
 }
 
 /* ---- Cells ---- */
-
-static bool is_time(enum archive_metric metric)
-{
-    return metric != ARCHIVE_FAILED_REQUESTS && metric != ARCHIVE_SUCCESS_RATIO;
-}
 
 static const char *value_text(struct arena *arena, enum archive_metric metric, double value)
 {
@@ -67,8 +60,8 @@ const char *changes_words_side(struct arena *arena, enum archive_metric metric,
     }
     double median = sample_median(side->sample);
     return arena_printf(arena, "%s%s", value_text(arena, metric, median),
-                        is_time(metric) ? interval_text(arena, side->sample, median, plain)
-                                        : mean_text(arena, side->sample, median));
+                        archive_is_time(metric) ? interval_text(arena, side->sample, median, plain)
+                                                : mean_text(arena, side->sample, median));
 }
 
 /* Where base is 0, or the figure itself a ratio, parts of it would say nothing. */
@@ -80,8 +73,8 @@ static const char *shift_text(struct arena *arena, const struct changes_row *row
         return answer->shift > 0 ? TEXT_NEVER : TEXT_RECOVERS;
     }
     if (row->metric == ARCHIVE_SUCCESS_RATIO || isinf(answer->change)) {
-        return is_time(row->metric) ? arena_printf(arena, "%+.1f ms", answer->shift)
-                                    : arena_printf(arena, "%+.4g", answer->shift);
+        return archive_is_time(row->metric) ? arena_printf(arena, "%+.1f ms", answer->shift)
+                                            : arena_printf(arena, "%+.4g", answer->shift);
     }
     return arena_printf(arena, "%+.1f%%", 100 * answer->change);
 }

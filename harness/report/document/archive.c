@@ -10,8 +10,11 @@
 
 const char *archive_metric_word(enum archive_metric metric)
 {
-    static const char *const words[] = {"switchover", "outage", "worst_latency", "failed_requests",
-                                        "success_ratio"};
+    static const char *const words[] = {
+        "switchover",    "outage",     "worst_latency", "failed_requests",
+        "success_ratio", "duplicates", "lost",          "corrupted",
+        "stale_reads",   "diverged",   "stream_lost",   "stream_duplicated",
+    };
 
     CHECK((unsigned)metric < ARCHIVE_METRICS);
     return words[metric];
@@ -35,13 +38,13 @@ static struct archive_run run_of(const struct document_run *run)
         figures[ARCHIVE_WORST_LATENCY] =
             document_worse(figures[ARCHIVE_WORST_LATENCY], disturbance->worst_latency_ms);
     }
-    figures[ARCHIVE_FAILED_REQUESTS] = document_metric(run, "failed_requests");
-    figures[ARCHIVE_SUCCESS_RATIO] = document_metric(run, "success_ratio");
+    for (unsigned i = ARCHIVE_FAILED_REQUESTS; i < ARCHIVE_METRICS; i++) {
+        figures[i] = document_metric(run, archive_metric_word((enum archive_metric)i));
+    }
     return taken;
 }
 
-/* Unbounded harm makes a run inconclusive, although its figures are exact.
- */
+/* Unbounded harm makes a run inconclusive, although its figures are exact. */
 static bool is_doubted(const struct document_run *run)
 {
     if (!text_equal(run->verdict, "inconclusive")) {

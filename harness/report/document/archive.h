@@ -11,15 +11,33 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Of a run: the worst active disturbance, or the run's own figure. */
+/* The times are those of a run's worst active disturbance, the others the run's own. */
 enum archive_metric {
     ARCHIVE_SWITCHOVER,
     ARCHIVE_OUTAGE,
     ARCHIVE_WORST_LATENCY,
     ARCHIVE_FAILED_REQUESTS,
     ARCHIVE_SUCCESS_RATIO,
+    ARCHIVE_DUPLICATES,
+    ARCHIVE_LOST,
+    ARCHIVE_CORRUPTED,
+    ARCHIVE_STALE_READS,
+    ARCHIVE_DIVERGED,
+    ARCHIVE_STREAM_LOST,
+    ARCHIVE_STREAM_DUPLICATED,
     ARCHIVE_METRICS,
 };
+
+static inline bool archive_is_time(enum archive_metric metric)
+{
+    return metric < ARCHIVE_FAILED_REQUESTS;
+}
+
+/* Does it count damage that callers do not notice by a failure or a wait? */
+static inline bool archive_is_damage(enum archive_metric metric)
+{
+    return metric >= ARCHIVE_DUPLICATES;
+}
 
 /* As reports name it: "worst_latency". */
 const char *archive_metric_word(enum archive_metric metric);
