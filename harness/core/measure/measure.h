@@ -111,7 +111,7 @@ struct fault_record {
     bool was_met;      /* a caller's request or stream was on a target while it held */
     bool was_idle;     /* no target was serving at the onset, though callers may have missed one */
     bool is_bystander; /* it struck where nobody was, and is not what callers suffered from */
-    bool was_shunned;  /* no caller came to the new version, or to where the name then led */
+    bool was_shunned;  /* no caller came to the new version; some did not follow the name */
     bool has_hurt;     /* a request failed or was slow at a target; only of joined faults */
     const char *twin;  /* a node that no fault hit got the same requests as its targets; NULL */
     const char *failure;                      /* why it failed; NULL: it did not */

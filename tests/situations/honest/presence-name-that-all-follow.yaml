@@ -1,0 +1,14 @@
+# The balancer looks the name up for each request.
+# Right: pass.
+name: presence-name-that-all-follow
+duration: 4500ms
+names: {db.local: old}
+nodes:
+  - {name: old, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: new, port: 8080, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: front, port: 8090, command: [../balancer, "$(address)", "$(port)", "db.local:8080"]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /seats}]}
+faults: [{at: 1s, name: db.local, to: new}]
+expect: {failed_requests: 0, switchover: < 1s}
