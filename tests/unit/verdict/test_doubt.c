@@ -115,6 +115,27 @@ DOUBT(missed_within_error, "within_error", "'switchover' was 5.001s against < 5s
     fixture.disturbances[0].figures[METRIC_SWITCHOVER] = figure_of(5 * S + MS);
 }
 
+TEST(client_that_ends_late_fails_unless_the_machine_was_busy)
+{
+    static const struct {
+        nanos at, lateness;
+        enum verdict verdict;
+    } cases[] = {
+        {12 * S, 0, VERDICT_FAIL},
+        {12 * S, 80 * MS, VERDICT_INCONCLUSIVE},
+        {5 * S, 80 * MS, VERDICT_FAIL},
+    };
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        fixture_init();
+        fixture.run.measurement.first_fault = 3 * S;
+        fixture.run.measurement.drain_end = 10 * S;
+        fixture.run.measurement.start_lateness.p99 = cases[i].lateness;
+        fixture_problem(cases[i].at, REASON_CLIENT_PROTOCOL, "still there 2 s after 'stop'");
+        assert_int_equal(fixture_judge(), cases[i].verdict);
+    }
+}
+
 TEST(no_rerun_if_one_reason_is_no_noise)
 {
     fixture_init();

@@ -48,6 +48,15 @@ static void find_overload(const struct review *review)
     }
 }
 
+/* A machine that held bascule up has held up the client too, which then has a backlog to work off
+   and may not end in time. */
+static bool may_have_starved(const struct measurement *measurement, const struct event *problem)
+{
+    return problem->problem.reason == REASON_CLIENT_PROTOCOL &&
+           problem->at >= measurement->drain_end &&
+           measurement->start_lateness.p99 > starts_late_max_ns;
+}
+
 static void read_problem(const struct review *review, const struct journal *journal,
                          const struct event *event, struct breakage *breakage)
 {
@@ -57,7 +66,8 @@ static void read_problem(const struct review *review, const struct journal *jour
 
     breakage->node |= death == DEATH_OWN;
     breakage->outsider |= death == DEATH_FROM_ELSEWHERE;
-    breakage->client |= is_client && review->measurement->first_fault <= event->at;
+    breakage->client |= is_client && review->measurement->first_fault <= event->at &&
+                        !may_have_starved(review->measurement, event);
     if (death != DEATH_ALLOWED) {
         VERDICT_ADD_REASON(review, (enum reason)event->problem.reason, "%s",
                            verdict_death_text(review, journal, event, death));
