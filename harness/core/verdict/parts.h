@@ -18,6 +18,7 @@
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
+         rare_entries.c        ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          passing_failback.c    does a `failback` rest on a moment between two faults?
          bounds.c              which expectations bound which harm?
@@ -221,6 +222,8 @@ const char *verdict_hidden_harm(const struct review *review);
 const char *verdict_hidden_wait(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
+/* Names an entry of the mix that failed for longer than a bound on `downtime` that was kept. */
+const char *verdict_rare_entry(const struct review *review);
 /* Names a bound on `failback` that was kept between two faults, and missed after the last. */
 const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */

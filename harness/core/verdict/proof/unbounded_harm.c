@@ -298,7 +298,7 @@ const char *verdict_hidden_harm(const struct review *review)
     static const char *(*const ways[])(const struct review *) = {
         verdict_register_harm, wrong_answers_text, sent_twice_text,  unreached_text,
         damage_text,           failures_text,      giving_up_text,   verdict_hidden_wait,
-        unnumbered_text,       altered_text,       verdict_left_out,
+        unnumbered_text,       altered_text,       verdict_left_out, verdict_rare_entry,
     };
     const char *text = NULL;
 

@@ -1,0 +1,89 @@
+/* Was a bound on `downtime` kept only because those who failed are few? Each request stands for the
+   time until the next one of any entry, so a rare entry weighs little, however long it fails:
+
+     GET /seats    · · · · · · · · · · · · · · · · · ·
+     POST /login    x      x      x      x      x        downtime 500 ms
+                    ├──────────── 4 s ──────────┤        `downtime: < 1s` is not proved
+
+   docs/metrics.md, "Downtime". */
+#include "core/verdict/parts.h"
+
+/* Fewer may have met the few bad moments of a node that mostly answers. */
+enum { ROW_MIN = 5 };
+
+/* Failures of one entry without a success between them. */
+struct row {
+    size_t count;
+    nanos from;
+    nanos to;
+};
+
+static bool is_counted_elsewhere(const struct review *review, const struct request_record *record)
+{
+    return record->unavoidable ? verdict_is_bounded(review, METRIC_UNAVOIDABLE, DISTURBANCE_NONE)
+                               : verdict_is_bounded(review, METRIC_FAILED_REQUESTS,
+                                                    verdict_judged_in(review->measurement, record));
+}
+
+static struct row longest_row(const struct review *review, size_t mix)
+{
+    struct row longest = {.count = 0};
+    struct row row = {.count = 0};
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (record->mix != mix || record->cancelled) {
+            continue;
+        }
+        if (!record->failed || is_counted_elsewhere(review, record)) {
+            row.count = 0;
+            continue;
+        }
+        row.from = row.count++ == 0 ? record->due : row.from;
+        row.to = record->due;
+        if (row.count >= ROW_MIN && row.to - row.from > longest.to - longest.from) {
+            longest = row;
+        }
+    }
+    return longest;
+}
+
+static const char *entry_text(const struct review *review, const struct expectation *bound)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        struct row row = longest_row(review, mix);
+        if (row.to - row.from > bound->limit) {
+            return arena_printf(
+                review->arena,
+                "every %s %s failed for %s, which '%s' counts only by their share of the "
+                "requests; if that is allowed, add to expect: 'success_ratio: \">= %lld%%\"'",
+                http_method_word(traffic->requests[mix].method), traffic->requests[mix].path,
+                verdict_nanos_text(review->arena, row.to - row.from), bound->name,
+                (long long)(measurement->metrics[METRIC_SUCCESSES].value * 100 /
+                            (int64_t)measurement->request_count));
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_rare_entry(const struct review *review)
+{
+    const char *text = NULL;
+
+    if (review->scenario->traffic.request_count < 2 ||
+        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
+        verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
+            bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
+            text = entry_text(review, bound);
+        }
+    }
+    return text;
+}
