@@ -34,3 +34,27 @@ setup() {
             | .requests > 0 and .corrupted + .failed_requests + .answered_4xx > .requests / 2'
     done
 }
+
+# allowance REPORT: the line by which its reason offers to allow the harm, if it does.
+allowance() {
+    jq -r '.reasons[].text | capture("is allowed, add to expect: '\''(?<line>[^'\'']+)'\''").line' "$1"
+}
+
+@test "lies: the line that is offered to allow a harm holds for that run, and settles it" {
+    local made line name settings followed=0
+    run -1 bascule simulate --seed 1 --report -o reports "$situations/lying"
+    while read -r made; do
+        name=$(basename "$made" .json)
+        settings=()
+        while line=$(allowance "$made") && [ -n "$line" ]; do
+            echo "$name: $line"
+            [[ ${settings[*]} != *"expect.${line%%: *}="* ]]
+            settings+=(--set "expect.${line%%: *}=${line#*: }")
+            run bascule simulate --seed 1 --report -o again "${settings[@]}" "$situations/lying/$name.yaml"
+            [[ $status == [03] ]]
+            made=again/$name.json
+            followed=$((followed + 1))
+        done
+    done < <(grep -l "is allowed, add to expect" reports/*.json | grep -v latest.json)
+    [ "$followed" -ge 30 ]
+}
