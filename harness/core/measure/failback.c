@@ -131,8 +131,7 @@ static struct figure failback_on(const struct measure_state *m, uint16_t node, n
     return (struct figure){.state = is_never ? FIGURE_UNRECOVERED : FIGURE_ABSENT};
 }
 
-struct figure measure_failback_of(const struct measure_state *m,
-                                  const struct disturbance *disturbance)
+struct figure measure_failback_of(struct measure_state *m, const struct disturbance *disturbance)
 {
     struct figure worst = {.state = FIGURE_ABSENT};
     bool is_open = false; /* of some node, for which no other may speak */
@@ -141,7 +140,7 @@ struct figure measure_failback_of(const struct measure_state *m,
         return worst;
     }
     for (size_t i = 0; i < disturbance->fault_count; i++) {
-        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
         for (size_t k = 0; k < fault->target_count; k++) {
             uint16_t node = fault->targets[k];
             if (node >= m->scenario->node_count) { /* a service serves nobody itself */
@@ -151,7 +150,9 @@ struct figure measure_failback_of(const struct measure_state *m,
             nanos able = cleared == NANOS_NEVER ? NANOS_NEVER : able_from(m, node, cleared);
 
             if (able < m->ret->traffic_end) {
-                worst = measure_figures_worse(worst, failback_on(m, node, able, &is_open));
+                struct figure own = failback_on(m, node, able, &is_open);
+                fault->has_failback |= own.state != FIGURE_ABSENT;
+                worst = measure_figures_worse(worst, own);
             }
         }
     }

@@ -402,8 +402,7 @@ void measure_quiet_add_aftermaths(struct measure_state *m);
 /* ---- The figures ---- */
 
 void measure_figures_fill(struct measure_state *m);
-struct figure measure_failback_of(const struct measure_state *m,
-                                  const struct disturbance *disturbance);
+struct figure measure_failback_of(struct measure_state *m, const struct disturbance *disturbance);
 /* The larger of both. Unrecovered is larger than any value, absent is smaller. */
 struct figure measure_figures_worse(struct figure a, struct figure b);
 

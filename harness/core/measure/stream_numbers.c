@@ -90,6 +90,9 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
         }
     }
     if (count == 0) {
+        if (caller->events.count > 0) {
+            m->ret->numberless_stream = &m->scenario->traffic.streams[caller->entry];
+        }
         return;
     }
     find_unnumbered(m, index);

@@ -155,6 +155,15 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
                 "too short, just when their node was hit (docs/metrics.md, \"Right answers\")",
                 (unsigned long long)run->measurement.cut_answers));
     }
+    if (run->measurement.numberless_stream != NULL &&
+        run->measurement.metrics[METRIC_STREAM_LOST].state == FIGURE_VALUE) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "stream",
+            arena_printf(arena,
+                         "the events of %s have no number, {\"event\":N}: 'stream_lost' and "
+                         "'stream_duplicated' say nothing of them",
+                         run->measurement.numberless_stream->path));
+    }
     if (has_tls && scenario->tls.trusts_anybody) {
         add(arena, run,
             "certificates were not checked (verify: false): callers who check them may fare worse");

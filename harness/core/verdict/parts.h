@@ -224,7 +224,7 @@ const char *verdict_hidden_wait(const struct review *review);
 const char *verdict_left_out(const struct review *review);
 /* Names an entry of the mix that failed for longer than a bound on `downtime` that was kept. */
 const char *verdict_rare_entry(const struct review *review);
-/* Names a bound on `failback` that was kept between two faults, and missed after the last. */
+/* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */
 const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */
 const char *verdict_kept_by_bystanders(const struct review *review);

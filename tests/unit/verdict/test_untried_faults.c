@@ -12,6 +12,20 @@ static void silence_a_share(void)
     fixture.records[0].hits = 4;
 }
 
+TEST(stream_without_numbers_is_named_beside_one_that_has_them)
+{
+    static const struct traffic_stream prices = {.path = "/prices"};
+
+    fixture_init();
+    fixture.run.measurement.numberless_stream = &prices;
+    fixture.run.measurement.metrics[METRIC_STREAM_LOST].state = FIGURE_ABSENT;
+    verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
+    assert_null(fixture_reason(&fixture.run.notes, "stream"));
+    fixture.run.measurement.metrics[METRIC_STREAM_LOST] = figure_of(0);
+    verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
+    assert_non_null(strstr(fixture_reason(&fixture.run.notes, "stream"), "/prices have no number"));
+}
+
 TEST(a_share_of_connections_for_which_nobody_waited)
 {
     silence_a_share();

@@ -3,6 +3,8 @@
      flap primary    x─ down ─┤ trial x─ down ─┤ ... never used again
      failback                 ├──┤ kept        ├───── never, but this phase met nobody
 
+   Or on the node of another fault, which the one that is meant has joined?
+
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
@@ -31,6 +33,27 @@ static const char *failback_text(const struct review *review, const struct expec
     return NULL;
 }
 
+static const char *borrowed_text(const struct review *review, const struct expectation *bound,
+                                 uint32_t judged)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[judged];
+
+    if (bound->fault == FAULT_NONE || disturbance->figures[METRIC_FAILBACK].state != FIGURE_VALUE) {
+        return NULL;
+    }
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
+        if (record->fault == bound->fault && record->has_failback) {
+            return NULL;
+        }
+    }
+    return arena_printf(review->arena,
+                        "'%s' is that of another fault, which came together with '%s'; this one's "
+                        "node was not back in time, or not needed; let them come further apart",
+                        bound->name, review->scenario->faults[bound->fault].id);
+}
+
 const char *verdict_passing_failback(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -42,6 +65,7 @@ const char *verdict_passing_failback(const struct review *review)
             if (bound->metric == METRIC_FAILBACK && measurement->disturbances[k].was_active &&
                 verdict_is_upper_bound_on(review, bound, k)) {
                 text = failback_text(review, bound, k);
+                text = text != NULL ? text : borrowed_text(review, bound, k);
             }
         }
     }
