@@ -62,6 +62,13 @@ gives() {
     [[ $output == *"cause: All clients come back within 10 ms"*"seen: 100% "* ]]
 }
 
+@test "causes: a stream that is tried again and again in vain has not been given up" {
+    write vain '' '{at: 1s, refuse: [backup-1, backup-2]}, {at: 2s, kill: primary}' 'stream_gap: < 2s' \
+        'traffic: {rate: 5/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, count: 20}]}'
+    run -1 bascule simulate --set duration=6s vain.yaml
+    [[ $output != *"never opened again"* ]]
+}
+
 @test "causes: retries that keep healed nodes down, but not where keen probes began it" {
     run -1 bascule simulate "$root/scenarios/outages/launchdarkly-2025.yaml"
     [[ $output == *"cause: Requests are tried again"*"-> --set client.retry.budget=10%"* ]]

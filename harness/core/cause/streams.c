@@ -7,8 +7,16 @@
 struct followed_stream {
     const struct event *last; /* the newest event that its caller got */
     const struct event *end;  /* of its connection, if no other was opened since */
+    uint32_t openings;        /* since the last event */
     bool went_elsewhere;      /* since the last event */
 };
+
+/* Who has tried again and again waits longer each time, and may still be waiting at the end. */
+static bool may_be_backing_off(const struct followed_stream *listener, nanos until)
+{
+    return listener->openings >= 3 &&
+           until - listener->end->at < 3 * (listener->end->at - listener->last->at);
+}
 
 /* next: the event that ended the silence, NULL if none did. */
 static void explain_silence(struct inquest *q, const struct followed_stream *listener,
@@ -23,7 +31,8 @@ static void explain_silence(struct inquest *q, const struct followed_stream *lis
         last == NULL || until - last->at < q->target) {
         return;
     }
-    if (next == NULL && listener->end != NULL && listener->end->at <= until - q->target / 2) {
+    if (next == NULL && listener->end != NULL && listener->end->at <= until - q->target / 2 &&
+        !may_be_backing_off(listener, until)) {
         cause_tell(q, CAUSE_STREAM_GIVEN_UP, NULL,
                    "stream %" PRIu32 " ended at %s, and nothing followed in the %s that were left",
                    last->stream.stream, cause_time(q, listener->end->at),
@@ -75,6 +84,7 @@ void cause_of_streams(struct inquest *q)
             listener->end = event;
         } else if (event->kind == EVENT_STREAM_OPEN) {
             listener->end = NULL;
+            listener->openings++;
             listener->went_elsewhere |=
                 listener->last != NULL && event->node != listener->last->node;
         } else if (event->kind == EVENT_STREAM_EVENT && !event->stream.dropped) {
