@@ -1,7 +1,7 @@
-# The balancer looks the name up for each request.
+# The balancer looks the name up for each request, there and back again.
 # Right: pass.
 name: presence-name-that-all-follow
-duration: 4500ms
+duration: 8s
 names: {db.local: old}
 nodes:
   - {name: old, port: 8080, command: [../server, "$(address)", "$(port)"]}
@@ -10,5 +10,5 @@ services:
   - {name: front, port: 8090, command: [../balancer, "$(address)", "$(port)", "db.local:8080"]}
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 20/s, requests: [{path: /seats}]}
-faults: [{at: 1s, name: db.local, to: new}]
+faults: [{at: 1s, name: db.local, to: new}, {at: 4500ms, name: db.local, to: old}]
 expect: {failed_requests: 0, switchover: < 1s}

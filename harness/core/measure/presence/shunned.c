@@ -61,44 +61,72 @@ static bool is_version_shunned(const struct measure_state *m, const struct fault
     return came_nobody(m, turn->targets[0], turn->cleared, until);
 }
 
-/* May callers come to that node for another reason than this move's name, or not be served there?
- */
-static bool is_beside_the_name(const struct measure_state *m, const struct fault_record *move,
-                               nanos from)
+/* Returns when the name is moved again after that time, or else when traffic ends. */
+static nanos next_move(const struct measure_state *m, const struct host *host, nanos after)
+{
+    nanos next = m->ret->traffic_end;
+
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *move = &m->ret->faults[i];
+        if (m->scenario->faults[move->fault].parameters.host == host) {
+            next = move->applied > after ? nanos_min(next, move->applied) : next;
+            next = move->cleared > after ? nanos_min(next, move->cleared) : next;
+        }
+    }
+    return next;
+}
+
+/* May another name lead callers to that node then, or another fault keep them from being served? */
+static bool is_beside_the_name(const struct measure_state *m, const struct host *host,
+                               uint16_t node, struct interval time)
 {
     const struct scenario *scenario = m->scenario;
 
     for (size_t i = 0; i < scenario->host_count; i++) {
-        const struct host *host = &scenario->hosts[i];
-        if (host != scenario->faults[move->fault].parameters.host &&
-            host->node == move->targets[0]) {
+        if (&scenario->hosts[i] != host && scenario->hosts[i].node == node) {
             return true;
         }
     }
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *other = &m->ret->faults[i];
-        if (other != move && other->applied < move->cleared && other->cleared > from &&
-            measure_presence_targets(other, move->targets[0])) {
+        const struct fault *fault = &scenario->faults[other->fault];
+        bool is_there = fault->kind == FAULT_NAME ? fault->parameters.to == node
+                                                  : measure_presence_targets(other, node);
+        if (is_there && fault->parameters.host != host && other->applied < time.to &&
+            other->cleared > time.from) {
             return true;
         }
     }
     return false;
 }
 
-/* One process of several, or one connection of a pool, may never follow the name. It shows at the
-   old node in the last second of the move, if the old answer had run out a second before. */
-static bool has_somebody_stayed(const struct measure_state *m, const struct fault_record *move)
+/* One process of several, or one connection of a pool, may never follow the name. That shows at the
+   node that it has left, in the last second, if the old answer had run out half a second before. */
+static bool has_somebody_stayed(const struct measure_state *m, const struct host *host,
+                                uint16_t left, nanos moved)
 {
-    nanos ttl = m->scenario->faults[move->fault].parameters.host->ttl;
-    nanos to = nanos_min(move->cleared, m->ret->traffic_end);
-    nanos from = to - QUIET_NS;
+    nanos end = next_move(m, host, moved);
+    struct interval last = {end - QUIET_NS, end};
 
-    if (move->target_count == 0 || from < nanos_add(move->applied, ttl + QUIET_NS) ||
-        is_beside_the_name(m, move, from)) {
+    if (last.from < nanos_add(moved, host->ttl + QUIET_NS / 2) ||
+        is_beside_the_name(m, host, left, last)) {
         return false;
     }
     const struct event_list arrivals = measure_arrivals_of_callers(m);
-    return has_arrival(&arrivals, move->targets[0], from, to);
+    return has_arrival(&arrivals, left, last.from, last.to);
+}
+
+/* With `for` the name leads back, which is a move, too. */
+static bool is_move_shunned(const struct measure_state *m, const struct fault_record *move)
+{
+    const struct fault *fault = &m->scenario->faults[move->fault];
+    const struct host *host = fault->parameters.host;
+
+    return came_nobody(m, fault->parameters.to, move->applied, move->cleared) ||
+           (move->target_count > 0 &&
+            has_somebody_stayed(m, host, move->targets[0], move->applied)) ||
+           (fault->hold != NANOS_NEVER &&
+            has_somebody_stayed(m, host, fault->parameters.to, move->cleared));
 }
 
 void measure_presence_find_shunned(struct measure_state *m)
@@ -109,9 +137,7 @@ void measure_presence_find_shunned(struct measure_state *m)
         if (fault->kind == FAULT_UPGRADE && record->target_count > 0) {
             record->was_shunned = is_version_shunned(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
-            record->was_shunned =
-                came_nobody(m, fault->parameters.to, record->applied, record->cleared) ||
-                has_somebody_stayed(m, record);
+            record->was_shunned = is_move_shunned(m, record);
         }
     }
 }
