@@ -8,7 +8,7 @@ _bascule_options() { # _bascule_options COMMAND
     case $1 in
     run) echo '--help -o:DIR --output:DIR -j:N --jobs:N --isolate:auto|always|never --cures:none|simulated|real --tag:TAG --repeat:N --seed:N --set:KEY=VALUE --client:TEXT --port-base:N --allow-remote --strict --journal --format:json|html|junit|markdown, --no-color' ;;
     survey) echo '--help --quick --simulate --only:KINDS --skip:KINDS --repeat:N -j:N --jobs:N -o:DIR --output:DIR --isolate:auto|always|never --cures:none|simulated|real --seed:N --set:KEY=VALUE --client:TEXT --port-base:N --allow-remote --strict --journal --format:json|html|junit|markdown,' ;;
-    watch) echo '--help --expect:BOUND --until:LINE --settle:TIME --within:TIME --for:TIME --rate:N --slow:TIME --timeout:TIME -X:WORD --method:WORD -H:LINE --header:LINE -d:TEXT --data:TEXT --right:WHAT --cacert:FILE --cert:FILE --key:FILE --insecure --name:NAME -o:DIR --output:DIR --allow-remote --journal --format:json|html|junit|markdown, --no-color' ;;
+    watch) echo '--help --expect:BOUND --until:LINE --settle:TIME --within:TIME --for:TIME --rate:N --slow:TIME --timeout:TIME -X:WORD --method:WORD -H:LINE --header:LINE -d:TEXT --data:TEXT --right:WHAT --cacert:FILE --cert:FILE --key:FILE --insecure --no-keepalive --name:NAME -o:DIR --output:DIR --allow-remote --journal --format:json|html|junit|markdown, --no-color' ;;
     monitor) echo '--help --target:TIME --port:N --set:KEY=VALUE --port-base:N --allow-remote' ;;
     plan) echo '--help --seed:N' ;;
     simulate) echo '--help --seed:N --seeds:N --shrink -o:DIR --output:DIR --report -j:N --jobs:N --cures:none|simulated --tag:TAG --repeat:N --set:KEY=VALUE --strict --journal --format:json|html|junit|markdown, --trace --no-color' ;;

@@ -2,6 +2,8 @@
 // harness/scenario/reasons.def; the first that fits is told.
 import { oneLine } from './tell.mjs';
 
+const ANIMATION = 1000; // so long a figure may go on counting towards its last true value
+
 /**
  * @typedef {object} Sight what is known of a repetition so far
  * @property {number} since when its last step began: only what came later counts
@@ -56,7 +58,8 @@ export function diagnose(sight, network, options) {
         };
     }
     // One change may be an honest dash in place of a figure, and a few may be an animation.
-    if (looksWell && (sight.isWatching ? sight.changes >= 3 && changedAt > since + options.allowed
+    const grace = failed ? Math.min(options.allowed, Math.max(ANIMATION, 2 * options.every)) : options.allowed;
+    if (looksWell && (sight.isWatching ? sight.changes >= 3 && changedAt > since + grace
         : options.see !== undefined && changedAt > (failed?.failedAt ?? Infinity) - 2)) {
         const did = sight.isWatching ? 'went on changing' : 'appeared';
         return { reason: 'page_invents', text: `${wanted} ${did} without data: ${failure ?? 'no node sent any'}` };
@@ -69,7 +72,7 @@ export function diagnose(sight, network, options) {
     }
     if (failed && options.nodes.length > 1 &&
         calls.every((call) => call.name !== failed.name || call.place === failed.node)) {
-        return { reason: 'page_one_address', text: `${failure} and was tried at no other node; ${shown}` };
+        return { reason: 'page_one_address', text: `${failure} and was tried at no other node meanwhile; ${shown}` };
     }
     if (sight.thrown !== undefined) {
         return { reason: 'page_error', text: `the task threw: ${oneLine(sight.thrown)}` };

@@ -7,6 +7,7 @@ const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
 const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
+const TELL_EVERY = 250; // of the data that go on coming over one call
 const GIVEN_UP = 'given up by the page';
 const KEPT = 500; // of each list
 
@@ -19,6 +20,9 @@ const KEPT = 500; // of each list
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
+ * @property {number} begunAt
+ * @property {number} bytes of its answer so far
+ * @property {number} [toldAt] when its data were last told of
  * @property {number} [status]
  * @property {number} [answeredAt] when the head of its answer came
  * @property {boolean} [mustEnd] its answer is data only once it is whole
@@ -34,6 +38,19 @@ function keep(list, item) {
     list.splice(0, list.push(item) - KEPT);
 }
 
+/** As for the streams of other clients (docs/metrics.md, "Streams").
+ * @param {string[]} words @param {string} text @param {string} [type] */
+function isHeartbeat(words, text, type) {
+    let message;
+    try {
+        message = JSON.parse(text);
+    } catch {
+        message = undefined;
+    }
+    return !(message?.event > 0) &&
+        (text === '' || [text, type, message?.type].some((word) => words.includes(String(word).toLowerCase())));
+}
+
 export class Network {
     /** @type {Map<string, Call>} */ open = new Map();
     /** @type {Call[]} */ calls = [];
@@ -44,6 +61,8 @@ export class Network {
     #ofNodes = new Set();
     /** @type {Set<string>} The calls that were seen to end. A page need not read a body, and then none does. */
     #ending = new Set();
+    /** @type {Set<string>} The streams that were seen to bring more than heartbeats. */
+    #eventful = new Set();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
 
     /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
@@ -70,17 +89,21 @@ export class Network {
 
     /** @param {import('playwright-core').CDPSession} session */
     async listen(session) {
-        /** @type {(isEvent: boolean) => (event: { requestId: string, timestamp: number }) => void} */
-        const receive = (isEvent) => (event) => this.#receive(this.open.get(event.requestId), event.timestamp, isEvent);
         session.on('Network.requestWillBeSent', ({ requestId, request, type = '', timestamp }) =>
             this.#begin(requestId, request, type, timestamp * 1000));
         session.on('Network.webSocketCreated', ({ requestId, url }) =>
             this.#begin(requestId, { url, method: 'GET' }, 'WebSocket', now()));
         session.on('Network.responseReceived', (event) => this.#answer(event));
         session.on('Network.webSocketHandshakeResponseReceived', (event) => this.#answer(event));
-        session.on('Network.dataReceived', receive(false));
-        session.on('Network.eventSourceMessageReceived', receive(true));
-        session.on('Network.webSocketFrameReceived', receive(true));
+        session.on('Network.dataReceived', ({ requestId, timestamp, dataLength }) => {
+            const call = this.open.get(requestId);
+            if (call) {
+                call.bytes += dataLength;
+                this.#receive(call, timestamp, false);
+            }
+        });
+        session.on('Network.eventSourceMessageReceived', (event) => this.#hear(event, event.data, event.eventName));
+        session.on('Network.webSocketFrameReceived', (event) => this.#hear(event, event.response.payloadData));
         session.on('Network.loadingFinished', (event) => this.#end(event));
         session.on('Network.webSocketClosed', (event) => this.#end(event));
         session.on('Network.loadingFailed', (event) => this.#end(event,
@@ -107,6 +130,8 @@ export class Network {
             isWanted,
             isData: isWanted && (node !== undefined || (isService && (from !== undefined || this.#ofNodes.has(name)))),
             isStray: CALLS.has(type) && node === undefined && !isService,
+            begunAt: at,
+            bytes: 0,
             isStream: type === 'EventSource' || type === 'WebSocket',
         };
         this.open.set(id, call);
@@ -148,12 +173,33 @@ export class Network {
         this.#receive(call, event.timestamp, false);
     }
 
-    /** Of a stream only events are data.
-     * @param {Call | undefined} call @param {number} seconds @param {boolean} isEvent */
-    #receive(call, seconds, isEvent) {
-        if (call?.isData && !call.failure && call.isStream === isEvent && !call.mustEnd) {
-            keep(this.data, { at: seconds * 1000, node: call.node });
+    /** A heartbeat is no data, unless the stream has never had anything else.
+     * @param {{ requestId: string, timestamp: number }} event @param {string} text @param {string} [type] */
+    #hear({ requestId, timestamp }, text, type) {
+        const call = this.open.get(requestId);
+        if (call && !isHeartbeat(this.options.heartbeats, text, type)) {
+            this.#eventful.add(call.name);
+            this.#receive(call, timestamp, true);
+        } else if (call && !this.#eventful.has(call.name)) {
+            this.#receive(call, timestamp, true);
         }
+    }
+
+    /** Of a stream only events are data. @param {Call} call @param {number} seconds @param {boolean} isEvent */
+    #receive(call, seconds, isEvent) {
+        const at = seconds * 1000;
+        if (call.isData && !call.failure && call.isStream === isEvent && !call.mustEnd) {
+            keep(this.data, { at, node: call.node });
+            if (at > (call.toldAt ?? -Infinity) + TELL_EVERY) {
+                this.#tellData(call, at);
+            }
+        }
+    }
+
+    /** @param {Call} call @param {number} at @param {number} [bytes] of the whole answer */
+    #tellData(call, at, bytes) {
+        call.toldAt = at;
+        this.note('data', { at, span: at - call.begunAt, node: call.node, text: oneLine(call.name), bytes });
     }
 
     /** @param {{ requestId: string, timestamp: number }} event @param {string} [failure] */
@@ -162,6 +208,9 @@ export class Network {
         this.open.delete(requestId);
         if (!call) {
             return;
+        }
+        if (call.isData && !call.isStream && !call.failure && !failure) {
+            this.#tellData(call, timestamp * 1000, call.bytes);
         }
         const took = timestamp * 1000 - (call.answeredAt ?? -Infinity);
         if (call.mustEnd && (!failure || (failure === GIVEN_UP && took < LEFT_WITHIN))) {

@@ -170,7 +170,10 @@ export class Person {
     #tellUnwell(waited) {
         const sight = this.#sight;
         const hasFailed = sight.error !== undefined || sight.thrown !== undefined;
-        const flaw = hasFailed || waited > this.options.allowed ? diagnose(sight, this.tab.network, this.options) : undefined;
+        const found = diagnose(sight, this.tab.network, this.options);
+        // Figures may be invented in an outage that is over before anybody is kept waiting.
+        const isInventing = sight.isWatching && found.reason === 'page_invents';
+        const flaw = hasFailed || isInventing || waited > this.options.allowed ? found : undefined;
         const look = hasFailed || flaw?.reason === 'page_invents' ? 'broken' : sight.whole?.isBlank ? 'blank' : 'waiting';
         if (look !== this.#told.look) {
             this.#tell(look, now());

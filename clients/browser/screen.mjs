@@ -64,7 +64,21 @@ export async function read(locator) {
             return width > 1 && height > 1 ? element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: true })
                 : overflow === 'visible' && clip === 'auto' && Array.from(element.children).some(isSeen);
         };
-        const elements = all.filter(isSeen);
+        /** A box that has collapsed hides what is in it, but for what is placed by a box further out.
+         * @param {Element} element @returns {boolean} */
+        const isFoldedAway = (element) => {
+            const { position } = getComputedStyle(element);
+            const box = position === 'absolute' && element instanceof HTMLElement ? element.offsetParent
+                : element.parentElement;
+            if (position === 'fixed' || box === null || box === document.body) {
+                return false;
+            }
+            const { width, height } = box.getBoundingClientRect();
+            const { overflowX, overflowY, display } = getComputedStyle(box);
+            const clips = (width <= 1 && overflowX !== 'visible') || (height <= 1 && overflowY !== 'visible');
+            return (clips && display !== 'contents' && display !== 'inline') || isFoldedAway(box);
+        };
+        const elements = all.filter((element) => isSeen(element) && !isFoldedAway(element));
         const contents = elements.map((element) => (element instanceof HTMLCanvasElement ? element.toDataURL()
             : Reflect.get(element, 'innerText') || Reflect.get(element, 'value') || element.outerHTML));
         /** @type {{ node: Node, at: number }[]} */

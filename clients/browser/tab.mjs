@@ -23,7 +23,8 @@ export class Tab {
     /** @type {import('playwright-core').Cookie[]} */ #cookies = [];
     /** @type {Promise<unknown>} */ #picture = Promise.resolve();
     /** @type {{ text: string, isAlert: boolean, at: number }[]} */ dialogs = [];
-    #notes = { second: 0, count: 0 };
+    /** @type {Map<string, { second: number, count: number }>} by sign, so that none crowds out another */
+    #notes = new Map();
 
     /** @param {import('playwright-core').Browser} browser @param {number} number
      * @param {import('./tell.mjs').Options} options @param {(why: string) => void} die */
@@ -56,8 +57,10 @@ export class Tab {
     /** @param {string} sign @param {object} facts */
     #note(sign, facts) {
         const second = Math.floor(now() / 1000);
-        this.#notes = { second, count: second === this.#notes.second ? this.#notes.count + 1 : 1 };
-        if (this.#notes.count <= NOTES_A_SECOND) {
+        const before = this.#notes.get(sign);
+        const count = second === before?.second ? before.count + 1 : 1;
+        this.#notes.set(sign, { second, count });
+        if (count <= NOTES_A_SECOND) {
             tell(this.number, sign, facts);
         }
     }

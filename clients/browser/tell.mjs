@@ -16,6 +16,7 @@ const TEXT_MAX = 400;
  * @property {string} [from]
  * @property {[string, string][]} storage
  * @property {string} [session]
+ * @property {string[]} heartbeats the words of messages that say only that their server lives
  * @property {number} tabs
  * @property {number} every
  * @property {number} patience

@@ -38,9 +38,11 @@ uint64_t scenario_request_count(const struct scenario *scenario)
                       rate_first_from(&scenario->traffic, -scenario->warmup));
 }
 
-const struct traffic_request *scenario_common_get(const struct traffic *traffic)
+const struct traffic_request *scenario_common_get(const struct scenario *scenario)
 {
-    for (size_t i = 0; i < traffic->request_count; i++) {
+    const struct traffic *traffic = &scenario->traffic;
+
+    for (size_t i = 0; !scenario->client.page.given && i < traffic->request_count; i++) {
         const struct traffic_request *request = &traffic->requests[i];
         if (request->method == METHOD_GET && strstr(request->path, "$(") == NULL) {
             return request;
@@ -160,6 +162,24 @@ bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t proces
 {
     return scenario->client.profile == PROFILE_DIRECT &&
            scenario->nodes[process].port == scenario->client.direct.port;
+}
+
+bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
+{
+    bool is_drill = scenario->fault_count == 0 && scenario_names_nodes(&scenario->traffic);
+    bool is_only_choice = scenario->client.profile == PROFILE_NONE &&
+                          (process == 0 || scenario_names_nodes(&scenario->traffic));
+
+    if (!scenario->client.keepalive || !(is_drill || scenario_has_fault(scenario, FAULT_RUN))) {
+        return false;
+    }
+    if (process >= scenario->node_count) {
+        return scenario_is_asked_directly(scenario, process);
+    }
+    const struct scenario_node *node = &scenario->nodes[process];
+    return node->kind == NODE_EXTERNAL &&
+           (is_only_choice || (scenario_is_asked_directly(scenario, process) &&
+                               text_equal(node->url.host, scenario->client.direct.host)));
 }
 
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind)

@@ -251,8 +251,8 @@ static inline size_t scenario_addresses(const struct traffic *traffic)
 uint64_t scenario_request_count(const struct scenario *scenario);
 
 /* The first GET of the mix that is the same for all callers: what the harness itself may ask a
-   node. NULL: there is none. */
-const struct traffic_request *scenario_common_get(const struct traffic *traffic);
+   node. NULL: there is none, as with a page, which sends what it likes. */
+const struct traffic_request *scenario_common_get(const struct scenario *scenario);
 
 /* Does it write something that its number tells from all others, so that it can be read back? */
 bool scenario_request_is_numbered_write(const struct traffic_request *request);
@@ -291,6 +291,9 @@ struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
 /* Is that node or service the one address of a `direct` client? */
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process);
+/* Does bascule come to it on new connections, beside the traffic? It does where callers have no
+   other address, keep their connection, and something that bascule does not see may close it. */
+bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 
 /* May a request wait in the relay, and be executed only when the faults are over? */

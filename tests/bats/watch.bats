@@ -49,6 +49,25 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     witness_agrees watch
 }
 
+# On a busy machine the caller needs a second connection, and fails itself.
+misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
+    run bascule watch --journal --slow 1s "$url" "${@:2}"
+    [[ $status == [13] ]]
+    report reports/watch.json ".runs[0].metrics.downtime > 0 or
+        any(.reasons[]; (.code | IN($noise)) or (.text | test(\"$1\")))"
+}
+
+@test "watch: a server that serves only the open connection is no pass, unless the budget allows that time" {
+    misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo closed >mood; sleep 3; rm mood'
+    witness_agrees watch
+    watches 0 "$url" --expect 'downtime < 1m' -- sh -c 'echo closed >mood; sleep 4; rm mood'
+    watches 1 "$url" --no-keepalive -- sh -c 'echo closed >mood; sleep 1; rm mood'
+}
+
+@test "watch: no budget is kept by a server that stays closed to newcomers" {
+    misses_newcomers 'up to the end, no new' --settle 3s --within 6s --expect 'downtime < 1m' -- sh -c 'echo closed >mood'
+}
+
 @test "watch: the repair of what was down runs, and is no pass" {
     server stop "$port"
     watches 3 "$url" --expect 'downtime < 1m' -- server start "$port"

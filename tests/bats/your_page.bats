@@ -20,7 +20,7 @@ setup_file() {
         lacks="npm ci failed"
     else
         (cd "$page" && node node_modules/.bin/vite build --logLevel error --outDir "$built")
-        cp tests/page/sly.html "$built"
+        cp tests/page/*.html "$built"
     fi
 }
 
@@ -200,6 +200,41 @@ YAML
 
 @test "page: a toast is seen although its frame has no size" {
     sly toast kill
+}
+
+@test "page: what lies in a box that has collapsed is not seen" {
+    sly folded kill
+}
+
+# fed HABIT [NODE]: two of tests/situations/server, the second with that habit; the first is killed, or NODE.
+fed() {
+    cat <<YAML
+duration: 7s
+nodes:
+  - {name: primary, port: 8080, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
+  - {name: backup, port: 8081, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)", "$1"]}
+faults: [{at: 2s, kill: ${2:-primary}}]
+expect: {page_well: 100%}
+YAML
+}
+
+@test "page: heartbeats do not vouch for invented figures" {
+    page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=ping)
+    fails_for page_invents
+}
+
+@test "page: figures that are invented are found before anybody is kept waiting" {
+    page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=tick all && echo 'traffic: {slow: 9s}')
+    fails_for page_invents
+}
+
+@test "page: a list that is empty since the fault is no pass, although its heading is seen" {
+    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed 'body=[]')
+    judge it.yaml
+    skip_if_busy
+    # A slow machine makes too few repetitions to tell.
+    jq -e '.verdict != "pass" or .runs[-1].metrics.requests >= 16' "$result" || skip "the machine is too busy"
+    report "$result" '.verdict == "inconclusive" and (.reasons[0].text | test("GET /api/providers have been empty"))'
 }
 
 @test "page: an alert() is an error" {

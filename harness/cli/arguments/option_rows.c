@@ -24,6 +24,7 @@ const struct option option_rows[] = {
     {"cert", OF_WATCH, 0, "FILE", .help = "certificate of the client"},
     {"key", OF_WATCH, 0, "FILE", .help = "its private key"},
     {"insecure", OF_WATCH, 'k', .help = "take any certificate; the report says so"},
+    {"no-keepalive", OF_WATCH, .help = "a new connection for each request"},
     {"name", OF_WATCH, 0, "NAME", .help = "of the report", .usual = "watch"},
     {"quick", OF_SURVEY, .help = "shorter faults, and fewer real runs"},
     {"simulate", OF_SURVEY, .help = "in virtual time only"},

@@ -201,7 +201,9 @@ static void put_traffic(const struct watch_draft *draft, json_t *scenario)
     }
     value_put(scenario, "nodes", nodes);
     value_put(scenario, "client",
-              json_pack("{s:s, s:o}", "profile", "none", "request_deadline",
+              json_pack("{s:s, s:o*, s:o}", "profile", "none", "keepalive",
+                        options_has(watch->options, "no-keepalive") ? json_false() : NULL,
+                        "request_deadline",
                         time_value(time_given(draft, "timeout", 10 * NANOS_PER_S))));
     value_put(scenario, "traffic",
               json_pack("{s:s, s:s*, s:o}", "rate",

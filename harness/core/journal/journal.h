@@ -159,7 +159,8 @@ enum page_sign {
 /* What the driver of a browser saw. */
 struct page_facts {
     const char *text;   /* never NULL where there is a sign */
-    nanos length, span; /* STARVED */
+    nanos length, span; /* STARVED; span also DATA */
+    int32_t bytes;      /* DATA: of the whole answer; -1: it has not ended */
     uint8_t sign;       /* enum page_sign */
     uint8_t reason;     /* FLAW */
 };

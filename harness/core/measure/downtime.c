@@ -5,7 +5,7 @@
 
    Entries of the mix that name their node are addresses of their own. Each has its downtime, and
    the worst counts: one that is down must not hide among nine that are not. */
-#include "core/measure/shutdown.h"
+#include "core/measure/parts.h"
 #include "scenario/rate.h"
 
 bool measure_is_down(const struct traffic *traffic, uint16_t mix, nanos due,
@@ -18,28 +18,6 @@ bool measure_is_down(const struct traffic *traffic, uint16_t mix, nanos due,
 
     return end->at - due > traffic->slow ||
            !(is_right || end->request_end.outcome == OUTCOME_CANCELLED);
-}
-
-/* Did the request get through only since its connection was open already? bascule's callers share a
-   few connections, and those of the world do not. */
-static bool owes_it_to_a_kept_connection(const struct measure_state *m,
-                                         const struct request_record *record)
-{
-    const struct intervals *dark = measure_dark_of(m, record->mix);
-    size_t next = measure_dark_after(dark, record->due);
-    bool is_dark = next < dark->count && dark->items[next].from <= record->due;
-    bool has_no_choice = m->scenario->client.profile == PROFILE_NONE;
-
-    for (uint16_t node = 0;
-         record->success && m->events[EVENT_ASKED].count > 0 && node < m->scenario->process_count;
-         node++) {
-        if ((is_dark || (has_no_choice && node == record->node) ||
-             scenario_is_asked_directly(m->scenario, node)) &&
-            measure_shutdown_has_closed(m, node, record->due, record->ended)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 void measure_downtime_fill(struct measure_state *m)
@@ -61,9 +39,6 @@ void measure_downtime_fill(struct measure_state *m)
         address->worst_latency = nanos_max(address->worst_latency, wait);
         address->downtime +=
             is_unserved || wait > traffic->slow ? rate_span(traffic, record->due, count) : 0;
-        if (wait <= traffic->slow && owes_it_to_a_kept_connection(m, record)) {
-            ret->closed_to_newcomers += rate_span(traffic, record->due, 1);
-        }
         worst = nanos_max(worst, address->downtime);
     }
     if (ret->request_count > 0 && ret->unjudged_answers == 0) {

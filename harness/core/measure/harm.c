@@ -105,7 +105,10 @@ bool measure_harm_blocks(const struct measure_state *m, const struct effect *eff
     if (effect->fault == FAULT_NONE) {
         return true;
     }
-    return fault_blocks(&m->scenario->faults[m->ret->faults[effect->fault].fault], request);
+    const struct fault *fault = &m->scenario->faults[m->ret->faults[effect->fault].fault];
+    /* Nobody knows which paths a page cannot do without. */
+    return m->scenario->client.page.given ? measure_harm_disables(fault)
+                                          : fault_blocks(fault, request);
 }
 
 bool measure_harm_disables(const struct fault *fault)

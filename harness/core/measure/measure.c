@@ -109,6 +109,7 @@ void measure(struct arena *arena, struct arena *scratch, const struct scenario *
     measure_up_to_figures(&m);
     measure_streams_fill(&m);
     measure_downtime_fill(&m);
+    measure_newcomers_fill(&m);
     measure_operations_fill(&m);
     measure_forms_fill(&m);
     measure_client_fill(&m);

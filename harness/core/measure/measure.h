@@ -113,9 +113,10 @@ struct fault_record {
     bool is_bystander; /* it struck where nobody was, and is not what callers suffered from */
     bool was_shunned;  /* no caller came to the new version; some did not follow the name */
     bool has_hurt;     /* a request failed or was slow at a target; only of joined faults */
-    bool has_failback; /* a target of its own is in the `failback` of its disturbance */
-    const char *twin;  /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *failure;                      /* why it failed; NULL: it did not */
+    bool is_between_calls; /* a page neither asked for data nor was disturbed while it held */
+    bool has_failback;     /* a target of its own is in the `failback` of its disturbance */
+    const char *twin;      /* a node that no fault hit got the same requests as its targets; NULL */
+    const char *failure;   /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */
     const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */
@@ -285,7 +286,8 @@ struct measurement {
                             long; 0 */
     nanos stream_lag;    /* so far a stream fell behind without any silence that was too long ... */
     nanos stream_lag_at_end;   /* ... and so far one was behind in the end */
-    nanos closed_to_newcomers; /* for so long only kept connections were served */
+    nanos closed_to_newcomers; /* for so long only kept connections were served ... */
+    bool is_closed_at_end;     /* ... and so it was when traffic ended */
     nanos stream_unnumbered;   /* for so long the events of one had lost their numbers */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     bool stream_is_blind;       /* the events of one went on, but their numbers had stopped */

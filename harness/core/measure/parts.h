@@ -223,6 +223,8 @@ void measure_up_to_figures(struct measure_state *m);
 
 /* downtime.c: for how long were callers not served? */
 void measure_downtime_fill(struct measure_state *m);
+/* newcomers.c: and for how long only those who were connected already? */
+void measure_newcomers_fill(struct measure_state *m);
 
 /* operations.c: what became of the faults `run`? */
 void measure_operations_fill(struct measure_state *m);

@@ -128,6 +128,54 @@ static bool is_open_wait_beyond_bound(const struct review *review)
     return false;
 }
 
+/* Of a flap or an upgrade one turn is enough. What is over at once tries kept connections. */
+static bool lies_between_calls(const struct measurement *measurement, uint32_t fault)
+{
+    bool any = false;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (record->fault == fault && record->was_active) {
+            if (!record->is_between_calls) {
+                return false;
+            }
+            any |= record->cleared >= nanos_add(record->applied, VERDICT_BLINK_NS);
+        }
+    }
+    return any;
+}
+
+static void doubt_calls(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct scenario *scenario = review->scenario;
+    const char *unasked = NULL;
+    bool has_chance_hit = false;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        has_chance_hit |= record->was_active && !record->is_between_calls;
+    }
+    for (uint32_t i = 0; unasked == NULL && i < scenario->fault_count; i++) {
+        if (!(scenario->faults[i].by_chance && has_chance_hit) &&
+            lies_between_calls(measurement, i)) {
+            unasked = arena_printf(review->arena,
+                                   "the page asked for no data while fault '%s' held; hold it for "
+                                   "longer than the page waits between two calls",
+                                   scenario->faults[i].id);
+        }
+    }
+    add_once(review, REASON_FAULT_UNCONFIRMED, unasked);
+    if (measurement->page.emptied != NULL && scenario->expectation_count > 0) {
+        add_once(review, REASON_UNBOUNDED_HARM,
+                 arena_printf(
+                     review->arena,
+                     "the answers to %s have been empty since the fault, and never before; if "
+                     "people do not need them, name the path of what they do need: 'from: /PATH'",
+                     measurement->page.emptied));
+    }
+}
+
 bool verdict_page_find_hollow(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -167,6 +215,7 @@ bool verdict_page_find_hollow(const struct review *review)
                  "no fault met the page: each hit a node that it was not asking ('current' is the "
                  "one that it asks)");
     }
+    doubt_calls(review);
     return review->reasons->count > before;
 }
 

@@ -41,6 +41,10 @@
 /* A caller who waits longer, or hears nothing of a stream for longer, has been harmed. */
 #define VERDICT_PATIENCE_NS (5 * NANOS_PER_S)
 
+/* Dark time that is shorter may be there only to end all connections, and nobody takes a shorter
+   silence for a failure. */
+#define VERDICT_BLINK_NS (100 * NANOS_PER_MS)
+
 #define VERDICT_VERIFY_FINDS_ANYTHING                                                              \
     "'verify' finds even a write that never was; its question has to tell one '$(request)' "       \
     "from another, and the store must hold none of an earlier run (or use 'register')"

@@ -367,6 +367,12 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
         add_time(line, "length", page->length);
         add_time(line, "span", page->span);
     }
+    if (page->sign == PAGE_DATA) {
+        add_time(line, "span", page->span);
+    }
+    if (page->sign == PAGE_DATA && page->bytes >= 0) {
+        add_number(line, "bytes", (uint64_t)page->bytes);
+    }
     if (page->sign < PAGE_BEFORE && page->text[0] != '\0') {
         add_string(line, "text", page->text);
     }

@@ -270,6 +270,7 @@
 #define TEXT_WATCH_UNREACHED  "Nothing shows that the operation reached the URL."
 #define TEXT_WATCH_RIGHT      "Here 'right' is an option: --right STATUS, or --right TEXT for 'has'."
 #define TEXT_WATCH_EXPECT     "Here a line of 'expect' is an option, as in --expect 'downtime < 1s'."
+#define TEXT_WATCH_KEEPALIVE  "Here 'keepalive: false' is an option: --no-keepalive."
 #define TEXT_WATCH_UNSERVED   "unserved"
 #define TEXT_WATCH_REQUESTS   "requests"
 

@@ -3,6 +3,7 @@
 
 #include "base/check.h"
 #include "base/utf8.h"
+#include "world/http/stream_message.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -27,13 +28,18 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
     for (size_t i = scenario->node_count; i < scenario->process_count; i++) {
         json_array_append_new(services, json_integer(scenario->nodes[i].port));
     }
+    json_t *heartbeats = json_array();
+    for (size_t i = 0; stream_message_heartbeats[i] != NULL; i++) {
+        json_array_append_new(heartbeats, json_string(stream_message_heartbeats[i]));
+    }
     json_t *options = json_pack(
-        "{s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, s:I, s:I, s:I}",
-        "open", page->open, "fill", entries_value(&page->fill), "click", page->click, "task",
-        page->task, "see", page->see, "not", page->error, "changes", page->changes, "from",
-        page->from, "storage", entries_value(&page->storage), "session", page->session, "tabs",
-        (int)page->tabs, "port", (int)page->port, "services", services, "every",
-        (json_int_t)(page->every / NANOS_PER_MS), "patience",
+        "{s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, s:I, s:I, "
+        "s:I}",
+        "heartbeats", heartbeats, "open", page->open, "fill", entries_value(&page->fill), "click",
+        page->click, "task", page->task, "see", page->see, "not", page->error, "changes",
+        page->changes, "from", page->from, "storage", entries_value(&page->storage), "session",
+        page->session, "tabs", (int)page->tabs, "port", (int)page->port, "services", services,
+        "every", (json_int_t)(page->every / NANOS_PER_MS), "patience",
         (json_int_t)(page->patience / NANOS_PER_MS), "allowed",
         (json_int_t)(scenario_page_allowed_wait(page, scenario->traffic.slow) / NANOS_PER_MS));
     char *text = json_dumps(options, JSON_COMPACT);
@@ -54,6 +60,15 @@ static nanos time_of(const struct exec_line *line, const char *name)
 {
     double ms = json_number_value(json_object_get(line->document, name));
     return ms > 0 && ms < MILLISECONDS_MAX ? (nanos)(ms * (double)NANOS_PER_MS) : 0;
+}
+
+static int32_t bytes_of(const struct exec_line *line)
+{
+    const json_t *bytes = json_object_get(line->document, "bytes");
+    json_int_t count = json_integer_value(bytes);
+    return !json_is_integer(bytes) || count < 0 ? -1
+           : count < INT32_MAX                  ? (int32_t)count
+                                                : INT32_MAX;
 }
 
 int exec_page_hear(struct instance *instance, const struct exec_line *line, struct error *reterr)
@@ -87,6 +102,7 @@ int exec_page_hear(struct instance *instance, const struct exec_line *line, stru
                  .page = {.text = text,
                           .length = time_of(line, "length"),
                           .span = time_of(line, "span"),
+                          .bytes = bytes_of(line),
                           .sign = (uint8_t)sign,
                           .reason = (uint8_t)reason}},
     };

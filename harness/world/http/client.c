@@ -126,7 +126,7 @@ static void make_all_questions(struct http_client *client)
 {
     static const struct traffic_request nobody;
     const struct scenario *scenario = client->settings.scenario;
-    const struct traffic_request *get = scenario_common_get(&scenario->traffic);
+    const struct traffic_request *get = scenario_common_get(scenario);
     const struct traffic_request write = like_verified_write(client);
 
     make_questions(client, client->questions[HEADERS_OF_NOBODY], &nobody);

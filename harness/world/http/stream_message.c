@@ -7,13 +7,13 @@
 #include <string.h>
 #include <strings.h>
 
+const char *const stream_message_heartbeats[] = {"ping",       "pong",  "heartbeat", "keepalive",
+                                                 "keep-alive", "error", NULL};
+
 static bool is_heartbeat(const char *text, size_t length)
 {
-    static const char *const words[] = {"ping",      "pong",       "heartbeat",
-                                        "keepalive", "keep-alive", "error"};
-
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (length == strlen(words[i]) && strncasecmp(text, words[i], length) == 0) {
+    for (const char *const *word = stream_message_heartbeats; *word != NULL; word++) {
+        if (length == strlen(*word) && strncasecmp(text, *word, length) == 0) {
             return true;
         }
     }

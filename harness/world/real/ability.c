@@ -1,9 +1,14 @@
 /* Who is asked when, and which answers count. */
 #include "world/real/ability.h"
 
+#include "scenario/rate.h"
 #include "world/http/node_question.h"
 
 enum { PATIENCE_IN_SLOWS = 20 };
+
+#define NEWCOMER_INTERVAL (500 * NANOS_PER_MS)
+/* A handshake with a far server takes longer than a request over an open connection. */
+#define NEWCOMER_PATIENCE (2 * NANOS_PER_S)
 
 enum ability_stage {
     ABILITY_UNASKED,
@@ -11,6 +16,7 @@ enum ability_stage {
     ABILITY_AWAY,      /* there is nobody to ask */
     ABILITY_RETURNING, /* asked, until it answers right */
     ABILITY_NAMED,     /* asked once, since a redirect led there */
+    ABILITY_WATCHED,   /* asked all the time, but seldom, since an operation may close it */
 };
 
 struct asked_node {
@@ -33,7 +39,7 @@ struct ability_asker {
 
 struct ability_asker *ability_new(const struct ability_settings *settings)
 {
-    const struct traffic_request *get = scenario_common_get(&settings->scenario->traffic);
+    const struct traffic_request *get = scenario_common_get(settings->scenario);
     struct ability_asker *ability = ARENA_NEW(settings->arena, struct ability_asker);
     *ability = (struct ability_asker){
         .settings = *settings,
@@ -67,6 +73,17 @@ static void begin(struct ability_asker *ability, uint16_t node, enum ability_sta
         ability->nodes[node].stage = stage;
         ability->nodes[node].next = now;
         ability->has_work = true;
+    }
+}
+
+void ability_watch(struct ability_asker *ability, nanos from)
+{
+    for (uint16_t node = 0; node < ability->settings.scenario->process_count; node++) {
+        if (scenario_gets_newcomers(ability->settings.scenario, node)) {
+            ability->nodes[node].stage = ABILITY_WATCHED;
+            ability->nodes[node].next = from;
+            ability->has_work = true;
+        }
     }
 }
 
@@ -160,6 +177,18 @@ void ability_stop(struct ability_asker *ability)
 
 /* ---- questions and answers ---- */
 
+/* The GET of the mix may be meant for another node, and so may the secrets in its headers. */
+static bool is_only_connected_to(const struct ability_asker *ability, uint16_t node)
+{
+    const struct scenario *scenario = ability->settings.scenario;
+    const struct traffic_request *get = scenario_common_get(scenario);
+
+    return is_front(ability, node) ||
+           (ability->nodes[node].stage == ABILITY_WATCHED &&
+            (get == NULL || scenario->client.profile == PROFILE_DIRECT ||
+             (get->node != NULL && scenario_node_index(scenario, get->node) != node)));
+}
+
 static void ask(struct ability_asker *ability, uint16_t node, struct node_question *question,
                 nanos limit, nanos now)
 {
@@ -170,7 +199,7 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
         .loop = settings->loop,
         .http = settings->http,
         .place = &settings->places->own[node],
-        .path = is_front(ability, node) ? NULL : path,
+        .path = is_only_connected_to(ability, node) ? NULL : path,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,
         .limit = nanos_add(now, limit),
@@ -244,7 +273,14 @@ static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
             ask(ability, node, &asked->patient, PATIENCE_IN_SLOWS * slow, now);
         }
     }
-    if (is_to_ask(asked) && asked->next <= now) {
+    if (!is_to_ask(asked) || asked->next > now) {
+        return;
+    }
+    if (asked->stage == ABILITY_WATCHED) {
+        nanos spacing = rate_resolution(&ability->settings.scenario->traffic);
+        asked->next = now + nanos_max(NEWCOMER_INTERVAL, spacing);
+        ask(ability, node, &asked->question, nanos_max(NEWCOMER_PATIENCE, slow), now);
+    } else {
         asked->next = now + ABILITY_INTERVAL;
         ask(ability, node, &asked->question, slow, now);
     }

@@ -6,8 +6,9 @@
        | ? ? ? ? ? ? ? ? ? |             | ? ? ? ? ? ? ? ? ? |
 
    And once, at most every 50 ms, where a redirect leads callers to a program that none of them may
-   ever ask. It refuses to know what the answers mean for callers. Stubs are never asked: they end
-   at once. */
+   ever ask. And twice a second, as a newcomer, what an operation may close to all but the open
+   connections. It refuses to know what the answers mean for callers. Stubs are never asked: they
+   end at once. */
 #ifndef BASCULE_WORLD_REAL_ABILITY_H
 #define BASCULE_WORLD_REAL_ABILITY_H
 
@@ -37,6 +38,8 @@ struct ability_settings {
 
 struct ability_asker *ability_new(const struct ability_settings *settings);
 
+/* Time 0 is then. */
+void ability_watch(struct ability_asker *ability, nanos from);
 /* Whatever is told of faults, processes, and the answers that callers got. */
 void ability_see(struct ability_asker *ability, const struct world_event *told);
 /* The node's process was started, after a fault. */

@@ -203,6 +203,7 @@ static void real_start_clock(struct world *world, nanos lead)
     struct real *real = real_of(world);
     real->t0 = loop_clock() + lead;
     http_client_count_held(real->http, real->t0);
+    ability_watch(real->ability, real->t0);
 }
 
 static nanos real_now(struct world *world)

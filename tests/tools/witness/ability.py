@@ -111,6 +111,8 @@ def find_dark(run: Run, effects: list[Effect]) -> list[list[Interval]]:
     node could answer it."""
     dark = []
     streams = [{"method": "GET", "path": stream["path"]} for stream in run.scenario["streams"]]
+    if "tabs" in run.scenario:  # A page may do without any one path.
+        effects = [effect for effect in effects if effect.disables()]
     for request in run.scenario["requests"] + streams:
         shared = [(-NEVER, NEVER)]
         for node in range(len(run.nodes)):

@@ -14,7 +14,7 @@ static void begin(void)
 
 static void tell(nanos at, uint16_t node, struct page_facts facts)
 {
-    facts.text = "so it was";
+    facts.text = facts.text != NULL ? facts.text : "so it was";
     builder_event(
         (struct event){.at = at, .node = node, .kind = EVENT_CLIENT, .program = {.page = facts}});
 }
@@ -24,9 +24,16 @@ static void sign(nanos at, enum page_sign what)
     tell(at, NODE_NONE, (struct page_facts){.sign = (uint8_t)what});
 }
 
+static void answer(nanos from, nanos to, uint16_t node, const char *call, int32_t bytes)
+{
+    tell(to, node,
+         (struct page_facts){.sign = PAGE_DATA, .span = to - from, .text = call, .bytes = bytes});
+}
+
 static void repetition(nanos from, nanos to, uint16_t node)
 {
     sign(from, PAGE_BEGAN);
+    answer(to - MS, to, node, "POST /login", 200);
     tell(to, node, (struct page_facts){.sign = PAGE_DONE});
 }
 
@@ -128,6 +135,61 @@ TEST(nor_is_one_that_is_beyond_its_bound_and_not_yet_overdue)
     sign(builder.scenario.duration - 400 * MS, PAGE_BEGAN);
     assert_verdict(METRIC_PAGE_WAIT, 450 * MS, VERDICT_PASS, REASONS);
     assert_verdict(METRIC_PAGE_WAIT, 300 * MS, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}
+
+/* The page loads from 3 s on, and asks only at 3.4 s. */
+static void begin_with_a_short_fault(nanos from, nanos to)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, from, to);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 3400 * MS, PRIMARY);
+}
+
+TEST(a_fault_between_two_calls_proves_nothing)
+{
+    begin_with_a_short_fault(3100 * MS, 3300 * MS);
+    tell(3200 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    answer(3200 * MS, 3350 * MS, PRIMARY, "GET /seats", 200);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+}
+
+static void check_lists(int32_t first, int32_t since, int count, enum verdict verdict)
+{
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    for (int i = 0; i < 9; i++) {
+        answer(i * 100 * MS, (i + 1) * 100 * MS, PRIMARY, "GET /seats", i == 0 ? first : 400);
+    }
+    for (int i = 0; i < count; i++) {
+        answer(4 * S + i * 100 * MS, 4 * S + (i + 1) * 100 * MS, BACKUP_1, "GET /seats", since);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, verdict,
+                   verdict == VERDICT_PASS ? REASONS : REASON_UNBOUNDED_HARM);
+}
+
+TEST(lists_that_are_empty_since_the_fault_are_no_pass)
+{
+    check_lists(400, 2, 4, VERDICT_INCONCLUSIVE);
+    check_lists(400, 39, 4, VERDICT_INCONCLUSIVE);
+    check_lists(400, 2, 0, VERDICT_PASS);
+    check_lists(400, 40, 20, VERDICT_PASS);
+    check_lists(400, 2, 3, VERDICT_PASS); /* chance may bring so few */
+    check_lists(2, 2, 20, VERDICT_PASS);  /* it was empty before, too */
+}
+
+TEST(one_path_that_fails_everywhere_excuses_no_page)
+{
+    begin();
+    builder_fault(FAULT_RESPOND, 1U << PRIMARY | 1U << BACKUP_1 | 1U << BACKUP_2, 2 * S, 5 * S);
+    builder.faults[0].parameters =
+        (struct fault_parameters){.statuses = {503}, .status_count = 1, .ratio_ppm = RATIO_ONE};
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 5100 * MS, PRIMARY);
+    assert_int_equal(builder_measure()->metrics[METRIC_PAGE_WAIT].value, 100 * MS);
+    builder.faults[0].parameters.path = builder.scenario.traffic.requests[0].path;
+    assert_int_equal(builder_measure()->metrics[METRIC_PAGE_WAIT].value, 2100 * MS);
+    assert_null(scenario_common_get(&builder.scenario));
 }
 
 TEST(a_fault_on_a_spare_node_proves_nothing)

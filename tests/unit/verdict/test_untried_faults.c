@@ -17,7 +17,7 @@ TEST(stream_without_numbers_is_named_beside_one_that_has_them)
     static const struct traffic_stream prices = {.path = "/prices"};
 
     fixture_init();
-    fixture_judge();
+    fixture.run.scenario = &fixture.scenario;
     fixture.run.measurement.numberless_stream = &prices;
     fixture.run.measurement.metrics[METRIC_STREAM_LOST].state = FIGURE_ABSENT;
     verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);

@@ -40,7 +40,7 @@ static int by_time(const void *left, const void *right)
 static size_t add_asked(const struct measure_state *m, struct past_answer *answers, size_t count)
 {
     const struct traffic *traffic = &m->scenario->traffic;
-    const struct traffic_request *get = scenario_common_get(traffic);
+    const struct traffic_request *get = scenario_common_get(m->scenario);
     const struct event_list *list = &m->events[EVENT_ASKED];
 
     for (size_t i = 0; get != NULL && i < list->count; i++) {

@@ -42,8 +42,9 @@ struct page_measurement {
     size_t notes_left_out;
     struct page_note pictures[PAGE_PICTURES]; /* without a text where none was taken */
     const char *first_told[REASONS];          /* the first text of each flaw, NULL */
-    nanos starved_max;                        /* of a repetition: the error of all waits */
-    nanos open_wait; /* the longest that the end of the run cut before it was overdue */
+    const char *emptied; /* a call whose answers turned hollow since the first fault; NULL */
+    nanos starved_max;   /* of a repetition: the error of all waits */
+    nanos open_wait;     /* the longest that the end of the run cut before it was overdue */
 };
 
 #endif

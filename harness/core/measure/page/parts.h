@@ -21,4 +21,8 @@ static inline nanos measure_page_allowed_wait(const struct measure_state *m)
     return scenario_page_allowed_wait(&m->scenario->client.page, m->scenario->traffic.slow);
 }
 
+/* calls.c */
+bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);
+void measure_page_find_emptied(struct measure_state *m);
+
 #endif

@@ -52,6 +52,12 @@ static bool was_target_dead(const struct measurement *measurement,
 
 static const char *nobody_came_text(const struct review *review, const struct fault *fault)
 {
+    if (review->scenario->client.page.given) {
+        return arena_printf(review->arena,
+                            "the page was not seen to do its task while fault '%s' held: hold it "
+                            "longer, and let the run last until a wait would be overdue",
+                            fault->id);
+    }
     return arena_printf(review->arena,
                         "no request met fault '%s': hold it longer, raise the rate, or aim it at a "
                         "node that callers ask",

@@ -173,7 +173,8 @@ static const char *greeting_text(const struct review *review)
     return NULL;
 }
 
-/* A server that is told to end may close its listener, and serve on whoever is connected. */
+/* A server may close its listener, or load a wrong certificate, and serve on whoever is connected.
+ */
 static const char *newcomers_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -190,12 +191,21 @@ static const char *newcomers_text(const struct review *review)
             is_missed |= (bound->metric == METRIC_DOWNTIME ? down : closed) > bound->limit;
         }
     }
-    if (closed <= review->scenario->traffic.slow || (is_bounded && !is_missed)) {
+    if (closed <= review->scenario->traffic.slow) {
+        return NULL;
+    }
+    if (measurement->is_closed_at_end) {
+        return arena_printf(review->arena,
+                            "for %s, up to the end, no new connection was served, only those that "
+                            "were open; 'client: {keepalive: false}' shows what newcomers suffer",
+                            verdict_nanos_text(review->arena, closed));
+    }
+    if (is_bounded && !is_missed) {
         return NULL;
     }
     return arena_printf(review->arena,
-                        "for %s nobody took a new connection, and only those that were open were "
-                        "served; 'client: {keepalive: false}' shows what newcomers suffer, or, if "
+                        "for %s no new connection was served, only those that were open; 'client: "
+                        "{keepalive: false}' shows what newcomers suffer, or, if "
                         "that is allowed, add to expect: 'downtime: < %s'",
                         verdict_nanos_text(review->arena, closed),
                         verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));

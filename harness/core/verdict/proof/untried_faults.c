@@ -3,10 +3,6 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
-/* Dark time that is shorter may be there only to end all connections, and nobody takes a shorter
-   silence for a failure. */
-#define BLINK_NS (100 * NANOS_PER_MS)
-
 struct requests_met verdict_requests_met(const struct scenario *scenario,
                                          const struct measurement *measurement, nanos from,
                                          nanos to)
@@ -48,7 +44,7 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];
     return text_equal(dark->unrecovered_why, "dark") &&
-           record->cleared >= nanos_add(record->onset, BLINK_NS) &&
+           record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
            !verdict_requests_met(review->scenario, measurement, record->onset, record->cleared).any;
 }
 
@@ -101,7 +97,7 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
            fault->parameters.of_ppm < RATIO_ONE && record->was_active &&
            !scenario_client_is_seen(&review->scenario->client) &&
            review->scenario->traffic.stream_count == 0 && !met_by(review, record).disturbed &&
-           met_by(review, record).longest < BLINK_NS;
+           met_by(review, record).longest < VERDICT_BLINK_NS;
 }
 
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)

@@ -1,0 +1,102 @@
+/* What do the page's own calls tell? Whether any came while a fault held, and whether those that
+   brought something before the first fault come back empty since:
+
+     GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
+
+   A heading over an empty list looks well, so people's waits do not show that. */
+#include "base/text.h"
+#include "core/measure/page/parts.h"
+
+#include <string.h>
+
+enum {
+    HOLLOW_BYTES_MAX = 4, /* "[]", "{}", "null" */
+    ROW_ALWAYS_FOUND = 10,
+    NAMES_MAX = 256,
+};
+
+bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        const struct page_facts *told = &event->program.page;
+        /* A failure without a node may be that of a health check. */
+        bool is_call =
+            told->sign == PAGE_DATA || (told->sign == PAGE_FAILED && event->node != NODE_NONE);
+        if (is_call && event->at >= fault->applied && event->at - told->span < fault->cleared) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if ((record->disturbed || record->unavoidable) && record->ended >= fault->applied &&
+            record->due < fault->cleared) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The whole answers to one call. */
+struct call_history {
+    const char *name;
+    int32_t shortest; /* before the first fault */
+    uint32_t before, since;
+    uint32_t row, longest_row; /* of hollow ones since */
+};
+
+static void add_answer(struct call_history *call, int32_t bytes, bool is_before)
+{
+    if (is_before) {
+        call->shortest = call->before++ == 0 || bytes < call->shortest ? bytes : call->shortest;
+        return;
+    }
+    call->since++;
+    call->row = bytes <= HOLLOW_BYTES_MAX || bytes < call->shortest / 10 ? call->row + 1 : 0;
+    call->longest_row = call->row > call->longest_row ? call->row : call->longest_row;
+}
+
+/* An answer that is hollow now and then may by chance not have been so before the fault. Its share
+   counts as 1 / (before + 1), and the row must be one that this brings in under 1 of 1,000 runs. */
+static bool has_emptied(const struct call_history *call)
+{
+    uint64_t odds = 1;
+
+    if (call->before == 0 || call->since == 0 || call->shortest <= HOLLOW_BYTES_MAX) {
+        return false;
+    }
+    for (uint32_t i = 0; i < call->longest_row && odds <= UINT64_C(1000) * call->since; i++) {
+        odds *= call->before + 1;
+    }
+    return call->longest_row >= ROW_ALWAYS_FOUND || odds > UINT64_C(1000) * call->since;
+}
+
+void measure_page_find_emptied(struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, NAMES_MAX);
+    size_t count = 0;
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
+        const struct page_facts *told = &list->events[i]->program.page;
+        if (told->sign != PAGE_DATA || told->bytes < 0) {
+            continue;
+        }
+        size_t k = 0;
+        while (k < count && !text_equal(calls[k].name, told->text)) {
+            k++;
+        }
+        if (k < NAMES_MAX) {
+            count += k == count;
+            calls[k].name = told->text;
+            add_answer(&calls[k], told->bytes, list->events[i]->at < m->ret->first_fault);
+        }
+    }
+    for (size_t k = 0; k < count && m->ret->page.emptied == NULL; k++) {
+        if (has_emptied(&calls[k])) {
+            m->ret->page.emptied = arena_copy(m->arena, calls[k].name, strlen(calls[k].name));
+        }
+    }
+}
