@@ -80,7 +80,8 @@ static nanos note_harm(struct draft *draft, uint32_t fault)
                     board_switchover(of) >= draft->monitor->settings->target;
                 draft->met_callers |= of->met_callers;
                 draft->was_dark |= of->counts.unavoidable > 0;
-                hurt_until = nanos_max(of->measured.hurt_until, of->dropped_until);
+                hurt_until = nanos_max(
+                    hurt_until, nanos_max(of->measured.hurt_until, of->counts.unserved_until));
             }
         }
     }

@@ -92,6 +92,14 @@ ask_primary() {
     run -1 bascule simulate hurt.yaml
 }
 
+@test "monitor: what is saved lasts for as long as callers were seen to get 4xx" {
+    monitor --set 'nodes=[{name: primary}, {name: empty, stub: {missing: 50%}}]' --set traffic.rate=100/s --target 1s
+    order 'do' kill primary
+    shows '.disturbances[0] | .standing == "doubtful" and .counts.requests > 400'
+    order save doubted
+    [ "$(sed -n 's/^duration: \([0-9]*\)s$/\1/p' doubted.yaml)" -ge 8 ]
+}
+
 @test "monitor: a short fault that hurt for longer than the target fails, and the scenario's bounds stay" {
     monitor --set client.profile=none --set 'expect={downtime: < 1m}' --target 2100ms
     order 'do' slow primary

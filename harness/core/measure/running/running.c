@@ -172,6 +172,9 @@ static void count_request(struct running_counts *counts, const struct request_re
     counts->slow += record->disturbed && !record->failed;
     counts->unavoidable += record->unavoidable;
     counts->answered_4xx += record->answered_4xx && !record->disturbed && !record->unavoidable;
+    if (record->disturbed || record->answered_4xx) {
+        counts->unserved_until = nanos_max(counts->unserved_until, record->ended);
+    }
     if (!record->unavoidable && (!record->cancelled || record->disturbed)) {
         counts->worst_latency = nanos_max(counts->worst_latency, record->ended - record->due);
     }

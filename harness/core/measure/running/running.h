@@ -22,6 +22,7 @@ struct running_counts {
     int64_t unavoidable;
     int64_t answered_4xx;
     nanos worst_latency;
+    nanos unserved_until; /* when the last one ended that was disturbed, or answered with 4xx */
 };
 
 struct running_disturbance {
