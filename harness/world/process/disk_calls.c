@@ -24,7 +24,7 @@
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
 #endif
 
-enum { INSTRUCTIONS_MAX = 64, PROC_PATH_MAX = 64 };
+enum { INSTRUCTIONS_MAX = 64, PROC_PATH_MAX = 64, STAT_BLOCK = 512 };
 
 static const struct call_row {
     int number;
@@ -211,6 +211,19 @@ static uint64_t offset_of(const struct seccomp_notif *call, uint64_t size)
                                                                     : position;
 }
 
+/* A file that `ftruncate` made longer has no room there yet. What `fallocate` reserved may look
+   like a hole, too, but counts among the file's blocks. */
+static bool has_hole(const char *path, const struct stat *file, uint64_t from, uint64_t to)
+{
+    int fd = file->st_blocks * STAT_BLOCK < file->st_size ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    if (fd < 0) {
+        return false;
+    }
+    off_t hole = lseek(fd, (off_t)from, SEEK_HOLE);
+    close(fd);
+    return hole >= 0 && (uint64_t)hole < to;
+}
+
 /* The length of a vector lies in the caller's memory, so only its first byte counts. */
 bool disk_calls_needs_room(const struct seccomp_notif *call, const char *folder)
 {
@@ -219,7 +232,10 @@ bool disk_calls_needs_room(const struct seccomp_notif *call, const char *folder)
     int argument = row_of(call)->length;
     uint64_t length = argument != 0 ? call->data.args[argument] : 1;
 
-    return stat(proc_path(call, "fd", path), &file) == 0 && S_ISREG(file.st_mode) &&
-           private_folder_holds(folder, path) &&
-           offset_of(call, (uint64_t)file.st_size) + length > (uint64_t)file.st_size;
+    if (stat(proc_path(call, "fd", path), &file) < 0 || !S_ISREG(file.st_mode) ||
+        !private_folder_holds(folder, path)) {
+        return false;
+    }
+    uint64_t from = offset_of(call, (uint64_t)file.st_size);
+    return from + length > (uint64_t)file.st_size || has_hole(path, &file, from, from + length);
 }

@@ -18,14 +18,14 @@ static bool needs_room(const char *folder, int number, int fd, uint64_t third, u
     return disk_calls_needs_room(&call, folder);
 }
 
-TEST(only_what_makes_a_file_of_the_folder_longer_needs_room)
+TEST(only_what_lengthens_a_file_of_the_folder_or_fills_a_hole_needs_room)
 {
     char folder[] = "/tmp/disk-calls-XXXXXX";
     char path[64];
     assert_non_null(mkdtemp(folder));
     (void)snprintf(path, sizeof path, "%s/log", folder);
     int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    assert_int_equal(ftruncate(fd, 100), 0);
+    assert_int_equal(posix_fallocate(fd, 0, 100), 0);
     assert_int_equal(lseek(fd, 90, SEEK_SET), 90);
 
     assert_false(needs_room(folder, SYS_write, fd, 10, 0));
@@ -37,6 +37,10 @@ TEST(only_what_makes_a_file_of_the_folder_longer_needs_room)
     assert_true(needs_room(folder, SYS_sendfile, fd, 0, 11));
     assert_false(needs_room(folder, SYS_sendfile, fd, 0, 10));
     assert_false(needs_room(folder, SYS_writev, fd, 1, 0));
+    assert_int_equal(pwrite(fd, "x", 1, 0), 1);
+    assert_int_equal(ftruncate(fd, 1 << 24), 0);
+    assert_false(needs_room(folder, SYS_pwrite64, fd, 50, 0));
+    assert_true(needs_room(folder, SYS_pwrite64, fd, 50, 1 << 23));
     assert_int_equal(fcntl(fd, F_SETFL, O_APPEND), 0);
     assert_true(needs_room(folder, SYS_writev, fd, 1, 0));
     close(fd);
