@@ -211,6 +211,35 @@ static const char *newcomers_text(const struct review *review)
                         verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));
 }
 
+/* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
+static const char *stay_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    struct figure stay = disturbance->figures[METRIC_FIRST_SUCCESS];
+
+    if (disturbance->kind != DISTURBANCE_FAULT || disturbance->fault_count == 0 ||
+        stay.state != FIGURE_VALUE ||
+        review->scenario->faults[review->measurement->faults[disturbance->faults[0]].fault].kind !=
+            FAULT_NAME ||
+        verdict_is_bounded(review, METRIC_FIRST_SUCCESS, index)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_SWITCHOVER && stay.value > bound->limit &&
+            verdict_is_upper_bound_on(review, bound, index)) {
+            return arena_printf(
+                review->arena,
+                "callers followed the name only after %s, which '%s' leaves out, "
+                "as the old node served them; if that is allowed, add to expect: "
+                "'first_success: < %s'",
+                verdict_nanos_text(review->arena, stay.value), bound->name,
+                verdict_nanos_text(review->arena, (stay.value / NANOS_PER_S + 1) * NANOS_PER_S));
+        }
+    }
+    return NULL;
+}
+
 static const char *warmup_text(const struct review *review)
 {
     unsigned long long count = review->measurement->warmup_harmed;
@@ -234,6 +263,9 @@ const char *verdict_left_out(const struct review *review)
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
             text = below_slow_text(review, bound);
         }
+    }
+    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+        text = stay_text(review, i);
     }
     text = text != NULL ? text : newcomers_text(review);
     text = text != NULL ? text : warmup_text(review);
