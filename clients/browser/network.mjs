@@ -63,6 +63,8 @@ export class Network {
     #ending = new Set();
     /** @type {Set<string>} The streams that were seen to bring more than heartbeats. */
     #eventful = new Set();
+    /** @type {Map<string, { isNamed: boolean, isHtml: boolean }>} The first good answer to each call. */
+    #usual = new Map();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
 
     /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
@@ -152,13 +154,14 @@ export class Network {
     }
 
     /** @param {{ requestId: string, timestamp: number,
-     *     response: { status: number, headers: Record<string, string>, fromDiskCache?: boolean } }} event */
+     *     response: { status: number, headers: Record<string, string>, mimeType?: string,
+     *         fromDiskCache?: boolean } }} event */
     #answer(event) {
         const call = this.open.get(event.requestId);
         if (!call) {
             return;
         }
-        const { status, headers, fromDiskCache } = event.response;
+        const { status, headers, mimeType, fromDiskCache } = event.response;
         // A stub tells its name, also through a proxy.
         const named = Object.entries(headers).find(([name]) => name.toLowerCase() === 'x-bascule-node')?.[1];
         if (named && call.isWanted && !call.isStray) {
@@ -169,8 +172,19 @@ export class Network {
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
+        } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), isHtml: mimeType === 'text/html' })) {
+            this.#fail(call, event.timestamp, `a ${status} that is no node's`);
         }
         this.#receive(call, event.timestamp, false);
+    }
+
+    /** A web server that cannot reach a node may answer by itself, with its index.html as a rule.
+     * @param {Call} call @param {{ isNamed: boolean, isHtml: boolean }} answer */
+    #isStandIn(call, answer) {
+        const usual = this.#usual.get(call.name) ?? answer;
+        this.#usual.set(call.name, usual);
+        return call.node === undefined &&
+            ((this.options.named && usual.isNamed && !answer.isNamed) || (answer.isHtml && !usual.isHtml));
     }
 
     /** A heartbeat is no data, unless the stream has never had anything else.

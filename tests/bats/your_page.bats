@@ -21,6 +21,7 @@ setup_file() {
     else
         (cd "$page" && node node_modules/.bin/vite build --logLevel error --outDir "$built")
         cp tests/page/*.html "$built"
+        mkdir "$built/api" && echo '["made up"]' >"$built/api/providers"
     fi
 }
 
@@ -204,6 +205,10 @@ YAML
 
 @test "page: what lies in a box that has collapsed is not seen" {
     sly folded kill
+}
+
+@test "page: what the page's own server answers in place of a stub is no data" {
+    sly itself kill
 }
 
 # fed HABIT [NODE]: two of tests/situations/server, the second with that habit; the first is killed, or NODE.

@@ -105,6 +105,18 @@ static bool is_long_in_the_dark(const struct review *review, size_t index)
              verdict_is_bounded(review, METRIC_PAGE_BLANK, DISTURBANCE_NONE));
 }
 
+/* The person lost patience just when the nodes were back, so the wait is as long as luck had it. */
+static bool was_revived_by_a_reload(const struct review *review, size_t index)
+{
+    const struct request_record *record = &review->measurement->requests[index];
+    const struct scenario *scenario = review->scenario;
+    nanos reloaded_at = review->measurement->page.repetitions[index].reloaded_at;
+
+    return record->unavoidable && reloaded_at != NANOS_NEVER &&
+           record->ended - reloaded_at <=
+               scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
+}
+
 static const char *waiting_text(const struct review *review)
 {
     nanos wait = review->measurement->metrics[METRIC_PAGE_WAIT].value;
@@ -166,6 +178,13 @@ static void doubt_calls(const struct review *review)
         }
     }
     add_once(review, REASON_FAULT_UNCONFIRMED, unasked);
+    if (measurement->page.answered_in_dark != NULL && scenario->expectation_count > 0) {
+        add_once(review, REASON_UNBOUNDED_HARM,
+                 arena_printf(review->arena,
+                              "%s got a good answer while no node could give one; if a cache is "
+                              "meant to, name a path that needs a node: 'from: /PATH'",
+                              measurement->page.answered_in_dark));
+    }
     if (measurement->page.emptied != NULL && scenario->expectation_count > 0) {
         add_once(review, REASON_UNBOUNDED_HARM,
                  arena_printf(
@@ -193,6 +212,11 @@ bool verdict_page_find_hollow(const struct review *review)
                      record->failed ? "people saw an error or had to reload, and nothing bounds "
                                       "that; add to expect: 'page_well: at least 95%'"
                                     : waiting_text(review));
+        } else if (was_revived_by_a_reload(review, i)) {
+            add_once(
+                review, REASON_NOT_MEASURED,
+                "the page was reloaded just when the nodes were back, and nobody knows whether "
+                "it would have come back by itself; let 'patience' outlast the fault");
         } else if (is_long_in_the_dark(review, i)) {
             add_once(
                 review, REASON_UNBOUNDED_HARM,

@@ -28,19 +28,24 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
     for (size_t i = scenario->node_count; i < scenario->process_count; i++) {
         json_array_append_new(services, json_integer(scenario->nodes[i].port));
     }
+    bool are_all_stubs = true;
+    for (size_t i = 0; i < scenario->node_count; i++) {
+        are_all_stubs &= scenario->nodes[i].kind == NODE_STUB;
+    }
     json_t *heartbeats = json_array();
     for (size_t i = 0; stream_message_heartbeats[i] != NULL; i++) {
         json_array_append_new(heartbeats, json_string(stream_message_heartbeats[i]));
     }
     json_t *options = json_pack(
-        "{s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, s:I, s:I, "
+        "{s:b, s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, s:I, "
+        "s:I, "
         "s:I}",
-        "heartbeats", heartbeats, "open", page->open, "fill", entries_value(&page->fill), "click",
-        page->click, "task", page->task, "see", page->see, "not", page->error, "changes",
-        page->changes, "from", page->from, "storage", entries_value(&page->storage), "session",
-        page->session, "tabs", (int)page->tabs, "port", (int)page->port, "services", services,
-        "every", (json_int_t)(page->every / NANOS_PER_MS), "patience",
-        (json_int_t)(page->patience / NANOS_PER_MS), "allowed",
+        "named", are_all_stubs, "heartbeats", heartbeats, "open", page->open, "fill",
+        entries_value(&page->fill), "click", page->click, "task", page->task, "see", page->see,
+        "not", page->error, "changes", page->changes, "from", page->from, "storage",
+        entries_value(&page->storage), "session", page->session, "tabs", (int)page->tabs, "port",
+        (int)page->port, "services", services, "every", (json_int_t)(page->every / NANOS_PER_MS),
+        "patience", (json_int_t)(page->patience / NANOS_PER_MS), "allowed",
         (json_int_t)(scenario_page_allowed_wait(page, scenario->traffic.slow) / NANOS_PER_MS));
     char *text = json_dumps(options, JSON_COMPACT);
     CHECK(text != NULL); /* every text of a scenario is UTF-8 */

@@ -192,6 +192,31 @@ TEST(one_path_that_fails_everywhere_excuses_no_page)
     assert_null(scenario_common_get(&builder.scenario));
 }
 
+TEST(data_that_come_in_dark_time_are_no_pass)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY | 1U << BACKUP_1 | 1U << BACKUP_2, 2 * S, 4 * S);
+    repetition(1 * S, 1100 * MS, NODE_NONE);
+    repetition(3850 * MS, 3900 * MS, NODE_NONE);
+    repetition(5 * S, 5100 * MS, NODE_NONE);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    repetition(3 * S, 3100 * MS, NODE_NONE);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+}
+
+TEST(a_reload_that_happens_to_end_dark_time_is_no_pass)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY | 1U << BACKUP_1 | 1U << BACKUP_2, 2 * S, 5 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 5300 * MS, PRIMARY);
+    repetition(6 * S, 6100 * MS, PRIMARY);
+    sign(4 * S, PAGE_RELOADED);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    sign(5200 * MS, PAGE_RELOADED);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();

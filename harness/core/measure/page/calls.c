@@ -1,5 +1,6 @@
-/* What do the page's own calls tell? Whether any came while a fault held, and whether those that
-   brought something before the first fault come back empty since:
+/* What do the page's own calls tell? Whether any came while a fault held, whether they got data
+   that no node can have sent, and whether those that brought something before the first fault come
+   back empty since:
 
      GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
 
@@ -14,6 +15,8 @@ enum {
     ROW_ALWAYS_FOUND = 10,
     NAMES_MAX = 256,
 };
+
+#define DARK_EDGE (250 * NANOS_PER_MS)
 
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault)
 {
@@ -37,6 +40,25 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
         }
     }
     return false;
+}
+
+/* Behind a proxy nobody tells who answered, but in dark time it was no node. The edges of that are
+   left out, since a program may serve a moment before it counts as able. */
+void measure_page_find_answers_in_dark(struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    const struct intervals *dark = &m->dark_all;
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
+        const struct event *event = list->events[i];
+        const struct page_facts *told = &event->program.page;
+        size_t k = measure_dark_after(dark, event->at + DARK_EDGE);
+        if (told->sign == PAGE_DATA && event->at >= m->ret->first_fault && k < dark->count &&
+            dark->items[k].from < event->at - told->span - DARK_EDGE) {
+            m->ret->page.answered_in_dark = arena_copy(m->arena, told->text, strlen(told->text));
+            return;
+        }
+    }
 }
 
 /* The whole answers to one call. */

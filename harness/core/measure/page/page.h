@@ -13,6 +13,7 @@ struct repetition {
     nanos starved;  /* for so long the browser did not run meanwhile */
     nanos error_at; /* when it first showed one; NANOS_NEVER: it did not */
     nanos starved_before_error;
+    nanos reloaded_at;     /* for the last time; NANOS_NEVER: it was not */
     nanos unwell_from;     /* NANOS_NEVER: it showed no error, and was done in time */
     const char *flaw_text; /* of the flaw that held for longest; NULL: none was told */
     enum reason flaw;
@@ -42,6 +43,7 @@ struct page_measurement {
     size_t notes_left_out;
     struct page_note pictures[PAGE_PICTURES]; /* without a text where none was taken */
     const char *first_told[REASONS];          /* the first text of each flaw, NULL */
+    const char *answered_in_dark; /* a call that got data while no node could answer; NULL */
     const char *emptied; /* a call whose answers turned hollow since the first fault; NULL */
     nanos starved_max;   /* of a repetition: the error of all waits */
     nanos open_wait;     /* the longest that the end of the run cut before it was overdue */

@@ -110,6 +110,7 @@ static void follow(struct measure_state *m, struct sign_walk *walk, size_t began
         }
         if (sign == PAGE_RELOADED) {
             walk->record.failed |= event->at > 0;
+            walk->repetition.reloaded_at = event->at;
         } else if (sign == PAGE_FLAW) {
             walk->flaw = &event->program.page;
         } else {
@@ -134,7 +135,9 @@ static void add_repetition(struct measure_state *m, size_t began)
                    .node = NODE_NONE,
                    .outcome = OUTCOME_UNFINISHED,
                    .maybe_cached = true}, /* no log of a node knows it by a number */
-        .repetition = {.error_at = NANOS_NEVER, .unwell_from = NANOS_NEVER},
+        .repetition = {.error_at = NANOS_NEVER,
+                       .reloaded_at = NANOS_NEVER,
+                       .unwell_from = NANOS_NEVER},
         .now = due,
         .look = PAGE_WAITING,
     };
