@@ -14,5 +14,7 @@ bool verdict_page_misbehaved(const struct review *review, bool is_in_doubt);
 bool verdict_page_find_hollow(const struct review *review);
 /* Adds why people were disturbed. */
 void verdict_page_explain(const struct review *review);
+/* Adds the reason, unless the text is NULL or the run has one of that code. */
+void verdict_page_add_once(const struct review *review, enum reason reason, const char *text);
 
 #endif

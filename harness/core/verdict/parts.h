@@ -21,6 +21,7 @@
          rare_entries.c        ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          passing_failback.c    does a `failback` rest on a moment between two faults?
+         page_harm.c           the same questions, of a page
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
        notes.c, disk_notes.c what has a reader to know, whatever the verdict?

@@ -56,7 +56,8 @@ class Page:
                          ended - began - in_dark, unwell,
                          failed=not done or reloaded or any(look == "broken" for _, _, look in unwell))
         if one.failed or unwell:
-            one.unavoidable = one.wait <= self.allowed and self.is_excused(ended)
+            errors = [start for start, _, look in unwell if look == "broken"]
+            one.unavoidable = one.wait <= self.allowed and all(map(self.is_excused, errors[:1] + [ended]))
             one.disturbed = not one.unavoidable
         return one
 

@@ -217,6 +217,33 @@ TEST(a_reload_that_happens_to_end_dark_time_is_no_pass)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
 
+TEST(a_failure_that_lasts_long_is_a_wait_too)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 9 * S, BACKUP_1);
+    sign(8500 * MS, PAGE_RELOADED);
+    assert_verdict(METRIC_FAILED_REQUESTS, 1, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    assert_verdict(METRIC_PAGE_BROKEN, RATIO_ONE * 9 / 10, VERDICT_PASS, REASONS);
+    sign(3100 * MS, PAGE_BLANK);
+    assert_verdict(METRIC_PAGE_BROKEN, RATIO_ONE * 9 / 10, VERDICT_INCONCLUSIVE,
+                   REASON_UNBOUNDED_HARM);
+}
+
+TEST(dark_time_excuses_no_error_that_came_before_it)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, 5 * S);
+    builder_fault(FAULT_KILL, 1U << BACKUP_1 | 1U << BACKUP_2, 3300 * MS, 5 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 5100 * MS, PRIMARY);
+    sign(3400 * MS, PAGE_BROKEN);
+    assert_int_equal(builder_measure()->metrics[METRIC_FAILED_REQUESTS].value, 0);
+    sign(3100 * MS, PAGE_BROKEN);
+    assert_verdict(METRIC_FAILED_REQUESTS, 0, VERDICT_FAIL, REASONS);
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();

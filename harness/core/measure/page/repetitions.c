@@ -162,7 +162,11 @@ static void add_repetition(struct measure_state *m, size_t began)
         repetition->starved_before_error =
             starved_time(m, began, (struct interval){due, repetition->error_at});
     }
-    record->unavoidable = is_harmed && repetition->wait <= allowed &&
+    repetition->is_error_excused =
+        repetition->error_at == NANOS_NEVER ||
+        measure_dark_excuses(&m->dark_all, repetition->error_at, allowed);
+    record->unavoidable = is_harmed && repetition->is_error_excused &&
+                          repetition->wait <= allowed &&
                           measure_dark_excuses(&m->dark_all, record->ended, allowed);
     record->disturbed = is_harmed && !record->unavoidable;
     if (walk.main_flaw != NULL) {

@@ -1,0 +1,200 @@
+/* Does the pass of a page prove anything, and hide nothing? docs/metrics.md, "Pages". */
+#include "core/verdict/page.h"
+
+static bool is_failure_unbounded(const struct review *review, const struct request_record *record)
+{
+    uint32_t disturbance = verdict_judged_in(review->measurement, record);
+
+    return record->disturbed && record->failed &&
+           !verdict_is_bounded(review, METRIC_PAGE_WELL, disturbance) &&
+           !verdict_is_bounded(review, METRIC_FAILED_REQUESTS, disturbance) &&
+           !verdict_is_bounded(review, METRIC_PAGE_BROKEN, disturbance);
+}
+
+/* `page_broken` is a bound on time, but leaves out that in which the page showed nothing. */
+static bool does_broken_time_tell(const struct review *review, uint32_t disturbance)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos blank =
+        measurement->traffic_end / RATIO_ONE * measurement->metrics[METRIC_PAGE_BLANK].value;
+
+    return verdict_is_bounded(review, METRIC_PAGE_BROKEN, disturbance) &&
+           (blank <= VERDICT_PATIENCE_NS / 2 ||
+            verdict_is_bounded(review, METRIC_PAGE_BLANK, disturbance));
+}
+
+/* A repetition is one failure however long it lasts, so a long one is a wait as well. */
+static bool is_wait_unbounded(const struct review *review, size_t index)
+{
+    const struct request_record *record = &review->measurement->requests[index];
+    uint32_t disturbance = verdict_judged_in(review->measurement, record);
+
+    if (!record->disturbed ||
+        (record->failed &&
+         (review->measurement->page.repetitions[index].wait <= VERDICT_PATIENCE_NS ||
+          does_broken_time_tell(review, disturbance)))) {
+        return false;
+    }
+    return !verdict_is_bounded(review, METRIC_PAGE_WELL, disturbance) &&
+           !verdict_is_bounded(review, METRIC_PAGE_WAIT, disturbance) &&
+           !verdict_is_bounded(review, METRIC_SWITCHOVER, disturbance) &&
+           !verdict_is_bounded(review, METRIC_WORST_LATENCY, disturbance);
+}
+
+/* No wait counts dark time, and people who get nothing for long are harmed all the same. */
+static bool is_long_in_the_dark(const struct review *review, size_t index)
+{
+    const struct request_record *record = &review->measurement->requests[index];
+    nanos dark = record->ended - nanos_max(record->due, 0) -
+                 review->measurement->page.repetitions[index].wait;
+
+    return dark > VERDICT_PATIENCE_NS &&
+           !verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE) &&
+           !(verdict_is_bounded(review, METRIC_PAGE_BROKEN, DISTURBANCE_NONE) &&
+             verdict_is_bounded(review, METRIC_PAGE_BLANK, DISTURBANCE_NONE));
+}
+
+/* The person lost patience just when the nodes were back, so the wait is as long as luck had it. */
+static bool was_revived_by_a_reload(const struct review *review, size_t index)
+{
+    const struct request_record *record = &review->measurement->requests[index];
+    const struct scenario *scenario = review->scenario;
+    nanos reloaded_at = review->measurement->page.repetitions[index].reloaded_at;
+
+    return record->unavoidable && reloaded_at != NANOS_NEVER &&
+           record->ended - reloaded_at <=
+               scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
+}
+
+static const char *waiting_text(const struct review *review)
+{
+    nanos wait = review->measurement->metrics[METRIC_PAGE_WAIT].value;
+    nanos bound = nanos_max(VERDICT_PATIENCE_NS, (wait / NANOS_PER_S + 1) * NANOS_PER_S);
+
+    return arena_printf(review->arena,
+                        "people waited for longer than 'slow', and nothing bounds that; if it is "
+                        "allowed, add to expect: 'page_wait: under %s'",
+                        verdict_nanos_text(review->arena, bound));
+}
+
+static bool is_open_wait_beyond_bound(const struct review *review)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if ((bound->metric == METRIC_PAGE_WAIT || bound->metric == METRIC_WORST_LATENCY) &&
+            verdict_is_upper_bound(bound) && review->measurement->page.open_wait > bound->limit) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Of a flap or an upgrade one turn is enough. What is over at once tries kept connections. */
+static bool lies_between_calls(const struct measurement *measurement, uint32_t fault)
+{
+    bool any = false;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (record->fault == fault && record->was_active) {
+            if (!record->is_between_calls) {
+                return false;
+            }
+            any |= record->cleared >= nanos_add(record->applied, VERDICT_BLINK_NS);
+        }
+    }
+    return any;
+}
+
+static void doubt_calls(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct scenario *scenario = review->scenario;
+    const char *unasked = NULL;
+    bool has_chance_hit = false;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        has_chance_hit |= record->was_active && !record->is_between_calls;
+    }
+    for (uint32_t i = 0; unasked == NULL && i < scenario->fault_count; i++) {
+        if (!(scenario->faults[i].by_chance && has_chance_hit) &&
+            lies_between_calls(measurement, i)) {
+            unasked = arena_printf(review->arena,
+                                   "the page asked for no data while fault '%s' held; hold it for "
+                                   "longer than the page waits between two calls",
+                                   scenario->faults[i].id);
+        }
+    }
+    verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, unasked);
+    if (measurement->page.answered_in_dark != NULL && scenario->expectation_count > 0) {
+        verdict_page_add_once(
+            review, REASON_UNBOUNDED_HARM,
+            arena_printf(review->arena,
+                         "%s got a good answer while no node could give one; if a cache is "
+                         "meant to, name a path that needs a node: 'from: /PATH'",
+                         measurement->page.answered_in_dark));
+    }
+    if (measurement->page.emptied != NULL && scenario->expectation_count > 0) {
+        verdict_page_add_once(
+            review, REASON_UNBOUNDED_HARM,
+            arena_printf(
+                review->arena,
+                "the answers to %s have been empty since the fault, and never before; if "
+                "people do not need them, name the path of what they do need: 'from: /PATH'",
+                measurement->page.emptied));
+    }
+}
+
+bool verdict_page_find_hollow(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t before = review->reasons->count;
+
+    for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
+         i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->outcome == OUTCOME_UNFINISHED) {
+            verdict_page_add_once(
+                review, REASON_NOT_MEASURED,
+                "the page was not well when the run ended, and nobody knows for how much "
+                "longer; a longer 'duration' tells");
+        } else if (is_failure_unbounded(review, record)) {
+            verdict_page_add_once(
+                review, REASON_UNBOUNDED_HARM,
+                "people saw an error or had to reload, and nothing bounds that; add to expect: "
+                "'page_well: at least 95%'");
+        } else if (is_wait_unbounded(review, i)) {
+            verdict_page_add_once(review, REASON_UNBOUNDED_HARM, waiting_text(review));
+        } else if (was_revived_by_a_reload(review, i)) {
+            verdict_page_add_once(
+                review, REASON_NOT_MEASURED,
+                "the page was reloaded just when the nodes were back, and nobody knows whether "
+                "it would have come back by itself; let 'patience' outlast the fault");
+        } else if (is_long_in_the_dark(review, i)) {
+            verdict_page_add_once(
+                review, REASON_UNBOUNDED_HARM,
+                arena_printf(
+                    review->arena,
+                    "people waited for over 5 s while no node could answer, and nothing bounds "
+                    "that; if it is allowed, add to expect: 'page_well: at least %lld%%'",
+                    (long long)(measurement->metrics[METRIC_PAGE_WELL].value * 90 / RATIO_ONE)));
+        }
+    }
+    if (is_open_wait_beyond_bound(review)) {
+        verdict_page_add_once(
+            review, REASON_NOT_MEASURED,
+            arena_printf(review->arena,
+                         "people had waited for %s when the run ended, and nobody knows for "
+                         "how much longer; a longer 'duration' tells",
+                         verdict_nanos_text(review->arena, measurement->page.open_wait)));
+    }
+    if (measurement->met_nobody) {
+        verdict_page_add_once(
+            review, REASON_FAULT_UNCONFIRMED,
+            "no fault met the page: each hit a node that it was not asking ('current' is the "
+            "one that it asks)");
+    }
+    doubt_calls(review);
+    return review->reasons->count > before;
+}
