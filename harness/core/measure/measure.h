@@ -111,7 +111,8 @@ struct fault_record {
     bool was_met;      /* a caller's request or stream was on a target while it held */
     bool was_idle;     /* no target was serving at the onset, though callers may have missed one */
     bool is_bystander; /* it struck where nobody was, and is not what callers suffered from */
-    bool was_shunned;  /* no caller came to the new version; some did not follow the name */
+    bool was_shunned;  /* no caller came to the new version; some did not follow the name; a page
+                          wrote nothing to the disk */
     bool has_hurt;     /* a request failed or was slow at a target; only of joined faults */
     bool is_between_calls; /* a page neither asked for data nor was disturbed while it held */
     bool has_failback;     /* a target of its own is in the `failback` of its disturbance */

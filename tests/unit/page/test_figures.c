@@ -244,6 +244,33 @@ TEST(dark_time_excuses_no_error_that_came_before_it)
     assert_verdict(METRIC_FAILED_REQUESTS, 0, VERDICT_FAIL, REASONS);
 }
 
+TEST(a_new_version_that_the_page_never_asks_proves_nothing)
+{
+    begin();
+    builder_fault(FAULT_UPGRADE, 1U << PRIMARY, 2 * S, 4 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, BACKUP_1);
+    repetition(5 * S, 5100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repetition(6 * S, 6100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_does_a_bad_disk_under_a_page_that_only_reads)
+{
+    begin();
+    builder_fault(FAULT_DISK, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    builder_event((struct event){
+        .at = 4 * S, .node = PRIMARY, .kind = EVENT_FAULT_CLEARED, .fault = {.hits = 1}});
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    sign(3 * S, PAGE_BEGAN);
+    answer(3 * S, 3100 * MS, PRIMARY, "GET /seats", 200);
+    tell(3100 * MS, PRIMARY, (struct page_facts){.sign = PAGE_DONE});
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repetition(3500 * MS, 3600 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();

@@ -42,6 +42,40 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
     return false;
 }
 
+static bool is_write(const char *call)
+{
+    for (enum http_method method = 0; method < HTTP_METHODS; method++) {
+        if (measure_is_write(method) && text_has_prefix(call, http_method_word(method))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A new version is tried by data from its node, which behind a proxy any may be; a disk by a write.
+ */
+bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    enum fault_kind kind = m->scenario->faults[fault->fault].kind;
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        const struct page_facts *told = &event->program.page;
+        nanos begun = event->at - told->span;
+        bool tries_version = told->sign == PAGE_DATA && event->at >= fault->cleared &&
+                             (event->node == NODE_NONE ||
+                              measure_is_among(fault->targets, fault->target_count, event->node));
+        bool tries_disk = (told->sign == PAGE_DATA || told->sign == PAGE_FAILED) &&
+                          event->at >= fault->applied && begun < fault->cleared &&
+                          is_write(told->text);
+        if (kind == FAULT_UPGRADE ? tries_version : tries_disk) {
+            return false;
+        }
+    }
+    return kind == FAULT_UPGRADE || kind == FAULT_DISK;
+}
+
 /* Behind a proxy nobody tells who answered, but in dark time it was no node. The edges of that are
    left out, since a program may serve a moment before it counts as able. */
 void measure_page_find_answers_in_dark(struct measure_state *m)

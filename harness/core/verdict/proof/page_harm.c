@@ -196,5 +196,6 @@ bool verdict_page_find_hollow(const struct review *review)
             "one that it asks)");
     }
     doubt_calls(review);
+    verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
     return review->reasons->count > before;
 }

@@ -181,9 +181,15 @@ static const char *why_kind_is_unfelt(const struct review *review,
                "'duration', or spread the load ('order: round-robin')";
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
-    if (fault->kind == FAULT_DISK && !met_by(review, record).write &&
-        !met_by(review, record).disturbed) {
-        return "no caller wrote while it held; add a write to 'traffic.requests'";
+    if (fault->kind == FAULT_DISK && !met_by(review, record).disturbed) {
+        if (review->scenario->client.page.given) {
+            return record->was_shunned
+                       ? "the page wrote nothing while it held; give it a task that does"
+                       : NULL;
+        }
+        if (!met_by(review, record).write) {
+            return "no caller wrote while it held; add a write to 'traffic.requests'";
+        }
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
         return "the node that lost its data answered no read at the end; see its log, or, if only "
@@ -196,7 +202,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
 {
     const char *why = why_kind_is_unfelt(review, record);
 
-    if (why != NULL || review->scenario->faults[record->fault].by_chance) {
+    if (why != NULL || review->scenario->faults[record->fault].by_chance ||
+        review->scenario->client.page.given) {
         return why;
     }
     if (is_register_idle(review, record)) {
