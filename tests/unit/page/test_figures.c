@@ -158,10 +158,10 @@ TEST(a_fault_between_two_calls_proves_nothing)
 static void check_lists(int32_t first, int32_t since, int count, enum verdict verdict)
 {
     begin_with_a_short_fault(2 * S, NANOS_NEVER);
-    for (int i = 0; i < 9; i++) {
+    for (int64_t i = 0; i < 9; i++) {
         answer(i * 100 * MS, (i + 1) * 100 * MS, PRIMARY, "GET /seats", i == 0 ? first : 400);
     }
-    for (int i = 0; i < count; i++) {
+    for (int64_t i = 0; i < count; i++) {
         answer(4 * S + i * 100 * MS, 4 * S + (i + 1) * 100 * MS, BACKUP_1, "GET /seats", since);
     }
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, verdict,
