@@ -5,6 +5,7 @@ import { now, oneLine } from './tell.mjs';
 const LOOP = { count: 40, within: 3000 };
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
 const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
+const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const TELL_EVERY = 250; // of the data that go on coming over one call
@@ -170,6 +171,9 @@ export class Network {
         }
         call.isData &&= !fromDiskCache;
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
+        if (status >= 400 && status < 500 && call.isData) {
+            this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
+        }
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
         } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), isHtml: mimeType === 'text/html' })) {
@@ -213,7 +217,8 @@ export class Network {
     /** @param {Call} call @param {number} at @param {number} [bytes] of the whole answer */
     #tellData(call, at, bytes) {
         call.toldAt = at;
-        this.note('data', { at, span: at - call.begunAt, node: call.node, text: oneLine(call.name), bytes });
+        const text = oneLine(call.name.replace(ID, '/*'));
+        this.note('data', { at, span: at - call.begunAt, node: call.node, text, bytes });
     }
 
     /** @param {{ requestId: string, timestamp: number }} event @param {string} [failure] */

@@ -64,6 +64,10 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     watches 1 "$url" --no-keepalive -- sh -c 'echo closed >mood; sleep 1; rm mood'
 }
 
+@test "watch: newcomers who get an empty list are not served" {
+    misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
+}
+
 @test "watch: no budget is kept by a server that stays closed to newcomers" {
     misses_newcomers 'up to the end, no new' --settle 3s --within 6s --expect 'downtime < 1m' -- sh -c 'echo closed >mood'
 }

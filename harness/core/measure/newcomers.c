@@ -4,7 +4,7 @@
 
      callers      ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓
      questions    ✓       x       x       x       x       ✓
-     closed               ├───────────────────────┤
+     closed               ├───────────────────────────────┤
 
    A program that is told to end is asked often (shutdown.c), what an operation may hit seldom. */
 #include "core/measure/shutdown.h"
@@ -29,8 +29,8 @@ static const struct event *question_from(const struct measure_state *m, uint16_t
     return *next < list->count ? list->events[*next] : NULL;
 }
 
-/* The questions on both sides of the request have to fail, while no caller did: otherwise it was
-   down for everybody, which is downtime already. */
+/* The last question has failed, while no caller did: otherwise it was down for everybody, which is
+   downtime already. */
 static bool is_closed_at(const struct measure_state *m, uint16_t node, struct door *door, nanos at)
 {
     const struct event *after = NULL;
@@ -40,7 +40,7 @@ static bool is_closed_at(const struct measure_state *m, uint16_t node, struct do
         door->was_open |= after->asked.right;
         door->next++;
     }
-    return door->was_open && !door->before->asked.right && (after == NULL || !after->asked.right) &&
+    return door->was_open && !door->before->asked.right &&
            door->unserved_at < door->before->at - QUIET_NS;
 }
 
@@ -57,7 +57,7 @@ static bool owes_it_to_its_connection(const struct measure_state *m, struct door
                            scenario_is_asked_directly(m->scenario, node);
         if (((is_dark || is_only_way) &&
              measure_shutdown_has_closed(m, node, record->due, record->ended)) ||
-            (is_only_way && scenario_gets_newcomers(m->scenario, node) &&
+            ((is_only_way || node == record->node) && scenario_gets_newcomers(m->scenario, node) &&
              is_closed_at(m, node, door, record->due))) {
             return true;
         }

@@ -2,6 +2,7 @@
 
 #include "base/check.h"
 #include "base/socket_place.h"
+#include "world/http/answer_body.h"
 
 #include <errno.h>
 #include <netinet/in.h>
@@ -68,6 +69,8 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->end = NANOS_NEVER;
     question->outcome = OUTCOME_TIMEOUT;
     question->status = 0;
+    question->body = BODY_UNJUDGED;
+    question->is_hollow = false;
     question->os_errno = 0;
     question->refusal = NULL;
     if (what->path == NULL) {
@@ -80,9 +83,22 @@ void node_question_ask(struct node_question *question, const struct node_questio
         .node = what->node,
         .headers = what->headers,
         .fresh = true,
-        .status_only = true,
+        .status_only = what->judged_by == NULL,
     };
     http_question_ask(&question->http, what->http, &asked);
+}
+
+static void judge_body(struct node_question *question)
+{
+    struct answer_body body = {.right = NULL};
+
+    answer_body_begin(&body, question->what.judged_by);
+    if (question->http.length > 0) {
+        answer_body_add(&body, question->http.bytes, question->http.length);
+    }
+    question->is_hollow = answer_body_is_hollow(&body);
+    question->body = answer_body_judge(&body);
+    answer_body_done(&body);
 }
 
 static void take_answer(struct node_question *question, nanos now)
@@ -91,6 +107,9 @@ static void take_answer(struct node_question *question, nanos now)
     question->outcome = question->http.outcome;
     question->status = question->http.status;
     question->refusal = question->http.refusal;
+    if (question->what.judged_by != NULL && question->outcome == OUTCOME_ANSWER) {
+        judge_body(question);
+    }
     http_question_done(&question->http);
 }
 

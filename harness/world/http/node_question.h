@@ -1,5 +1,5 @@
 /* One question to a node or service, asked where the process itself listens: a GET, of whose answer
-   the status is enough, or only a connection. */
+   the status is enough as a rule, or only a connection. */
 #ifndef BASCULE_WORLD_HTTP_NODE_QUESTION_H
 #define BASCULE_WORLD_HTTP_NODE_QUESTION_H
 
@@ -14,9 +14,10 @@
 
 struct node_question_what {
     struct loop *loop;
-    struct http_client *http;       /* with a path */
-    const struct node_place *place; /* where the process listens */
-    const char *path;               /* NULL: a connection is enough */
+    struct http_client *http;             /* with a path */
+    const struct node_place *place;       /* where the process listens */
+    const char *path;                     /* NULL: a connection is enough */
+    const struct right_answer *judged_by; /* NULL: the status is enough */
     enum question_headers headers;
     uint16_t node; /* whose place it is */
     nanos limit;   /* CLOCK_MONOTONIC; no answer later than that */
@@ -34,6 +35,8 @@ struct node_question {
     /* What came of it. Of a connection alone: ANSWER without a status, if it was accepted. */
     enum outcome outcome;
     uint16_t status;
+    enum body_judgement body; /* these two with `judged_by` */
+    bool is_hollow;
     const char *refusal; /* why the TLS handshake failed, or NULL */
     int os_errno;        /* of the connection; 0: none */
 };

@@ -26,6 +26,9 @@ struct asked_node {
     struct node_question patient;
     enum ability_stage stage;
     nanos next;
+    bool had_right_body; /* so the question can get one */
+    bool is_too_much;    /* its first answer did not come whole in time: the status has to do */
+    bool was_asked;
     uint32_t blackholes; /* that are on it: a question would be one of their hits */
 };
 
@@ -34,7 +37,8 @@ struct ability_asker {
     const char *path;                 /* NULL: a connection is enough */
     const struct right_answer *right; /* NULL: any 2xx */
     struct asked_node *nodes;
-    bool has_work; /* somebody is asked, or to be asked */
+    bool saw_hollow; /* a caller got a hollow answer, so a newcomer may, too */
+    bool has_work;   /* somebody is asked, or to be asked */
 };
 
 struct ability_asker *ability_new(const struct ability_settings *settings)
@@ -124,6 +128,7 @@ static bool is_right_status(const struct right_answer *right, uint16_t status)
 static void saw_answer(struct ability_asker *ability, const struct answer_facts *answer,
                        uint16_t status, nanos at)
 {
+    ability->saw_hollow |= (answer->flags & ANSWER_HOLLOW) != 0;
     if ((answer->flags & ANSWER_LEADS_ON) != 0 && ability->path != NULL &&
         is_right_status(ability->right, status) &&
         ability->nodes[answer->leads_to].stage == ABILITY_UNASKED &&
@@ -145,7 +150,8 @@ void ability_see(struct ability_asker *ability, const struct world_event *told)
     } else if (told->kind == WORLD_EVENT_FAULT_CLEARED) {
         saw_cleared(ability, told);
     } else if (told->kind == WORLD_EVENT_NODE && told->node_change.state == NODE_STATE_EXITED &&
-               ability->nodes[told->node].stage != ABILITY_UNASKED) {
+               ability->nodes[told->node].stage != ABILITY_UNASKED &&
+               ability->nodes[told->node].stage != ABILITY_WATCHED) {
         ability->nodes[told->node].stage = ABILITY_AWAY;
     } else if (told->kind == WORLD_EVENT_ATTEMPT_ENDED && told->attempt.outcome == OUTCOME_ANSWER) {
         saw_answer(ability, &told->attempt.answer, told->attempt.status, told->at);
@@ -193,6 +199,7 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
                 nanos limit, nanos now)
 {
     const struct ability_settings *settings = &ability->settings;
+    const struct asked_node *asked = &ability->nodes[node];
     const char *path =
         ability->path != NULL ? ability->path : settings->scenario->nodes[node].ready.http;
     const struct node_question_what what = {
@@ -200,6 +207,7 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
         .http = settings->http,
         .place = &settings->places->own[node],
         .path = is_only_connected_to(ability, node) ? NULL : path,
+        .judged_by = asked->stage == ABILITY_WATCHED && !asked->is_too_much ? ability->right : NULL,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,
         .limit = nanos_add(now, limit),
@@ -212,7 +220,10 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
     if (question->outcome != OUTCOME_ANSWER || question->what.path == NULL) {
         return question->outcome == OUTCOME_ANSWER;
     }
-    return is_right_status(ability->right, question->status);
+    bool is_body_wrong =
+        question->body == BODY_WRONG || (question->is_hollow && !ability->saw_hollow);
+    return is_right_status(ability->right, question->status) &&
+           !(is_body_wrong && ability->nodes[question->what.node].had_right_body);
 }
 
 static void take_answer(struct ability_asker *ability, uint16_t node,
@@ -228,6 +239,10 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
                   .outcome = question->outcome,
                   .right = is_right(ability, question)},
     };
+    asked->had_right_body |=
+        told.asked.right && question->body != BODY_WRONG && !question->is_hollow;
+    asked->is_too_much |= !asked->was_asked && question->outcome != OUTCOME_ANSWER;
+    asked->was_asked = true;
     if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && told.asked.right)) {
         asked->stage = ABILITY_UNASKED;
         ability_let_go(ability, node);

@@ -151,7 +151,9 @@ TEST(a_fault_between_two_calls_proves_nothing)
     begin_with_a_short_fault(3100 * MS, 3300 * MS);
     tell(3200 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED});
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
-    answer(3200 * MS, 3350 * MS, PRIMARY, "GET /seats", 200);
+    answer(3200 * MS, 3250 * MS, BACKUP_1, "GET /news", 200);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    answer(3200 * MS, 3350 * MS, BACKUP_1, "POST /login", 200);
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
 }
 

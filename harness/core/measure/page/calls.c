@@ -18,18 +18,50 @@ enum {
 
 #define DARK_EDGE (250 * NANOS_PER_MS)
 
+/* Where nobody tells which node answered, any may have. */
+static bool may_be_at_target(const struct fault_record *fault, const struct event *event)
+{
+    return event->node == NODE_NONE ||
+           measure_is_among(fault->targets, fault->target_count, event->node);
+}
+
+/* The calls that its targets had answered before the fault. */
+struct call_names {
+    const char *items[NAMES_MAX];
+    size_t count;
+};
+
+static bool is_named(const struct call_names *names, const char *call)
+{
+    size_t i = 0;
+
+    while (i < names->count && !text_equal(names->items[i], call)) {
+        i++;
+    }
+    return i < names->count;
+}
+
+/* A call that always goes to another node does not try the fault. */
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
+    struct call_names theirs = {.count = 0};
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
         /* A failure without a node may be that of a health check. */
-        bool is_call =
-            told->sign == PAGE_DATA || (told->sign == PAGE_FAILED && event->node != NODE_NONE);
-        if (is_call && event->at >= fault->applied && event->at - told->span < fault->cleared) {
+        if (told->sign != PAGE_DATA && (told->sign != PAGE_FAILED || event->node == NODE_NONE)) {
+            continue;
+        }
+        bool is_theirs = is_named(&theirs, told->text);
+        if (event->at >= fault->applied && event->at - told->span < fault->cleared &&
+            (is_theirs || theirs.count == 0 || may_be_at_target(fault, event))) {
             return true;
+        }
+        if (told->sign == PAGE_DATA && !is_theirs && theirs.count < NAMES_MAX &&
+            may_be_at_target(fault, event)) {
+            theirs.items[theirs.count++] = told->text;
         }
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -64,8 +96,7 @@ bool measure_page_has_shunned(const struct measure_state *m, const struct fault_
         const struct page_facts *told = &event->program.page;
         nanos begun = event->at - told->span;
         bool tries_version = told->sign == PAGE_DATA && event->at >= fault->cleared &&
-                             (event->node == NODE_NONE ||
-                              measure_is_among(fault->targets, fault->target_count, event->node));
+                             may_be_at_target(fault, event);
         bool tries_disk = (told->sign == PAGE_DATA || told->sign == PAGE_FAILED) &&
                           event->at >= fault->applied && begun < fault->cleared &&
                           is_write(told->text);
@@ -87,8 +118,8 @@ void measure_page_find_answers_in_dark(struct measure_state *m)
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
         size_t k = measure_dark_after(dark, event->at + DARK_EDGE);
-        if (told->sign == PAGE_DATA && event->at >= m->ret->first_fault && k < dark->count &&
-            dark->items[k].from < event->at - told->span - DARK_EDGE) {
+        if (told->sign == PAGE_DATA && told->bytes != 0 && event->at >= m->ret->first_fault &&
+            k < dark->count && dark->items[k].from < event->at - told->span - DARK_EDGE) {
             m->ret->page.answered_in_dark = arena_copy(m->arena, told->text, strlen(told->text));
             return;
         }

@@ -100,20 +100,31 @@ static bool is_beside_the_name(const struct measure_state *m, const struct host 
     return false;
 }
 
-/* One process of several, or one connection of a pool, may never follow the name. That shows at the
-   node that it has left, in the last second, if the old answer had run out half a second before. */
+/* One process of several, one connection of a pool, or the pool for writes may never follow the
+   name. That shows at the node that it has left, once the old answer has run out: in the last
+   second, or by the last request of an entry of the mix. */
 static bool has_somebody_stayed(const struct measure_state *m, const struct host *host,
                                 uint16_t left, nanos moved)
 {
-    nanos end = next_move(m, host, moved);
-    struct interval last = {end - QUIET_NS, end};
+    struct interval late = {nanos_add(moved, host->ttl + QUIET_NS / 2), next_move(m, host, moved)};
 
-    if (last.from < nanos_add(moved, host->ttl + QUIET_NS / 2) ||
-        is_beside_the_name(m, host, left, last)) {
+    if (late.to - QUIET_NS < late.from || is_beside_the_name(m, host, left, late)) {
         return false;
     }
     const struct event_list arrivals = measure_arrivals_of_callers(m);
-    return has_arrival(&arrivals, left, last.from, last.to);
+    bool *is_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count);
+    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at >= late.from; i--) {
+        const struct event *event = arrivals.events[i - 1];
+        uint16_t mix = m->replies[measure_arrived_request(event)].mix;
+        if (event->at >= late.to) {
+            continue;
+        }
+        if (event->node == left && (event->at >= late.to - QUIET_NS || !is_seen[mix])) {
+            return true;
+        }
+        is_seen[mix] = true;
+    }
+    return false;
 }
 
 /* With `for` the name leads back, which is a move, too. */

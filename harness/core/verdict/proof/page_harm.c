@@ -140,7 +140,7 @@ static void doubt_calls(const struct review *review)
             review, REASON_UNBOUNDED_HARM,
             arena_printf(
                 review->arena,
-                "the answers to %s have been empty since the fault, and never before; if "
+                "the answers to %s have been empty or 4xx since the fault, and never before; if "
                 "people do not need them, name the path of what they do need: 'from: /PATH'",
                 measurement->page.emptied));
     }
