@@ -158,6 +158,19 @@ YAML
     [[ $output =~ switchover.*\ never\ .*\ recovers\ .*better ]]
 }
 
+@test "compare: a rush that now keeps callers waiting is worse, although there is no fault" {
+    scenario rush <<'YAML'
+duration: 6s
+nodes: [{name: only, stub: {capacity: 400/s}}]
+traffic: {rate: [50/s, {at: 1s, rate: 150/s}, {at: 3s, rate: 20/s}]}
+expect: {downtime: < 10s}
+YAML
+    bascule simulate --repeat 6 --seed 1 -o base rush.yaml
+    run bascule simulate --repeat 6 --seed 1 -o head --set nodes.0.stub.capacity=100/s rush.yaml
+    compared 1 base head
+    [[ $output =~ downtime\ +0\ ms\ .*WORSE ]]
+}
+
 @test "compare: writes that are executed twice are worse, although fewer callers fail" {
     local writes=(--set 'traffic.requests=[{method: POST, path: /api/reservations, body: {seat: 1}}]')
     frozen frozen

@@ -95,25 +95,32 @@ static bool is_all_never(struct sample sample)
     return sample.count == 0 || sample_is_infinite(sample.values[0]);
 }
 
-static bool is_all_zero(struct sample sample)
+/* Of both sides together, so that it does not matter which side a value is on. 0 without any. */
+static double largest_of(const struct changes_row *row)
 {
-    return sample.count == 0 || sample.values[sample.count - 1] <= 0;
+    struct sample base = row->base.sample;
+    struct sample head = row->head.sample;
+
+    return fmax(base.count == 0 ? 0 : base.values[base.count - 1],
+                head.count == 0 ? 0 : head.values[head.count - 1]);
 }
 
-/* Where nobody asks for a switchover and none ever came, the fault is of a kind that shows none.
-   Damage gets a row only if there was any. */
+/* Where nobody asks for a switchover and none ever came, the fault is of a kind that shows none. */
 static void add_rows(struct arena *arena, struct changes_span base, struct changes_span head,
                      struct changes_scenario *ret)
 {
     bool asked = expects_switchover(base) || expects_switchover(head);
+    double switchover = 0;
 
     for (unsigned i = 0; i < ARCHIVE_METRICS; i++) {
         struct changes_row row = row_of(arena, base, head, (enum archive_metric)i);
         bool none = row.base.sample.count == 0 && row.head.sample.count == 0;
         bool idle = i == ARCHIVE_SWITCHOVER && !asked && is_all_never(row.base.sample) &&
                     is_all_never(row.head.sample);
-        bool unhurt = archive_is_damage(row.metric) && is_all_zero(row.base.sample) &&
-                      is_all_zero(row.head.sample);
+        /* Each row more asks for more runs, so downtime gets none where the switchover tells it. */
+        double told = i == ARCHIVE_DOWNTIME ? switchover : 0;
+        bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
+        switchover = i == ARCHIVE_SWITCHOVER && !idle ? largest_of(&row) : switchover;
         if (!none && !idle && !unhurt) {
             ret->rows[ret->row_count++] = row;
         }

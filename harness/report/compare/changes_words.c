@@ -10,10 +10,13 @@
 
 const char *changes_words_metric(enum archive_metric metric)
 {
-    static const char *const words[] = {TEXT_SWITCHOVER, TEXT_OUTAGE, TEXT_WORST_LATENCY,
-                                        TEXT_FAILED, TEXT_SUCCESS_RATIO};
+    static const char *const words[] = {
+        [ARCHIVE_SWITCHOVER] = TEXT_SWITCHOVER,       [ARCHIVE_OUTAGE] = TEXT_OUTAGE,
+        [ARCHIVE_WORST_LATENCY] = TEXT_WORST_LATENCY, [ARCHIVE_FAILED_REQUESTS] = TEXT_FAILED,
+        [ARCHIVE_SUCCESS_RATIO] = TEXT_SUCCESS_RATIO,
+    };
 
-    return archive_is_damage(metric) ? archive_metric_word(metric) : words[metric];
+    return archive_is_occasional(metric) ? archive_metric_word(metric) : words[metric];
 }
 
 /* ---- Cells ---- */

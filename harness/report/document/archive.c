@@ -11,9 +11,10 @@
 const char *archive_metric_word(enum archive_metric metric)
 {
     static const char *const words[] = {
-        "switchover",    "outage",     "worst_latency", "failed_requests",
-        "success_ratio", "duplicates", "lost",          "corrupted",
-        "stale_reads",   "diverged",   "stream_lost",   "stream_duplicated",
+        "switchover",        "outage",        "worst_latency", "downtime",
+        "failed_requests",   "success_ratio", "duplicates",    "lost",
+        "corrupted",         "stale_reads",   "diverged",      "stream_lost",
+        "stream_duplicated",
     };
 
     CHECK((unsigned)metric < ARCHIVE_METRICS);
@@ -38,7 +39,7 @@ static struct archive_run run_of(const struct document_run *run)
         figures[ARCHIVE_WORST_LATENCY] =
             document_worse(figures[ARCHIVE_WORST_LATENCY], disturbance->worst_latency_ms);
     }
-    for (unsigned i = ARCHIVE_FAILED_REQUESTS; i < ARCHIVE_METRICS; i++) {
+    for (unsigned i = ARCHIVE_DOWNTIME; i < ARCHIVE_METRICS; i++) {
         figures[i] = document_metric(run, archive_metric_word((enum archive_metric)i));
     }
     return taken;

@@ -11,11 +11,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The times are those of a run's worst active disturbance, the others the run's own. */
+/* The first three are those of a run's worst active disturbance, the others the run's own. */
 enum archive_metric {
     ARCHIVE_SWITCHOVER,
     ARCHIVE_OUTAGE,
     ARCHIVE_WORST_LATENCY,
+    ARCHIVE_DOWNTIME,
     ARCHIVE_FAILED_REQUESTS,
     ARCHIVE_SUCCESS_RATIO,
     ARCHIVE_DUPLICATES,
@@ -33,10 +34,11 @@ static inline bool archive_is_time(enum archive_metric metric)
     return metric < ARCHIVE_FAILED_REQUESTS;
 }
 
-/* Does it count damage that callers do not notice by a failure or a wait? */
-static inline bool archive_is_damage(enum archive_metric metric)
+/* Does it get a row only where some run has more than 0? */
+static inline bool archive_is_occasional(enum archive_metric metric)
 {
-    return metric >= ARCHIVE_DUPLICATES;
+    return metric >= ARCHIVE_DOWNTIME && metric != ARCHIVE_FAILED_REQUESTS &&
+           metric != ARCHIVE_SUCCESS_RATIO;
 }
 
 /* As reports name it: "worst_latency". */
