@@ -17,6 +17,7 @@
    behind would suffer, and only the scenario can say that it is meant. docs/metrics.md, "Kinds of
    answers". */
 #include "core/measure/answers/kinds.h"
+#include "scenario/rate.h"
 
 #include "base/text.h"
 
@@ -44,7 +45,9 @@ static nanos usual_until(const struct measure_state *m)
 {
     bool is_drill = m->scenario->fault_count == 0 && scenario_names_nodes(&m->scenario->traffic);
 
-    return is_drill ? SCENARIO_BASELINE : m->ret->first_fault;
+    /* What more load brings about before the first fault must not become usual. */
+    return is_drill ? SCENARIO_BASELINE
+                    : nanos_min(m->ret->first_fault, rate_first_rise(&m->scenario->traffic));
 }
 
 /* Does the scenario leave open whether such an answer was right? If it names one right status, it
