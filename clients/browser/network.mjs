@@ -15,6 +15,8 @@ const KEPT = 500; // of each list
 /**
  * @typedef {object} Call
  * @property {string} name such as "POST /api/auth/login"
+ * @property {string} pattern the name without its ids
+ * @property {boolean} isRelayed it goes to a service
  * @property {string} place the node's name, else host and port
  * @property {string} [node]
  * @property {boolean} isWanted its path may be that of the task's data
@@ -64,7 +66,7 @@ export class Network {
     #ending = new Set();
     /** @type {Set<string>} The streams that were seen to bring more than heartbeats. */
     #eventful = new Set();
-    /** @type {Map<string, { isNamed: boolean, isHtml: boolean }>} The first good answer to each call. */
+    /** @type {Map<string, { isNamed: boolean, type?: string, status?: number }>} The first good answer to each call. */
     #usual = new Map();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
 
@@ -128,6 +130,8 @@ export class Network {
         const isWanted = from ? url.pathname.startsWith(from) : CALLS.has(type) && !PROBE.test(url.pathname);
         const call = {
             name,
+            pattern: name.replace(ID, '/*'),
+            isRelayed: node === undefined,
             node,
             place: node ?? url.host,
             isWanted,
@@ -137,6 +141,10 @@ export class Network {
             bytes: 0,
             isStream: type === 'EventSource' || type === 'WebSocket',
         };
+        const redirected = this.open.get(id);
+        if (redirected?.isData && redirected.pattern !== call.pattern) {
+            this.#tellData(redirected, at, 0); // to a login page, say
+        }
         this.open.set(id, call);
         if (call.isStray) {
             this.#strays.set(name, call.place);
@@ -176,19 +184,20 @@ export class Network {
         }
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
-        } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), isHtml: mimeType === 'text/html' })) {
+        } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), type: mimeType })) {
             this.#fail(call, event.timestamp, `a ${status} that is no node's`);
         }
         this.#receive(call, event.timestamp, false);
     }
 
     /** A web server that cannot reach a node may answer by itself, with its index.html as a rule.
-     * @param {Call} call @param {{ isNamed: boolean, isHtml: boolean }} answer */
+     * @param {Call} call @param {{ isNamed: boolean, type?: string }} answer */
     #isStandIn(call, answer) {
-        const usual = this.#usual.get(call.name) ?? answer;
-        this.#usual.set(call.name, usual);
-        return call.node === undefined &&
-            ((this.options.named && usual.isNamed && !answer.isNamed) || (answer.isHtml && !usual.isHtml));
+        const usual = this.#usual.get(call.pattern) ?? { ...answer, status: call.status };
+        this.#usual.set(call.pattern, usual);
+        // Another status may well come with another type, but a page for people is no answer to a script.
+        const isOtherType = answer.type !== usual.type && (call.status === usual.status || answer.type === 'text/html');
+        return call.node === undefined && ((this.options.named && usual.isNamed && !answer.isNamed) || isOtherType);
     }
 
     /** A heartbeat is no data, unless the stream has never had anything else.
@@ -217,8 +226,8 @@ export class Network {
     /** @param {Call} call @param {number} at @param {number} [bytes] of the whole answer */
     #tellData(call, at, bytes) {
         call.toldAt = at;
-        const text = oneLine(call.name.replace(ID, '/*'));
-        this.note('data', { at, span: at - call.begunAt, node: call.node, text, bytes });
+        const { node, pattern, begunAt, isRelayed } = call;
+        this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
     }
 
     /** @param {{ requestId: string, timestamp: number }} event @param {string} [failure] */

@@ -339,9 +339,11 @@ static void conclude_page(const struct review *review, struct run_result *run, b
     if (verdict_page_misbehaved(review, is_in_doubt)) {
         run->verdict = VERDICT_FAIL;
         run->hollow = review->scenario->known_why != NULL; /* it names other harm than this */
-    } else if (run->verdict == VERDICT_PASS && verdict_page_find_hollow(review)) {
+    } else if (run->verdict == VERDICT_PASS && verdict_page_find_hollow(review, false)) {
         run->hollow = true;
         run->verdict = VERDICT_INCONCLUSIVE;
+    } else if (run->verdict == VERDICT_FAIL && review->scenario->known_why != NULL) {
+        run->hollow = verdict_page_find_hollow(review, true);
     }
     if (run->hollow || run->verdict == VERDICT_FAIL) {
         verdict_page_explain(review);

@@ -369,6 +369,7 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     }
     if (page->sign == PAGE_DATA) {
         add_time(line, "span", page->span);
+        add_bool(line, "relayed", page->is_relayed);
     }
     if (page->sign == PAGE_DATA && page->bytes >= 0) {
         add_number(line, "bytes", (uint64_t)page->bytes);

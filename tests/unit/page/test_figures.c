@@ -27,7 +27,11 @@ static void sign(nanos at, enum page_sign what)
 static void answer(nanos from, nanos to, uint16_t node, const char *call, int32_t bytes)
 {
     tell(to, node,
-         (struct page_facts){.sign = PAGE_DATA, .span = to - from, .text = call, .bytes = bytes});
+         (struct page_facts){.sign = PAGE_DATA,
+                             .is_relayed = node == NODE_NONE,
+                             .span = to - from,
+                             .text = call,
+                             .bytes = bytes});
 }
 
 static void repetition(nanos from, nanos to, uint16_t node)
@@ -198,7 +202,7 @@ TEST(data_that_come_in_dark_time_are_no_pass)
 {
     begin();
     builder_fault(FAULT_KILL, 1U << PRIMARY | 1U << BACKUP_1 | 1U << BACKUP_2, 2 * S, 4 * S);
-    repetition(1 * S, 1100 * MS, NODE_NONE);
+    repetition(1 * S, 1100 * MS, PRIMARY);
     repetition(3850 * MS, 3900 * MS, NODE_NONE);
     repetition(5 * S, 5100 * MS, NODE_NONE);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
@@ -215,6 +219,9 @@ TEST(a_reload_that_happens_to_end_dark_time_is_no_pass)
     repetition(6 * S, 6100 * MS, PRIMARY);
     sign(4 * S, PAGE_RELOADED);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    builder.scenario.client.page.changes = "#figure";
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    builder.scenario.client.page.changes = NULL;
     sign(5200 * MS, PAGE_RELOADED);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
@@ -271,6 +278,38 @@ TEST(nor_does_a_bad_disk_under_a_page_that_only_reads)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
     repetition(3500 * MS, 3600 * MS, PRIMARY);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_proxy_that_answers_under_the_name_of_a_dead_node_is_no_pass)
+{
+    struct page_facts data = {.sign = PAGE_DATA, .bytes = 200};
+
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    tell(4 * S, PRIMARY, data); /* A node that is asked itself may serve before it is ready. */
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    data.is_relayed = true;
+    tell(5 * S, BACKUP_1, data);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    tell(6 * S, PRIMARY, data);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+}
+
+TEST(a_page_that_never_shows_the_name_of_a_stub_proves_nothing)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, NODE_NONE);
+    repetition(3 * S, 3100 * MS, NODE_NONE);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_PAGE_UNREACHED);
+}
+
+TEST(a_known_wait_excuses_no_error)
+{
+    begin_with_a_wait();
+    builder.scenario.known_why = "it is slow";
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_FAIL, REASON_PAGE_HANGS);
+    sign(4 * S, PAGE_BROKEN);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_FAIL, REASON_UNBOUNDED_HARM);
 }
 
 TEST(a_fault_on_a_spare_node_proves_nothing)

@@ -5,6 +5,7 @@
      GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
 
    A heading over an empty list looks well, so people's waits do not show that. */
+#include "base/search.h"
 #include "base/text.h"
 #include "core/measure/page/parts.h"
 
@@ -16,7 +17,7 @@ enum {
     NAMES_MAX = 256,
 };
 
-#define DARK_EDGE (250 * NANOS_PER_MS)
+#define EDGE (250 * NANOS_PER_MS)
 
 /* Where nobody tells which node answered, any may have. */
 static bool may_be_at_target(const struct fault_record *fault, const struct event *event)
@@ -107,21 +108,43 @@ bool measure_page_has_shunned(const struct measure_state *m, const struct fault_
     return kind == FAULT_UPGRADE || kind == FAULT_DISK;
 }
 
-/* Behind a proxy nobody tells who answered, but in dark time it was no node. The edges of that are
-   left out, since a program may serve a moment before it counts as able. */
-void measure_page_find_answers_in_dark(struct measure_state *m)
+static bool was_unable(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    const struct node_measurement *measured = &m->ret->nodes[node];
+    size_t next = COUNT_UP_TO(measured->states, measured->state_count, at, time.from);
+
+    return next > 0 && measured->states[next - 1].state == ABILITY_UNABLE &&
+           (next == measured->state_count || measured->states[next].at > time.to);
+}
+
+/* A service may answer by itself, also under a node's name if it has a cache. The edges of the time
+   are left out, since a program may serve a moment before it counts as able. */
+static bool is_from_no_node(const struct measure_state *m, const struct event *event)
+{
+    const struct page_facts *told = &event->program.page;
+    struct interval time = {event->at - told->span - EDGE, event->at + EDGE};
+    size_t k = measure_dark_after(&m->dark_all, time.to);
+
+    return told->is_relayed && told->bytes > 0 && time.from >= m->ret->first_fault &&
+           (event->node != NODE_NONE
+                ? was_unable(m, event->node, time)
+                : k < m->dark_all.count && m->dark_all.items[k].from < time.from);
+}
+
+void measure_page_find_sources(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
-    const struct intervals *dark = &m->dark_all;
+    struct page_measurement *page = &m->ret->page;
 
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
         const struct event *event = list->events[i];
-        const struct page_facts *told = &event->program.page;
-        size_t k = measure_dark_after(dark, event->at + DARK_EDGE);
-        if (told->sign == PAGE_DATA && told->bytes != 0 && event->at >= m->ret->first_fault &&
-            k < dark->count && dark->items[k].from < event->at - told->span - DARK_EDGE) {
-            m->ret->page.answered_in_dark = arena_copy(m->arena, told->text, strlen(told->text));
-            return;
+        const char *call = event->program.page.text;
+        if (event->program.page.sign != PAGE_DATA) {
+            continue;
+        }
+        page->has_seen_a_node |= event->node != NODE_NONE;
+        if (page->answered_by_no_node == NULL && is_from_no_node(m, event)) {
+            page->answered_by_no_node = arena_copy(m->arena, call, strlen(call));
         }
     }
 }

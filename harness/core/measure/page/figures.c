@@ -85,7 +85,7 @@ void measure_page_figures(struct measure_state *m)
     struct figure *metrics = m->ret->metrics;
 
     keep_notes(m);
-    measure_page_find_answers_in_dark(m);
+    measure_page_find_sources(m);
     measure_page_find_emptied(m);
     if (m->ret->request_count == 0) {
         return;

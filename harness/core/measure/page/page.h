@@ -44,7 +44,8 @@ struct page_measurement {
     size_t notes_left_out;
     struct page_note pictures[PAGE_PICTURES]; /* without a text where none was taken */
     const char *first_told[REASONS];          /* the first text of each flaw, NULL */
-    const char *answered_in_dark; /* a call that got data while no node could answer; NULL */
+    const char *answered_by_no_node; /* a call that got data which no node can have sent; NULL */
+    bool has_seen_a_node;            /* some data are known to have come from one */
     const char *emptied; /* a call whose answers turned hollow since the first fault; NULL */
     nanos starved_max;   /* of a repetition: the error of all waits */
     nanos open_wait;     /* the longest that the end of the run cut before it was overdue */

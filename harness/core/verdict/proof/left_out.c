@@ -191,7 +191,8 @@ static const char *newcomers_text(const struct review *review)
             is_missed |= (bound->metric == METRIC_DOWNTIME ? down : closed) > bound->limit;
         }
     }
-    if (closed <= review->scenario->traffic.slow) {
+    /* Who raises `slow` allows longer waits, and no longer refusals. */
+    if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS)) {
         return NULL;
     }
     if (measurement->is_closed_at_end) {

@@ -54,7 +54,8 @@ static bool is_long_in_the_dark(const struct review *review, size_t index)
              verdict_is_bounded(review, METRIC_PAGE_BLANK, DISTURBANCE_NONE));
 }
 
-/* The person lost patience just when the nodes were back, so the wait is as long as luck had it. */
+/* A page that stays open has to come back by itself. A task begins with a new load anyway: there
+   only a reload just when the nodes were back makes the wait as short as luck had it. */
 static bool was_revived_by_a_reload(const struct review *review, size_t index)
 {
     const struct request_record *record = &review->measurement->requests[index];
@@ -62,8 +63,19 @@ static bool was_revived_by_a_reload(const struct review *review, size_t index)
     nanos reloaded_at = review->measurement->page.repetitions[index].reloaded_at;
 
     return record->unavoidable && reloaded_at != NANOS_NEVER &&
-           record->ended - reloaded_at <=
-               scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
+           (scenario->client.page.changes != NULL ||
+            record->ended - reloaded_at <=
+                scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow));
+}
+
+static const char *unwell_text(const struct review *review, const char *what)
+{
+    int64_t well = review->measurement->metrics[METRIC_PAGE_WELL].value;
+
+    return arena_printf(review->arena,
+                        "people %s, and nothing bounds that; if it is allowed, add to expect: "
+                        "'page_well: at least %lld%%'",
+                        what, (long long)(well * 90 / RATIO_ONE));
 }
 
 static const char *waiting_text(const struct review *review)
@@ -106,6 +118,21 @@ static bool lies_between_calls(const struct measurement *measurement, uint32_t f
     return any;
 }
 
+/* The page's own server may make up all that it answers. Stubs would have told their names. */
+static bool may_need_no_node(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    bool is_unproven = !measurement->page.has_seen_a_node;
+
+    for (size_t i = 0; i < review->scenario->node_count; i++) {
+        is_unproven &= review->scenario->nodes[i].kind == NODE_STUB;
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        is_unproven &= !measurement->requests[i].disturbed && !measurement->requests[i].unavoidable;
+    }
+    return is_unproven;
+}
+
 static void doubt_calls(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -127,13 +154,18 @@ static void doubt_calls(const struct review *review)
         }
     }
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, unasked);
-    if (measurement->page.answered_in_dark != NULL && scenario->expectation_count > 0) {
+    if (may_need_no_node(review)) {
+        verdict_page_add_once(review, REASON_PAGE_UNREACHED,
+                              "nothing shows that a node was asked for the page's data; let its "
+                              "server pass the header X-Bascule-Node of their answers on");
+    }
+    if (measurement->page.answered_by_no_node != NULL && scenario->expectation_count > 0) {
         verdict_page_add_once(
             review, REASON_UNBOUNDED_HARM,
             arena_printf(review->arena,
-                         "%s got a good answer while no node could give one; if a cache is "
+                         "%s got a good answer that its node could not give then; if a cache is "
                          "meant to, name a path that needs a node: 'from: /PATH'",
-                         measurement->page.answered_in_dark));
+                         measurement->page.answered_by_no_node));
     }
     if (measurement->page.emptied != NULL && scenario->expectation_count > 0) {
         verdict_page_add_once(
@@ -146,7 +178,7 @@ static void doubt_calls(const struct review *review)
     }
 }
 
-bool verdict_page_find_hollow(const struct review *review)
+bool verdict_page_find_hollow(const struct review *review, bool has_failed)
 {
     const struct measurement *measurement = review->measurement;
     size_t before = review->reasons->count;
@@ -154,34 +186,28 @@ bool verdict_page_find_hollow(const struct review *review)
     for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
          i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->outcome == OUTCOME_UNFINISHED) {
+        if (record->outcome == OUTCOME_UNFINISHED && !has_failed) {
             verdict_page_add_once(
                 review, REASON_NOT_MEASURED,
                 "the page was not well when the run ended, and nobody knows for how much "
                 "longer; a longer 'duration' tells");
         } else if (is_failure_unbounded(review, record)) {
-            verdict_page_add_once(
-                review, REASON_UNBOUNDED_HARM,
-                "people saw an error or had to reload, and nothing bounds that; add to expect: "
-                "'page_well: at least 95%'");
+            verdict_page_add_once(review, REASON_UNBOUNDED_HARM,
+                                  unwell_text(review, "saw an error or had to reload"));
         } else if (is_wait_unbounded(review, i)) {
             verdict_page_add_once(review, REASON_UNBOUNDED_HARM, waiting_text(review));
         } else if (was_revived_by_a_reload(review, i)) {
             verdict_page_add_once(
                 review, REASON_NOT_MEASURED,
-                "the page was reloaded just when the nodes were back, and nobody knows whether "
-                "it would have come back by itself; let 'patience' outlast the fault");
+                "the page was reloaded while the nodes were away or hardly back, and nobody knows "
+                "whether it would have come back by itself; let 'patience' outlast the fault");
         } else if (is_long_in_the_dark(review, i)) {
             verdict_page_add_once(
                 review, REASON_UNBOUNDED_HARM,
-                arena_printf(
-                    review->arena,
-                    "people waited for over 5 s while no node could answer, and nothing bounds "
-                    "that; if it is allowed, add to expect: 'page_well: at least %lld%%'",
-                    (long long)(measurement->metrics[METRIC_PAGE_WELL].value * 90 / RATIO_ONE)));
+                unwell_text(review, "waited for over 5 s while no node could answer"));
         }
     }
-    if (is_open_wait_beyond_bound(review)) {
+    if (!has_failed && is_open_wait_beyond_bound(review)) {
         verdict_page_add_once(
             review, REASON_NOT_MEASURED,
             arena_printf(review->arena,
