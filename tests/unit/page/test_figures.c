@@ -161,11 +161,14 @@ TEST(a_fault_between_two_calls_proves_nothing)
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
 }
 
-static void check_lists(int32_t first, int32_t since, int count, enum verdict verdict)
+static void check_lists(int32_t once, int32_t since, int count, enum verdict verdict)
 {
     begin_with_a_short_fault(2 * S, NANOS_NEVER);
     for (int64_t i = 0; i < 9; i++) {
-        answer(i * 100 * MS, (i + 1) * 100 * MS, PRIMARY, "GET /seats", i == 0 ? first : 400);
+        answer(i * 100 * MS, (i + 1) * 100 * MS, PRIMARY, "GET /seats",
+               i == 4   ? once
+               : i == 0 ? 2
+                        : 400);
     }
     for (int64_t i = 0; i < count; i++) {
         answer(4 * S + i * 100 * MS, 4 * S + (i + 1) * 100 * MS, BACKUP_1, "GET /seats", since);

@@ -155,11 +155,15 @@ struct call_history {
     int32_t shortest; /* before the first fault */
     uint32_t before, since;
     uint32_t row, longest_row; /* of hollow ones since */
+    bool was_full;
 };
 
 static void add_answer(struct call_history *call, int32_t bytes, bool is_before)
 {
     if (is_before) {
+        /* A list may be empty at first, and then fill. */
+        call->before = call->was_full || bytes <= HOLLOW_BYTES_MAX ? call->before : 0;
+        call->was_full |= bytes > HOLLOW_BYTES_MAX;
         call->shortest = call->before++ == 0 || bytes < call->shortest ? bytes : call->shortest;
         return;
     }

@@ -58,6 +58,30 @@ static bool are_all_turns_shunned(const struct measurement *measurement, uint32_
     return true;
 }
 
+/* Is this the turn that took the last old node, just when the first new one was ready? Who ends
+   all nodes before has asked for a switch in which the versions never meet. */
+static bool kept_versions_apart(const struct review *review, const struct fault_record *turn)
+{
+    size_t nodes = review->scenario->node_count;
+    const struct fault_record *first = NULL;
+    size_t turns = 0;
+
+    for (const struct fault_record *record = review->measurement->faults; record <= turn;
+         record++) {
+        if (record->fault != turn->fault && record->target_count >= nodes &&
+            record->cleared > turn->applied) {
+            return false;
+        }
+        if (record->fault == turn->fault && record->target_count > 0 &&
+            record->targets[0] < nodes) {
+            first = first != NULL ? first : record;
+            turns++;
+        }
+    }
+    return nodes > 1 && turns == nodes && turn->targets[0] < nodes &&
+           turn->applied < nanos_add(first->cleared, VERDICT_BLINK_NS);
+}
+
 /* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
 static bool is_left_out(const struct review *review, const struct fault_record *record)
 {
@@ -179,6 +203,11 @@ static const char *why_kind_is_unfelt(const struct review *review,
         return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
                "all nodes, lengthen 'each' and "
                "'duration', or spread the load ('order: round-robin')";
+    }
+    if (fault->kind == FAULT_UPGRADE && record->target_count > 0 &&
+        kept_versions_apart(review, record)) {
+        return "the versions never served side by side, as a node takes as long to start as "
+               "'each'; raise that";
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
     if (fault->kind == FAULT_DISK && !met_by(review, record).disturbed) {
