@@ -87,6 +87,13 @@ export class Network {
         return [...this.#strays].find(([name]) => this.#ofNodes.has(name))?.[1];
     }
 
+    /** When the first call failed that no data have followed; Infinity if none did. */
+    get failingSince() {
+        const lastData = this.data.at(-1)?.at ?? -Infinity;
+        const times = this.calls.filter((call) => call.isData).map(({ failedAt = -Infinity }) => failedAt);
+        return Math.min(...times.filter((at) => at > lastData));
+    }
+
     /** A request for data that has no whole answer yet. */
     get awaited() {
         return [...this.open.values()].find((call) => call.isData && !call.failure && !(call.isStream && call.status));

@@ -9,6 +9,7 @@ import { now, tell, within } from './tell.mjs';
 const GLANCE = 150; // between two looks
 const LONG_GLANCE = 500; // once the flaw is known, so that looking does not starve the browser
 const RETRY = 1000; // between two clicks at an error
+const DRAWN_WITHIN = 200; // the last data before a failure vouch for no later change
 const DIALOG_STAYS = 1000;
 const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
 const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is as bad as so much more of waiting
@@ -136,7 +137,8 @@ export class Person {
         sight.error ??= this.#findErrorDialog();
         sight.whole = isOverdue ? await overview(page) : undefined;
         const data = network.data.filter(({ at }) => at > sight.since);
-        if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0) {
+        if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
+            (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
             return undefined;
         }
         const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;

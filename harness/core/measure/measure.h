@@ -114,10 +114,9 @@ struct fault_record {
     bool was_shunned;  /* no caller came to the new version; some did not follow the name; a page
                           wrote nothing to the disk */
     bool has_hurt;     /* a request failed or was slow at a target; only of joined faults */
-    bool is_between_calls; /* a page neither asked for data nor was disturbed while it held */
-    bool has_failback;     /* a target of its own is in the `failback` of its disturbance */
-    const char *twin;      /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *failure;   /* why it failed; NULL: it did not */
+    bool has_failback; /* a target of its own is in the `failback` of its disturbance */
+    const char *twin;  /* a node that no fault hit got the same requests as its targets; NULL */
+    const char *failure;                      /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */
     const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */

@@ -315,6 +315,16 @@ TEST(a_known_wait_excuses_no_error)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_FAIL, REASON_UNBOUNDED_HARM);
 }
 
+TEST(a_failure_that_nothing_follows_is_no_pass_although_nobody_is_overdue)
+{
+    begin_with_a_wait();
+    sign(builder.scenario.duration - 300 * MS, PAGE_BEGAN);
+    tell(builder.scenario.duration - 200 * MS, BACKUP_1, (struct page_facts){.sign = PAGE_FAILED});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    tell(builder.scenario.duration + 100 * MS, BACKUP_2, (struct page_facts){.sign = PAGE_DONE});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();

@@ -149,6 +149,30 @@ void measure_page_find_sources(struct measure_state *m)
     }
 }
 
+/* The driver lets the last repetition go on past the end, until it is done or overdue. */
+bool measure_page_ends_in_failure(const struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    uint32_t waiting = 0; /* a bit for each tab */
+    uint32_t failed = 0;
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        enum page_sign sign = event->program.page.sign;
+        uint32_t tab = 1U << event->program.client;
+        if (sign == PAGE_BEGAN) {
+            waiting |= tab;
+        } else if (sign == PAGE_DONE) {
+            waiting &= ~tab;
+            failed &= ~tab;
+        } else if (sign == PAGE_FAILED && event->node != NODE_NONE &&
+                   event->at < m->ret->traffic_end) {
+            failed |= tab & waiting;
+        }
+    }
+    return failed != 0;
+}
+
 /* The whole answers to one call. */
 struct call_history {
     const char *name;

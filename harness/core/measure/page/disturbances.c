@@ -154,7 +154,7 @@ static void judge(struct measure_state *m, struct disturbance *disturbance)
          i++) {
         struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
         fault->was_active = all.failed + all.slow > 0 || meets_page(m, fault);
-        fault->is_between_calls = !measure_page_has_felt(m, fault);
+        fault->was_met = fault->was_active && measure_page_has_felt(m, fault);
         fault->was_shunned = measure_page_has_shunned(m, fault);
         disturbance->was_active |= fault->was_active;
     }

@@ -85,6 +85,7 @@ void measure_page_figures(struct measure_state *m)
     struct figure *metrics = m->ret->metrics;
 
     keep_notes(m);
+    m->ret->page.ends_in_failure = measure_page_ends_in_failure(m);
     measure_page_find_sources(m);
     measure_page_find_emptied(m);
     if (m->ret->request_count == 0) {

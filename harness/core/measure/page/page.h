@@ -45,6 +45,7 @@ struct page_measurement {
     struct page_note pictures[PAGE_PICTURES]; /* without a text where none was taken */
     const char *first_told[REASONS];          /* the first text of each flaw, NULL */
     const char *answered_by_no_node; /* a call that got data which no node can have sent; NULL */
+    bool ends_in_failure;            /* a call failed in a last repetition that was never done */
     bool has_seen_a_node;            /* some data are known to have come from one */
     const char *emptied; /* a call whose answers turned hollow since the first fault; NULL */
     nanos starved_max;   /* of a repetition: the error of all waits */

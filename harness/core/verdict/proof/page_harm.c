@@ -109,7 +109,7 @@ static bool lies_between_calls(const struct measurement *measurement, uint32_t f
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         if (record->fault == fault && record->was_active) {
-            if (!record->is_between_calls) {
+            if (record->was_met) {
                 return false;
             }
             any |= record->cleared >= nanos_add(record->applied, VERDICT_BLINK_NS);
@@ -141,8 +141,7 @@ static void doubt_calls(const struct review *review)
     bool has_chance_hit = false;
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        has_chance_hit |= record->was_active && !record->is_between_calls;
+        has_chance_hit |= measurement->faults[i].was_met;
     }
     for (uint32_t i = 0; unasked == NULL && i < scenario->fault_count; i++) {
         if (!(scenario->faults[i].by_chance && has_chance_hit) &&
@@ -214,6 +213,11 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
                          "people had waited for %s when the run ended, and nobody knows for "
                          "how much longer; a longer 'duration' tells",
                          verdict_nanos_text(review->arena, measurement->page.open_wait)));
+    }
+    if (!has_failed && measurement->page.ends_in_failure) {
+        verdict_page_add_once(review, REASON_NOT_MEASURED,
+                              "a call of the page had failed when the run ended, and people had "
+                              "nothing since; a longer 'duration' tells whether it comes back");
     }
     if (measurement->met_nobody) {
         verdict_page_add_once(
