@@ -41,7 +41,8 @@ export function diagnose(sight, network, options) {
     const lastOfEach = [...new Map(calls.map((call) => [call.name, call])).values()];
     const failed = lastOfEach.filter(({ failedAt = 0 }) => failedAt > since).at(-1);
     const stray = network.calls.find((call) => call.isStray && call.isWanted);
-    const hasData = network.data.some(({ at }) => at > since);
+    const hasData = network.data.some(({ at }) => at > since) &&
+        !(sight.isWatching && network.failingSince < changedAt);
     const wanted = `'${(sight.isWatching ? options.changes : options.see ?? options.changes) ?? 'its result'}'`;
     const shown = whole?.isBlank ? 'the page is blank' : `the page shows "${oneLine(error ?? whole?.text ?? '')}"`;
     const failure = failed && `${failed.name} failed at ${failed.place} (${failed.failure})`;
