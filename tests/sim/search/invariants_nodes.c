@@ -54,14 +54,17 @@ static void blame(struct invariants *invariants, struct view *view, uint32_t gen
     }
 }
 
-/* Will another node be in rotation once this turn is over? */
-static bool has_another(const struct invariants *invariants, const struct view *view,
-                        uint16_t client)
+/* Will another node be in rotation once this turn is over, which has answered since the suspicion?
+ */
+static bool has_better(const struct invariants *invariants, const struct tried_model *tried,
+                       uint16_t client, uint16_t answered)
 {
     for (uint16_t node = 0; node < invariants->node_count; node++) {
         const struct view *other = view_of(invariants, client, node);
-        if (other != view && (other->duty == DUTY_RETURN ||
-                              (other->belief == BELIEF_HEALTHY && other->duty != DUTY_EJECT))) {
+        bool stays = other->duty == DUTY_RETURN ||
+                     (other->belief == BELIEF_HEALTHY && other->duty != DUTY_EJECT);
+        if (node != tried->node && stays &&
+            (node == answered || other->answered_at > tried->ended)) {
             return true;
         }
     }
@@ -69,7 +72,7 @@ static bool has_another(const struct invariants *invariants, const struct view *
 }
 
 /* The request got an answer, so it was no fault of its own that others had none. But the last node
-   in rotation is not lost to a suspicion that it has refuted since. */
+   in rotation that answers is not lost to a suspicion that it has refuted since. */
 static void blame_suspects(struct invariants *invariants, struct request_model *request,
                            uint16_t but)
 {
@@ -80,7 +83,8 @@ static void blame_suspects(struct invariants *invariants, struct request_model *
         }
         struct view *view = view_of(invariants, request->client, tried->node);
         tried->suspected = false;
-        if (view->answered_at <= tried->ended || has_another(invariants, view, request->client)) {
+        if (view->answered_at <= tried->ended ||
+            has_better(invariants, tried, request->client, but)) {
             blame(invariants, view, tried->generation, tried->cause);
         }
     }
