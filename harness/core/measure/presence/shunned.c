@@ -133,6 +133,9 @@ static bool is_move_shunned(const struct measure_state *m, const struct fault_re
     const struct fault *fault = &m->scenario->faults[move->fault];
     const struct host *host = fault->parameters.host;
 
+    if (fault->parameters.to >= m->scenario->node_count) {
+        return false; /* It leads nowhere, or to no node: who keeps the old address does well. */
+    }
     return came_nobody(m, fault->parameters.to, move->applied, move->cleared) ||
            (move->target_count > 0 &&
             has_somebody_stayed(m, host, move->targets[0], move->applied)) ||
