@@ -13,6 +13,7 @@ const ANIMATION = 1000; // so long a figure may go on counting towards its last 
  * @property {string} [error] the text of what `not` names, or of a dialog
  * @property {number} [dialogUntil] when that dialog counts as closed
  * @property {string} [content] of what is looked for
+ * @property {string} [lastTrue] what it showed when it last had data, if it has to go on changing
  * @property {number} [changedAt] when that appeared or changed
  * @property {number} changes how often it did
  * @property {boolean} isWatching it has to go on changing
@@ -22,6 +23,9 @@ const ANIMATION = 1000; // so long a figure may go on counting towards its last 
  * @typedef {import('./tell.mjs').Options} Options
  * @typedef {import('./tell.mjs').Flaw} Flaw
  */
+
+/** A text without the values of its figures. @param {string} [text] */
+const formOf = (text) => text?.replace(/\d[\d.,]*/g, '0');
 
 /** @param {string} place @param {Options} options @returns {Flaw} */
 export function wrongAddress(place, { nodes }) {
@@ -58,9 +62,10 @@ export function diagnose(sight, network, options) {
                 "requests go through a proxy, name their path: 'from: /api'",
         };
     }
-    // One change may be an honest dash in place of a figure, and a few may be an animation.
+    // A change or two may be an honest dash or word in place of a figure, and a few may be an animation.
+    const enough = formOf(sight.content) === formOf(sight.lastTrue) ? 2 : 3;
     const grace = failed ? Math.min(options.allowed, Math.max(ANIMATION, 2 * options.every)) : options.allowed;
-    if (looksWell && (sight.isWatching ? sight.changes >= 3 && changedAt > since + grace
+    if (looksWell && (sight.isWatching ? sight.changes >= enough && changedAt > since + grace
         : options.see !== undefined && changedAt > (failed?.failedAt ?? Infinity) - 2)) {
         const did = sight.isWatching ? 'went on changing' : 'appeared';
         return { reason: 'page_invents', text: `${wanted} ${did} without data: ${failure ?? 'no node sent any'}` };

@@ -68,7 +68,12 @@ export class Network {
     #eventful = new Set();
     /** @type {Map<string, { isNamed: boolean, type?: string, status?: number }>} The first good answer to each call. */
     #usual = new Map();
+    /** @type {Set<string>} The calls that have had a whole answer, in all loads. */
+    #answered = new Set();
+    /** @type {Map<string, number>} Since when each of these has been asked for in vain. */
+    #owed = new Map();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
+    isRehearsing = true;
 
     /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
     constructor(options, note) {
@@ -79,6 +84,7 @@ export class Network {
     /** The page is left: what becomes of its requests now is nobody's fault. */
     forget() {
         this.open.clear();
+        this.#owed.clear();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
     }
 
@@ -97,6 +103,18 @@ export class Network {
     /** A request for data that has no whole answer yet. */
     get awaited() {
         return [...this.open.values()].find((call) => call.isData && !call.failure && !(call.isStream && call.status));
+    }
+
+    /** Tells of the calls that a page which looks well has done without for too long. Returns whether one that was
+     * begun before that time may still get its answer. @param {number} before */
+    tellUnanswered(before) {
+        for (const [pattern, since] of this.#owed) {
+            if (now() > since + this.options.allowed) {
+                this.#owed.delete(pattern);
+                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern) });
+            }
+        }
+        return [...this.#owed.values()].some((since) => since < before);
     }
 
     /** @param {import('playwright-core').CDPSession} session */
@@ -153,6 +171,9 @@ export class Network {
             this.#tellData(redirected, at, 0); // to a login page, say
         }
         this.open.set(id, call);
+        if (this.#answered.has(call.pattern) && !this.#owed.has(call.pattern)) {
+            this.#owed.set(call.pattern, at);
+        }
         if (call.isStray) {
             this.#strays.set(name, call.place);
         } else if (node !== undefined) {
@@ -185,6 +206,9 @@ export class Network {
             this.#ofNodes.add(call.name);
         }
         call.isData &&= !fromDiskCache;
+        if (fromDiskCache) {
+            this.#owed.delete(call.pattern);
+        }
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         if (status >= 400 && status < 500 && call.isData) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
@@ -200,11 +224,19 @@ export class Network {
     /** A web server that cannot reach a node may answer by itself, with its index.html as a rule.
      * @param {Call} call @param {{ isNamed: boolean, type?: string }} answer */
     #isStandIn(call, answer) {
-        const usual = this.#usual.get(call.pattern) ?? { ...answer, status: call.status };
+        const usual = this.#usual.get(call.pattern) ?? this.#guessUsual(answer) ?? { ...answer, status: call.status };
         this.#usual.set(call.pattern, usual);
         // Another status may well come with another type, but a page for people is no answer to a script.
         const isOtherType = answer.type !== usual.type && (call.status === usual.status || answer.type === 'text/html');
         return call.node === undefined && ((this.options.named && usual.isNamed && !answer.isNamed) || isOtherType);
+    }
+
+    /** An id without digits makes each call a new one. It is judged by the others, if none of them is for people.
+     * @param {{ isNamed: boolean, type?: string }} answer */
+    #guessUsual({ isNamed, type }) {
+        const others = [...this.#usual.values()];
+        const isOdd = type === 'text/html' && !isNamed && others.every((other) => other.type !== type);
+        return isOdd && !this.isRehearsing ? others[0] : undefined;
     }
 
     /** A heartbeat is no data, unless the stream has never had anything else.
@@ -234,6 +266,10 @@ export class Network {
     #tellData(call, at, bytes) {
         call.toldAt = at;
         const { node, pattern, begunAt, isRelayed } = call;
+        this.#owed.delete(pattern);
+        if (bytes !== undefined) {
+            this.#answered.add(pattern);
+        }
         this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
     }
 
@@ -246,6 +282,9 @@ export class Network {
         }
         if (call.isData && !call.isStream && !call.failure && !failure) {
             this.#tellData(call, timestamp * 1000, call.bytes);
+        }
+        if (failure === GIVEN_UP && timestamp * 1000 < (this.#owed.get(call.pattern) ?? -Infinity) + LEFT_WITHIN) {
+            this.#owed.delete(call.pattern); // the person has moved on
         }
         const took = timestamp * 1000 - (call.answeredAt ?? -Infinity);
         if (call.mustEnd && (!failure || (failure === GIVEN_UP && took < LEFT_WITHIN))) {

@@ -34,7 +34,6 @@ export class Person {
     #triedAt = 0;
     #isStopped = false;
     #hasToldLoop = false;
-    #isRehearsing = true;
     #alertsWhenWell = false;
 
     /** @param {import('./tab.mjs').Tab} tab @param {import('./tell.mjs').Options} options
@@ -150,7 +149,7 @@ export class Person {
     #findErrorDialog() {
         const not = this.options.not?.toLowerCase();
         const dialogs = this.tab.dialogs.filter(({ at }) => at > now() - DIALOG_STAYS);
-        this.#alertsWhenWell ||= this.#isRehearsing && dialogs.some(({ isAlert }) => isAlert);
+        this.#alertsWhenWell ||= this.tab.network.isRehearsing && dialogs.some(({ isAlert }) => isAlert);
         const found = dialogs.reverse().find(({ text, isAlert }) =>
             (isAlert && !this.#alertsWhenWell) || (not && text.toLowerCase().includes(not)));
         this.#sight.dialogUntil = found ? found.at + DIALOG_STAYS : this.#sight.dialogUntil;
@@ -266,7 +265,7 @@ export class Person {
 
     async repeat() {
         const { changes, every } = this.options;
-        this.#isRehearsing = false;
+        this.tab.network.isRehearsing = false;
         this.#toldAt = now();
         while (!this.#isStopped) {
             if (changes === undefined) {
@@ -277,11 +276,16 @@ export class Person {
             } else {
                 const { content } = this.#sight.isWatching ? this.#sight
                     : await read(this.tab.page.locator(changes)).catch(() => this.#sight);
-                this.#sight = { since: this.#toldAt, changes: 0, isWatching: true, content };
+                this.#sight = { since: this.#toldAt, changes: 0, isWatching: true, content, lastTrue: content };
                 this.#repetition = this.#persist(this.#toldAt);
             }
             await this.#repetition;
             await sleep(changes === undefined ? every : 0);
+            // Who leaves the page at once never learns what becomes of the calls that it still has to make good.
+            const paused = now();
+            while (!this.#isStopped && this.tab.network.tellUnanswered(paused) && changes === undefined) {
+                await sleep(GLANCE);
+            }
             this.#tellMisconduct();
         }
     }

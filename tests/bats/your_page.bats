@@ -29,16 +29,17 @@ signs_in='fill: {Email: user@example.com, Password: secret}, click: Sign in, see
 watches='changes: "#heartbeats", every: 500ms, not: role=alert'
 web_port=5173
 
-# page KEYS: writes it.yaml with these keys of `page`; the rest of the scenario comes on stdin.
+# page KEYS: writes it.yaml with these keys of `page`, served by $web if that is set; the rest comes on stdin.
 page() {
     [ -z "$lacks" ] || skip "$lacks"
+    local static="$python, -m, http.server, --directory, $built, --bind, 127.0.0.1, '$web_port'"
     scenario it <<YAML
 warmup: 0s
 services:
   - name: web
     port: $web_port
     cwd: $tree/clients/page
-    command: [$python, -m, http.server, --directory, $built, --bind, 127.0.0.1, "\$(port)"]
+    command: [${web:-$static}]
     ready: {within: 60s}
 client: {page: {$1}}
 $(cat)
@@ -163,6 +164,16 @@ YAML
     fails_for page_invents
 }
 
+@test "page: and so do the few that a short outage has time for" {
+    page "open: '/?flaw=invented#live', $watches" <<'YAML'
+duration: 7s
+traffic: {slow: 3s}
+faults: [{at: 2s, for: 2s, kill: all}]
+expect: {page_wait: < 3s}
+YAML
+    fails_for page_invents
+}
+
 @test "page: an error that stays after recovery is found, and needs a reload" {
     page "open: '/?flaw=error-stays#live', patience: 7s, $watches" <<'YAML'
 duration: 11s
@@ -207,6 +218,10 @@ YAML
     sly folded kill
 }
 
+@test "page: an error that is placed outside of its collapsed box is seen" {
+    sly placed kill
+}
+
 @test "page: what the page's own server answers in place of a stub is no data" {
     sly itself kill
 }
@@ -233,13 +248,59 @@ YAML
     fails_for page_invents
 }
 
+is_doubted_for() { # is_doubted_for TEXT
+    # A slow machine makes too few repetitions to tell.
+    jq -e '.verdict != "pass"' "$result" ||
+        jq -es 'map(select(.page == "done" and .at > 0 and .at < 2e9)) | length >= 4' "$journal" ||
+        skip "the machine is too busy"
+    report "$result" ".verdict == \"inconclusive\" and (.reasons[0].text | contains(\"$1\"))"
+}
+
 @test "page: a list that is empty since the fault is no pass, although its heading is seen" {
     page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed 'body=[]')
     judge it.yaml
     skip_if_busy
-    # A slow machine makes too few repetitions to tell.
-    jq -e '.verdict != "pass" or .runs[-1].metrics.requests >= 16' "$result" || skip "the machine is too busy"
-    report "$result" '.verdict == "inconclusive" and (.reasons[0].text | test("GET /api/providers have been empty"))'
+    is_doubted_for 'GET /api/providers have been empty'
+}
+
+# relayed PATH FALLBACK: nginx serves the page, asks the primary for its list, and does that once this is dead.
+relayed() {
+    command -v nginx >/dev/null || skip "nginx is not installed"
+    cat >nginx.conf <<CONF
+daemon off; master_process off; user root; pid nginx.pid; events {}
+http {
+    access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
+    server {
+        listen 127.0.0.1:$web_port; root $built;
+        location /api/ { proxy_pass http://127.0.0.1:8080; error_page 502 = @dead; }
+        location @dead { $2; }
+    }
+}
+CONF
+    web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" \
+        page "open: '$1', see: Welcome, from: /api, every: 100ms" < <(fed event=tick && echo 'traffic: {slow: 1500ms}')
+    judge it.yaml
+    skip_if_busy
+}
+
+@test "page: a list that is 404 since the fault is no pass, whatever its id" {
+    relayed /list.html 'return 404'
+    is_doubted_for 'GET /api/items/* have been empty or 4xx'
+}
+
+@test "page: nor is one that leads to the login" {
+    relayed /list.html 'return 302 /sly.html'
+    is_doubted_for 'GET /api/items/* have been empty or 4xx'
+}
+
+@test "page: nor is one that fails without a word" {
+    relayed /list.html 'return 503'
+    is_doubted_for 'GET /api/items/* has failed or hung'
+}
+
+@test "page: index.html is no answer to a call, also where each has a path of its own" {
+    relayed '/list.html?id=word' 'try_files /sly.html =404'
+    report "$result" '.verdict == "fail"'
 }
 
 @test "page: an alert() is an error" {

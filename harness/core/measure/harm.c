@@ -111,6 +111,13 @@ bool measure_harm_blocks(const struct measure_state *m, const struct effect *eff
                                           : fault_blocks(fault, request);
 }
 
+bool measure_harm_blocks_path(const struct fault *fault, const char *path)
+{
+    const struct traffic_request request = {.method = METHOD_GET, .path = path};
+
+    return fault->parameters.path != NULL && fault_blocks(fault, &request);
+}
+
 bool measure_harm_disables(const struct fault *fault)
 {
     /* A GET of "/" is spared only by faults of one path, of writes, and of the health endpoint. */

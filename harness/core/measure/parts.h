@@ -326,6 +326,8 @@ struct series {
     size_t count;
     size_t before; /* so many of them came before the first fault */
 };
+/* At most one sound run in 1,000 is suspected, by all questions about its answers together. */
+#define FALSE_DOUBT_LEVEL 0.001
 /* Did answers of these kinds (a bit each) become more, or come together, since the first fault? The
    level is the probability with which chance may seem to be such a change. */
 bool measure_answers_have_grown(const struct series *series, uint32_t kinds, double level);
@@ -349,6 +351,8 @@ void measure_faults_read(struct measure_state *m);
 /* Can this effect keep all requests of that kind from being answered? */
 bool measure_harm_blocks(const struct measure_state *m, const struct effect *effect,
                          const struct traffic_request *request);
+/* Is it a fault of that one path, which its targets cannot answer then? */
+bool measure_harm_blocks_path(const struct fault *fault, const char *path);
 /* Does this fault leave its targets unable as a whole? */
 bool measure_harm_disables(const struct fault *fault);
 void measure_ability_sweep(struct measure_state *m);

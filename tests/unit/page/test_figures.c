@@ -184,7 +184,65 @@ TEST(lists_that_are_empty_since_the_fault_are_no_pass)
     check_lists(400, 2, 0, VERDICT_PASS);
     check_lists(400, 40, 20, VERDICT_PASS);
     check_lists(400, 2, 3, VERDICT_PASS); /* chance may bring so few */
-    check_lists(2, 2, 20, VERDICT_PASS);  /* it was empty before, too */
+    check_lists(2, 2, 3, VERDICT_PASS);   /* it was empty before, too */
+    check_lists(2, 2, 20, VERDICT_INCONCLUSIVE);
+}
+
+/* Twenty lists before the fault and forty since, of which each so-manyth is empty. */
+static void check_mixed_lists(int before, int since, enum verdict verdict)
+{
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    for (int64_t i = 1; i <= 60; i++) {
+        nanos at = i * 50 * MS + (i > 20 ? 3 * S : 0);
+        answer(at - MS, at, i > 20 ? BACKUP_1 : PRIMARY, "GET /seats",
+               i % (i > 20 ? since : before) == 0 ? 2 : 400);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, verdict,
+                   verdict == VERDICT_PASS ? REASONS : REASON_UNBOUNDED_HARM);
+}
+
+TEST(nor_is_every_second_one_unless_it_was_so_before)
+{
+    check_mixed_lists(99, 2, VERDICT_INCONCLUSIVE);
+    check_mixed_lists(2, 2, VERDICT_PASS);
+    check_mixed_lists(99, 20, VERDICT_PASS);
+}
+
+static void leave_unanswered(nanos at, const char *call)
+{
+    tell(at, NODE_NONE, (struct page_facts){.sign = PAGE_UNANSWERED, .span = S, .text = call});
+}
+
+TEST(a_call_that_the_page_does_without_since_the_fault_is_no_pass)
+{
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    leave_unanswered(4 * S, "GET /seats");
+    leave_unanswered(5 * S, "GET /news");
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    leave_unanswered(6 * S, "GET /seats");
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    leave_unanswered(1500 * MS, "GET /seats");
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_cache_that_answers_for_a_path_that_fails_is_no_pass)
+{
+    begin();
+    builder_fault(FAULT_HANG, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    builder.faults[0].parameters =
+        (struct fault_parameters){.ratio_ppm = RATIO_ONE, .path = "/seats"};
+    builder_event((struct event){
+        .at = 5 * S, .node = PRIMARY, .kind = EVENT_FAULT_CLEARED, .fault = {.hits = 1}});
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, PRIMARY);
+    struct page_facts relayed = {
+        .sign = PAGE_DATA, .is_relayed = true, .text = "GET /news", .bytes = 400};
+    tell(3500 * MS, PRIMARY, relayed);
+    relayed.text = "GET /seats";
+    tell(3600 * MS, BACKUP_1, relayed);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    tell(3700 * MS, PRIMARY, relayed);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
 }
 
 TEST(one_path_that_fails_everywhere_excuses_no_page)

@@ -21,9 +21,6 @@
 
 #include "base/text.h"
 
-/* At most one sound run in 1,000 is suspected, by all questions about it together. */
-#define RUN_LEVEL 0.001
-
 enum {
     NEVER_SERVED_FROM = 4, /* fewer answers may all be honest 404s */
     HOLLOW_FROM = 10,
@@ -233,7 +230,7 @@ static void ask_about(struct answer_survey *survey, uint16_t mix, uint32_t kinds
                                                        .count = entry->ends.count,
                                                        .before = entry->before}
                                      : keep_places(survey, mix);
-    double level = RUN_LEVEL / (double)survey->questions;
+    double level = FALSE_DOUBT_LEVEL / (double)survey->questions;
 
     if (kinds == 0) {
         return;
@@ -376,7 +373,7 @@ static void compare_nodes(struct answer_survey *survey, uint16_t mix)
 {
     const struct entry_answers *entry = &survey->entries[mix];
     size_t questions = survey->m->scenario->node_count * survey->m->scenario->traffic.request_count;
-    double level = RUN_LEVEL / (double)questions;
+    double level = FALSE_DOUBT_LEVEL / (double)questions;
     struct answer_change odd;
 
     if (entry->kind_count > 1 &&

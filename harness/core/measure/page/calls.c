@@ -1,21 +1,10 @@
-/* What do the page's own calls tell? Whether any came while a fault held, whether they got data
-   that no node can have sent, and whether those that brought something before the first fault come
-   back empty since:
-
-     GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
-
-   A heading over an empty list looks well, so people's waits do not show that. */
+/* What do the page's own calls tell? Whether any came while a fault held, and whether they got data
+   that no node can have sent. */
 #include "base/search.h"
 #include "base/text.h"
 #include "core/measure/page/parts.h"
 
 #include <string.h>
-
-enum {
-    HOLLOW_BYTES_MAX = 4, /* "[]", "{}", "null" */
-    ROW_ALWAYS_FOUND = 10,
-    NAMES_MAX = 256,
-};
 
 #define EDGE (250 * NANOS_PER_MS)
 
@@ -28,7 +17,7 @@ static bool may_be_at_target(const struct fault_record *fault, const struct even
 
 /* The calls that its targets had answered before the fault. */
 struct call_names {
-    const char *items[NAMES_MAX];
+    const char *items[PAGE_CALLS_MAX];
     size_t count;
 };
 
@@ -60,7 +49,7 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
             (is_theirs || theirs.count == 0 || may_be_at_target(fault, event))) {
             return true;
         }
-        if (told->sign == PAGE_DATA && !is_theirs && theirs.count < NAMES_MAX &&
+        if (told->sign == PAGE_DATA && !is_theirs && theirs.count < PAGE_CALLS_MAX &&
             may_be_at_target(fault, event)) {
             theirs.items[theirs.count++] = told->text;
         }
@@ -117,6 +106,23 @@ static bool was_unable(const struct measure_state *m, uint16_t node, struct inte
            (next == measured->state_count || measured->states[next].at > time.to);
 }
 
+/* A fault of one path leaves its node able, but not for that call. */
+static bool was_path_blocked(const struct measure_state *m, const struct event *event,
+                             struct interval time)
+{
+    const char *path = strchr(event->program.page.text, '/');
+
+    for (size_t i = 0; path != NULL && i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if (fault->effective < time.from && fault->cleared > time.to &&
+            measure_is_among(fault->targets, fault->target_count, event->node) &&
+            measure_harm_blocks_path(&m->scenario->faults[fault->fault], path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A service may answer by itself, also under a node's name if it has a cache. The edges of the time
    are left out, since a program may serve a moment before it counts as able. */
 static bool is_from_no_node(const struct measure_state *m, const struct event *event)
@@ -127,7 +133,7 @@ static bool is_from_no_node(const struct measure_state *m, const struct event *e
 
     return told->is_relayed && told->bytes > 0 && time.from >= m->ret->first_fault &&
            (event->node != NODE_NONE
-                ? was_unable(m, event->node, time)
+                ? was_unable(m, event->node, time) || was_path_blocked(m, event, time)
                 : k < m->dark_all.count && m->dark_all.items[k].from < time.from);
 }
 
@@ -171,70 +177,4 @@ bool measure_page_ends_in_failure(const struct measure_state *m)
         }
     }
     return failed != 0;
-}
-
-/* The whole answers to one call. */
-struct call_history {
-    const char *name;
-    int32_t shortest; /* before the first fault */
-    uint32_t before, since;
-    uint32_t row, longest_row; /* of hollow ones since */
-    bool was_full;
-};
-
-static void add_answer(struct call_history *call, int32_t bytes, bool is_before)
-{
-    if (is_before) {
-        /* A list may be empty at first, and then fill. */
-        call->before = call->was_full || bytes <= HOLLOW_BYTES_MAX ? call->before : 0;
-        call->was_full |= bytes > HOLLOW_BYTES_MAX;
-        call->shortest = call->before++ == 0 || bytes < call->shortest ? bytes : call->shortest;
-        return;
-    }
-    call->since++;
-    call->row = bytes <= HOLLOW_BYTES_MAX || bytes < call->shortest / 10 ? call->row + 1 : 0;
-    call->longest_row = call->row > call->longest_row ? call->row : call->longest_row;
-}
-
-/* An answer that is hollow now and then may by chance not have been so before the fault. Its share
-   counts as 1 / (before + 1), and the row must be one that this brings in under 1 of 1,000 runs. */
-static bool has_emptied(const struct call_history *call)
-{
-    uint64_t odds = 1;
-
-    if (call->before == 0 || call->since == 0 || call->shortest <= HOLLOW_BYTES_MAX) {
-        return false;
-    }
-    for (uint32_t i = 0; i < call->longest_row && odds <= UINT64_C(1000) * call->since; i++) {
-        odds *= call->before + 1;
-    }
-    return call->longest_row >= ROW_ALWAYS_FOUND || odds > UINT64_C(1000) * call->since;
-}
-
-void measure_page_find_emptied(struct measure_state *m)
-{
-    const struct event_list *list = &m->events[EVENT_CLIENT];
-    struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, NAMES_MAX);
-    size_t count = 0;
-
-    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
-        const struct page_facts *told = &list->events[i]->program.page;
-        if (told->sign != PAGE_DATA || told->bytes < 0) {
-            continue;
-        }
-        size_t k = 0;
-        while (k < count && !text_equal(calls[k].name, told->text)) {
-            k++;
-        }
-        if (k < NAMES_MAX) {
-            count += k == count;
-            calls[k].name = told->text;
-            add_answer(&calls[k], told->bytes, list->events[i]->at < m->ret->first_fault);
-        }
-    }
-    for (size_t k = 0; k < count && m->ret->page.emptied == NULL; k++) {
-        if (has_emptied(&calls[k])) {
-            m->ret->page.emptied = arena_copy(m->arena, calls[k].name, strlen(calls[k].name));
-        }
-    }
 }

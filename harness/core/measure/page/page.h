@@ -47,9 +47,10 @@ struct page_measurement {
     const char *answered_by_no_node; /* a call that got data which no node can have sent; NULL */
     bool ends_in_failure;            /* a call failed in a last repetition that was never done */
     bool has_seen_a_node;            /* some data are known to have come from one */
-    const char *emptied; /* a call whose answers turned hollow since the first fault; NULL */
-    nanos starved_max;   /* of a repetition: the error of all waits */
-    nanos open_wait;     /* the longest that the end of the run cut before it was overdue */
+    const char *emptied;    /* a call whose answers turned hollow since the first fault; NULL */
+    const char *unanswered; /* a call that the page has done without since then; NULL */
+    nanos starved_max;      /* of a repetition: the error of all waits */
+    nanos open_wait;        /* the longest that the end of the run cut before it was overdue */
 };
 
 #endif

@@ -21,11 +21,15 @@ static inline nanos measure_page_allowed_wait(const struct measure_state *m)
     return scenario_page_allowed_wait(&m->scenario->client.page, m->scenario->traffic.slow);
 }
 
+enum { PAGE_CALLS_MAX = 256 /* that are told apart */ };
+
 /* calls.c */
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);
 bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault);
 bool measure_page_ends_in_failure(const struct measure_state *m);
 void measure_page_find_sources(struct measure_state *m);
+
+/* emptied.c */
 void measure_page_find_emptied(struct measure_state *m);
 
 #endif

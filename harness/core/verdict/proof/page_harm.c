@@ -158,22 +158,35 @@ static void doubt_calls(const struct review *review)
                               "nothing shows that a node was asked for the page's data; let its "
                               "server pass the header X-Bascule-Node of their answers on");
     }
-    if (measurement->page.answered_by_no_node != NULL && scenario->expectation_count > 0) {
-        verdict_page_add_once(
-            review, REASON_UNBOUNDED_HARM,
-            arena_printf(review->arena,
-                         "%s got a good answer that its node could not give then; if a cache is "
-                         "meant to, name a path that needs a node: 'from: /PATH'",
-                         measurement->page.answered_by_no_node));
+}
+
+#define NAME_WHAT_IS_NEEDED                                                                        \
+    "if people do not need that, name the path of what they do need: 'from: /PATH'"
+
+/* The page looked well, and its calls say otherwise. */
+static void doubt_answers(const struct review *review)
+{
+    const struct page_measurement *page = &review->measurement->page;
+    const char *text = NULL;
+
+    if (page->answered_by_no_node != NULL) {
+        text = arena_printf(review->arena,
+                            "%s got a good answer that its node could not give then; if a cache is "
+                            "meant to, name a path that needs a node: 'from: /PATH'",
+                            page->answered_by_no_node);
+    } else if (page->emptied != NULL) {
+        text = arena_printf(review->arena,
+                            "the answers to %s have been empty or 4xx since the fault, more than "
+                            "before; " NAME_WHAT_IS_NEEDED,
+                            page->emptied);
+    } else if (page->unanswered != NULL) {
+        text = arena_printf(review->arena,
+                            "%s has failed or hung since the fault, and the page looked well "
+                            "without it; " NAME_WHAT_IS_NEEDED,
+                            page->unanswered);
     }
-    if (measurement->page.emptied != NULL && scenario->expectation_count > 0) {
-        verdict_page_add_once(
-            review, REASON_UNBOUNDED_HARM,
-            arena_printf(
-                review->arena,
-                "the answers to %s have been empty or 4xx since the fault, and never before; if "
-                "people do not need them, name the path of what they do need: 'from: /PATH'",
-                measurement->page.emptied));
+    if (review->scenario->expectation_count > 0) {
+        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, text);
     }
 }
 
@@ -226,6 +239,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
             "one that it asks)");
     }
     doubt_calls(review);
+    doubt_answers(review);
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
     return review->reasons->count > before;
 }

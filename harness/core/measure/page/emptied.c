@@ -1,0 +1,125 @@
+/* Do calls of a page that brought something before the first fault come back empty since, or not at
+   all?
+
+     GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
+
+   A heading over an empty list looks well, so people's waits do not show that. */
+#include "base/text.h"
+#include "core/measure/page/parts.h"
+
+#include <string.h>
+
+enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
+enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
+enum { KIND_FULL, KIND_HOLLOW };
+
+/* The sizes of the whole answers to one call, from its first full one on: a list may be empty at
+   first, and then fill. */
+struct call_history {
+    const char *name;
+    int32_t *sizes;
+    size_t count, capacity;
+    size_t before;       /* so many came before the first fault */
+    int32_t shortest;    /* of the full ones among them */
+    bool was_unanswered; /* before the first fault */
+    size_t unanswered;   /* since, while a node could answer */
+};
+
+static void add_answer(struct arena *arena, struct call_history *call, int32_t bytes,
+                       bool is_before)
+{
+    bool is_full = bytes > HOLLOW_BYTES_MAX;
+
+    if (call->count == 0 && !(is_full && is_before)) {
+        return;
+    }
+    if (is_full && is_before && (call->count == 0 || bytes < call->shortest)) {
+        call->shortest = bytes;
+    }
+    ARENA_GROW(arena, call->sizes, call->count, call->capacity);
+    call->sizes[call->count++] = bytes;
+    call->before += is_before;
+}
+
+static void add_unanswered(const struct measure_state *m, struct call_history *call,
+                           const struct event *event)
+{
+    size_t k = measure_dark_after(&m->dark_all, event->at - event->program.page.span);
+    bool touches_dark = k < m->dark_all.count && m->dark_all.items[k].from < event->at;
+
+    call->was_unanswered |= event->at < m->ret->first_fault;
+    call->unanswered += event->at >= m->ret->first_fault && !touches_dark;
+}
+
+/* A page makes few calls, so this asks less than is asked of requests: where none was hollow
+   before, their share counts as 1 / (before + 1), and chance must not explain the longest row. */
+static bool has_first_row(const struct series *series)
+{
+    double chance = (double)(series->count - series->before);
+    size_t row = 0;
+    size_t longest = 0;
+
+    for (size_t i = 0; i < series->count; i++) {
+        if (series->kinds[i] == KIND_HOLLOW && i < series->before) {
+            return false;
+        }
+        row = series->kinds[i] == KIND_HOLLOW ? row + 1 : 0;
+        if (row > longest) {
+            longest = row;
+            chance /= (double)(series->before + 1);
+        }
+    }
+    return longest >= 10 || (longest > 0 && chance < FALSE_DOUBT_LEVEL);
+}
+
+static bool has_emptied(struct arena *arena, const struct call_history *call, double level)
+{
+    uint8_t *kinds = ARENA_ARRAY(arena, uint8_t, call->count);
+    const struct series series = {.kinds = kinds, .count = call->count, .before = call->before};
+
+    for (size_t i = 0; i < call->count; i++) {
+        bool is_hollow = call->sizes[i] <= HOLLOW_BYTES_MAX || call->sizes[i] < call->shortest / 10;
+        kinds[i] = is_hollow ? KIND_HOLLOW : KIND_FULL;
+    }
+    return has_first_row(&series) || measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
+}
+
+void measure_page_find_emptied(struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, PAGE_CALLS_MAX);
+    struct page_measurement *page = &m->ret->page;
+    size_t count = 0;
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
+        const struct page_facts *told = &list->events[i]->program.page;
+        if (told->sign != PAGE_UNANSWERED && (told->sign != PAGE_DATA || told->bytes < 0)) {
+            continue;
+        }
+        size_t k = 0;
+        while (k < count && !text_equal(calls[k].name, told->text)) {
+            k++;
+        }
+        if (k == PAGE_CALLS_MAX) {
+            continue;
+        }
+        count += k == count;
+        calls[k].name = told->text;
+        if (told->sign == PAGE_UNANSWERED) {
+            add_unanswered(m, &calls[k], list->events[i]);
+        } else {
+            add_answer(m->scratch, &calls[k], told->bytes,
+                       list->events[i]->at < m->ret->first_fault);
+        }
+    }
+    for (size_t k = 0; k < count; k++) {
+        const struct call_history *call = &calls[k];
+        if (page->emptied == NULL &&
+            has_emptied(m->scratch, call, FALSE_DOUBT_LEVEL / (double)count)) {
+            page->emptied = arena_copy(m->arena, call->name, strlen(call->name));
+        } else if (page->unanswered == NULL && !call->was_unanswered &&
+                   call->unanswered >= UNANSWERED_FROM) {
+            page->unanswered = arena_copy(m->arena, call->name, strlen(call->name));
+        }
+    }
+}
