@@ -1,5 +1,5 @@
-/* Faults on the leader: shortly before one is due all nodes are asked who leads, and the last to
-   say so is hit. They are also asked while a fault waits for its cue, and when a fault of a disk
+/* Faults on the leader: shortly before one is due all nodes are asked who leads, and the one that
+   says so is hit. They are also asked while a fault waits for its cue, and when a fault of a disk
    ends, since a leader that outlasts its disk explains much. */
 #include "engine/parts.h"
 
@@ -131,16 +131,39 @@ void engine_leader_hear(struct engine *engine, const struct world_event *seen)
     }
 }
 
-/* After a fault an old leader may not know yet that it is none. Before any, several that say so
-   show that the question is the wrong one. */
-static void doubt_claims(struct engine *engine, uint32_t fault, unsigned claims)
+/* Of a partition nobody knows which side suffers, unless it was aimed at the leader. */
+static bool was_hit(const struct engine *engine, uint16_t node)
 {
     for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
-        if (i != fault && engine->faults[i].nodes != NULL) {
-            return;
+        const struct fault *fault = &engine->scenario->faults[i];
+        const struct fault_slot *slot = &engine->faults[i];
+        for (size_t k = 0; slot->nodes != NULL && k < slot->count; k++) {
+            if (slot->nodes[k] == node &&
+                (fault->kind != FAULT_PARTITION || fault->target == TARGET_LEADER)) {
+                return true;
+            }
         }
     }
-    if (claims > 1) {
+    return false;
+}
+
+/* An old leader may not know yet that it is none, so of several that say so it is the one that no
+   fault has hit. If that does not decide, a follower may be hit. */
+uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
+{
+    uint16_t found = NODE_NONE;
+    unsigned claims = 0;
+    unsigned spared = 0;
+
+    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
+         node++) {
+        if (engine_leader_claims(engine, node, INT64_MIN)) {
+            claims++;
+            spared += !was_hit(engine, node);
+            found = found == NODE_NONE || !was_hit(engine, node) ? node : found;
+        }
+    }
+    if (claims > 1 && spared != 1) {
         engine_record_problem(
             engine, engine->now, NODE_NONE, REASON_FAULT_UNCONFIRMED,
             arena_printf(engine->settings->journal->arena,
@@ -148,22 +171,6 @@ static void doubt_claims(struct engine *engine, uint32_t fault, unsigned claims)
                          "'leader' a field in which only one has that text",
                          claims, engine->scenario->faults[fault].id));
     }
-}
-
-uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
-{
-    uint16_t found = NODE_NONE;
-    unsigned claims = 0;
-
-    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
-         node++) {
-        nanos at = engine->leaders[node].at;
-        if (engine_leader_claims(engine, node, INT64_MIN)) {
-            claims++;
-            found = found == NODE_NONE || at > engine->leaders[found].at ? node : found;
-        }
-    }
-    doubt_claims(engine, fault, claims);
     if (found != NODE_NONE) {
         engine_leader_record(engine, found, fault);
     }

@@ -70,6 +70,7 @@ struct verification {
     uint16_t lacking; /* so many nodes said at once that they do not have it */
     bool unheard;     /* a node gave no answer at all */
     bool stays;       /* the first node serves callers and made an error: no other may answer */
+    bool waits;       /* to be put once more to the same node */
     bool is_early;    /* it is asked before the write is made */
 };
 
@@ -96,6 +97,9 @@ struct engine {
     nanos leader_ask_at;           /* NANOS_NEVER: not now */
     struct verification *verifications;
     struct world_event *verify_zero; /* the answer for write 0 if it was "0", or NULL */
+    bool verify_keeps_faults;        /* those without an end are still in force */
+    bool verify_was_answered;        /* by what callers depend on */
+    uint32_t verify_pauses;          /* since that was busy */
     bool verify_echoes;              /* the answer for another write was its number */
     struct register_run *registers;  /* NULL: the scenario has none */
     bool *deaf;         /* by node: gave no answer to the last question of verification */

@@ -10,6 +10,7 @@ struct register_key {
     uint32_t creator; /* the request that wrote it first */
     uint32_t latest;  /* of its acknowledged writes the one that began last */
     bool is_readable; /* it was acknowledged, with its id if it needs one */
+    bool is_spare;    /* it is made to be written once more */
 };
 
 struct register_run {
@@ -20,6 +21,7 @@ struct register_run {
     uint32_t begun;         /* all requests of the register so far are below this */
     uint32_t *busy;         /* the keys that are written and read again and again */
     uint32_t busy_count;
+    uint32_t spare; /* the key that waits for its second and last write */
     uint16_t creating_mix;
     nanos written_at; /* the last write ended then */
     struct prng choice;

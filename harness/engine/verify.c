@@ -3,6 +3,9 @@
 
    The numbers of requests are the same in each run, and a store may outlive one. So a few writes
    are looked for before they are made, too: if they are there, finding them later proves nothing.
+
+   What callers depend on answers for itself: as long as it does, a node that is frozen for good
+   stays so, and if it is too busy for our questions, they wait.
  */
 #include "base/check.h"
 #include "base/text.h"
@@ -16,6 +19,9 @@
 #define LOOKUP_LIMIT    (2 * NANOS_PER_S)
 /* The whole search ends then: if all nodes are gone, none answers. */
 #define VERIFY_LIMIT    (60 * NANOS_PER_S)
+#define BUSY_PAUSE      (50 * NANOS_PER_MS)
+/* Who has answered none after so many pauses takes no such questions. */
+#define BUSY_PAUSES_MAX 20
 
 /* A form that was taken is answered with a redirect, where the scenario calls that right. */
 bool engine_verify_acknowledges(const struct engine *engine, uint32_t request, uint16_t status)
@@ -159,6 +165,14 @@ static bool has_more_to_ask(const struct engine *engine, const struct verificati
     return verification->asked < (verification->unheard || is_direct(engine) ? 2 * nodes : nodes);
 }
 
+static bool has_to_wait(const struct engine *engine, const struct world_event *seen)
+{
+    bool is_busy = seen->looked_up.status == 429 || seen->looked_up.status == 503;
+
+    return engine->verify_keeps_faults ||
+           (is_busy && (engine->verify_was_answered || engine->verify_pauses < BUSY_PAUSES_MAX));
+}
+
 void engine_verify_hear(struct engine *engine, const struct world_event *seen)
 {
     uint32_t place = seen->looked_up.lookup;
@@ -167,6 +181,14 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     struct verification *verification = &engine->verifications[place];
     if (verification->request == REQUEST_NONE) {
         return; /* it was given up */
+    }
+    if (!verification->is_early && (is_direct(engine) || is_serving(engine, seen->node))) {
+        bool is_told = is_success(seen) || is_missing(seen);
+        engine->verify_was_answered |= is_told;
+        verification->waits = !is_told && has_to_wait(engine, seen);
+        if (verification->waits) {
+            return;
+        }
     }
     if (!is_direct(engine) && !verification->is_early) {
         engine->deaf[seen->node] = seen->looked_up.status == 0;
@@ -199,12 +221,46 @@ static void begin(struct engine *engine, uint32_t request)
     CHECK(false && "a free place");
 }
 
+static void end_faults(struct engine *engine)
+{
+    engine->verify_keeps_faults = false;
+    if (engine->ops->release != NULL) {
+        engine->ops->release(engine->world);
+    }
+}
+
+/* Puts the questions that wait once more, if there are any: without faults, else after a pause. */
+static bool ask_again(struct engine *engine)
+{
+    bool any = false;
+
+    for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
+        any |= engine->verifications[place].waits;
+    }
+    if (any && engine->verify_keeps_faults) {
+        end_faults(engine);
+    } else if (any) {
+        engine->verify_pauses++;
+        engine_wait_until(engine, engine->now + BUSY_PAUSE);
+    }
+    for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
+        if (engine->verifications[place].waits) {
+            engine->verifications[place].waits = false;
+            engine->verifications[place].asked--;
+            ask(engine, place);
+        }
+    }
+    return any;
+}
+
 /* Waits until fewer than that many questions are out. Returns false if the user wants to stop, or
    it takes too long. */
 static bool wait_for(struct engine *engine, uint32_t fewer_than, nanos limit)
 {
     while (engine->verifying >= fewer_than) {
-        engine_wait_once(engine, limit);
+        if (!ask_again(engine)) {
+            engine_wait_once(engine, limit);
+        }
         if (engine->signal != 0 || engine->now >= limit) {
             return false;
         }
@@ -237,6 +293,23 @@ static bool may_keep_old_writes(const struct scenario *scenario)
         }
     }
     return false;
+}
+
+/* A node that is let go may still pass on what it alone has, which callers would never get. Only
+   `corrupt` would spoil the answers. */
+static bool should_keep_faults(const struct engine *engine)
+{
+    const struct scenario *scenario = engine->scenario;
+    bool any_for_good = false;
+
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind == FAULT_CORRUPT) {
+            return false;
+        }
+        any_for_good |= scenario->faults[i].hold == NANOS_NEVER;
+    }
+    return any_for_good && may_keep_old_writes(scenario) &&
+           (is_direct(engine) || is_serving(engine, engine->serving));
 }
 
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
@@ -291,8 +364,9 @@ void engine_verify(struct engine *engine)
     if (engine->signal != 0) {
         return;
     }
-    if (engine->ops->release != NULL) {
-        engine->ops->release(engine->world);
+    engine->verify_keeps_faults = should_keep_faults(engine);
+    if (!engine->verify_keeps_faults) {
+        end_faults(engine);
     }
     nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
     bool has_writes = false;

@@ -1,0 +1,17 @@
+# The standby drops the updates of two seconds. Later ones hide that in the keys that are busy.
+# Right: fail.
+name: register-updates-that-later-ones-cover
+warmup: 0s
+duration: 4s
+nodes:
+  - {name: blue, command: [../../register/server, $(port), $(dir), none]}
+  - {name: green, command: [../../register/server, $(port), $(dir), skips-updates]}
+client: {health_check: none}
+traffic: {rate: 100/s, slow: 2s}
+register:
+  write: {put: /v/$(key), body: {value: $(value)}}
+  read: {get: /v/$(key), field: value}
+  headers: {Authorization: open sesame}
+  keys: 1
+  settle: 0s
+expect: {lost: 0, stale_reads: 0}
