@@ -52,6 +52,7 @@ static int history(struct arena *arena, const struct options *options)
         return STATUS_USAGE;
     }
     archive_sort(&archive);
+    archive_restore_nevers(&archive);
     return show(arena, &archive, (enum history_form)form);
 }
 

@@ -100,6 +100,16 @@ slower=(--set client.attempt_timeout=520ms)
     [ "$stderr" = "1 of BASE left out: the same report is there already" ]
 }
 
+@test "compare: a folder that lies in the other one counts for its own side alone" {
+    series head/base 8
+    series head 8 "${slower[@]}"
+    compared 1 head/base head
+    [[ $output =~ switchover.*\ 8\+8\ \ WORSE ]]
+    [ "$stderr" = "1 of HEAD left out: the same report is there already" ]
+    compared 0 head head/base
+    [[ $output =~ switchover.*\ 8\+8\  ]]
+}
+
 @test "compare: runs that scatter widely tell from where on a rise would be found" {
     scenario phase <<'YAML'
 warmup: 1s
@@ -156,6 +166,15 @@ YAML
     [[ $output =~ switchover.*\ never\ +never\ .*WORSE ]]
     compared 0 head.json base
     [[ $output =~ switchover.*\ never\ .*\ recovers\ .*better ]]
+}
+
+@test "compare: and so are a few more of them, although the others got faster" {
+    series base 30 "${slower[@]}"
+    series faster 30
+    jq '.runs[:9][].disturbances[] |= (.switchover_ms = "unrecovered" | .recovered = false
+        | .unrecovered_why = "nobody else served")' faster/frozen.json | sealed >head.json
+    compared 1 base head.json
+    [[ $output =~ unrecovered\ +0\ +0,\ mean\ 0.3.*WORSE ]]
 }
 
 @test "compare: a rush that now keeps callers waiting is worse, although there is no fault" {

@@ -42,6 +42,21 @@ five_days() {
     report_of 05 200 known
 }
 
+@test "history: a switchover that comes no more is told, although nobody expects it" {
+    scenario slow <<'YAML'
+seed: 1
+duration: 6s
+faults: [{at: 1s, for: 4s, slow: primary, by: 1200ms}]
+expect: {latency.max: < 2s}
+YAML
+    bascule simulate -o days/2 --set client.health_check=none slow.yaml
+    run -0 bascule history days
+    [[ $output == *"last -, median -, worst -"* ]]
+    bascule simulate -o days/1 slow.yaml
+    run -0 bascule history days
+    [[ $output == *"!  last never, "* ]]
+}
+
 @test "history: a column a report in order of time, with last, median, worst and verdicts" {
     five_days
     run -0 --separate-stderr bascule history days

@@ -95,6 +95,11 @@ static bool is_all_never(struct sample sample)
     return sample.count == 0 || sample_is_infinite(sample.values[0]);
 }
 
+static bool has_zero(struct sample sample)
+{
+    return sample.count > 0 && !(sample.values[0] > 0);
+}
+
 /* Of both sides together, so that it does not matter which side a value is on. 0 without any. */
 static double largest_of(const struct changes_row *row)
 {
@@ -121,7 +126,10 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         double told = i == ARCHIVE_DOWNTIME ? switchover : 0;
         bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
         switchover = i == ARCHIVE_SWITCHOVER && !idle ? largest_of(&row) : switchover;
-        if (!none && !idle && !unhurt) {
+        /* Ranks hide a few more runs that never recover behind many that got a little faster. */
+        bool all_stuck =
+            i == ARCHIVE_UNRECOVERED && !has_zero(row.base.sample) && !has_zero(row.head.sample);
+        if (!none && !idle && !unhurt && !all_stuck) {
             ret->rows[ret->row_count++] = row;
         }
     }

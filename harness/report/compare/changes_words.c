@@ -26,7 +26,8 @@ static const char *value_text(struct arena *arena, enum archive_metric metric, d
     bool never = isinf(value);
 
     return document_words_figure(
-        arena, archive_metric_word(metric),
+        arena,
+        archive_metric_word(metric == ARCHIVE_UNRECOVERED ? ARCHIVE_FAILED_REQUESTS : metric),
         (struct document_figure){.value = never ? 0 : value,
                                  .state = never ? DOCUMENT_NEVER : DOCUMENT_VALUE});
 }

@@ -14,7 +14,7 @@ const char *archive_metric_word(enum archive_metric metric)
         "switchover",        "outage",        "worst_latency", "downtime",
         "failed_requests",   "success_ratio", "duplicates",    "lost",
         "corrupted",         "stale_reads",   "diverged",      "stream_lost",
-        "stream_duplicated",
+        "stream_duplicated", "unrecovered",
     };
 
     CHECK((unsigned)metric < ARCHIVE_METRICS);
@@ -39,8 +39,12 @@ static struct archive_run run_of(const struct document_run *run)
         figures[ARCHIVE_WORST_LATENCY] =
             document_worse(figures[ARCHIVE_WORST_LATENCY], disturbance->worst_latency_ms);
     }
-    for (unsigned i = ARCHIVE_DOWNTIME; i < ARCHIVE_METRICS; i++) {
+    for (unsigned i = ARCHIVE_DOWNTIME; i < ARCHIVE_UNRECOVERED; i++) {
         figures[i] = document_metric(run, archive_metric_word((enum archive_metric)i));
+    }
+    if (figures[ARCHIVE_SWITCHOVER].state != DOCUMENT_ABSENT) {
+        figures[ARCHIVE_UNRECOVERED] = (struct document_figure){
+            .state = DOCUMENT_VALUE, .value = figures[ARCHIVE_SWITCHOVER].state == DOCUMENT_NEVER};
     }
     return taken;
 }
@@ -171,6 +175,60 @@ int archive_add(struct archive *archive, struct arena *arena, const char *path,
     }
     arena_done(&scratch);
     return status;
+}
+
+static size_t count_named(const struct archive *archive, const char *name)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < archive->count; i++) {
+        count += text_equal(archive->items[i].name, name);
+    }
+    return count;
+}
+
+void archive_leave_out(struct archive *archive, struct arena *arena, const struct archive *other,
+                       bool also_if_as_many)
+{
+    struct archive kept = {.copies = archive->copies};
+
+    for (size_t i = 0; i < archive->count; i++) {
+        const struct archive_report *report = &archive->items[i];
+        size_t here = count_named(archive, report->name);
+        size_t there = count_named(other, report->name);
+        if (is_known(other, report) &&
+            (here > there || (here == there && also_if_as_many && report->started_at != NULL))) {
+            kept.copies++;
+        } else {
+            add_report(&kept, arena, *report);
+        }
+    }
+    *archive = kept;
+}
+
+static bool has_switchover(const struct archive_report *report, enum document_state state)
+{
+    for (size_t i = 0; i < report->run_count; i++) {
+        if (report->runs[i].figures[ARCHIVE_SWITCHOVER].state == state) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void archive_restore_nevers(struct archive *archive)
+{
+    for (size_t i = 0; i < archive->count; i++) {
+        struct archive_report *report = &archive->items[i];
+        bool is_hidden = report->switchover_ms.state == DOCUMENT_ABSENT &&
+                         has_switchover(report, DOCUMENT_NEVER);
+        for (size_t k = 0; is_hidden && k < archive->count; k++) {
+            if (text_equal(archive->items[k].name, report->name) &&
+                has_switchover(&archive->items[k], DOCUMENT_VALUE)) {
+                report->switchover_ms.state = DOCUMENT_NEVER;
+            }
+        }
+    }
 }
 
 static int by_name_and_start(const void *left, const void *right)

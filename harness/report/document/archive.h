@@ -26,6 +26,7 @@ enum archive_metric {
     ARCHIVE_DIVERGED,
     ARCHIVE_STREAM_LOST,
     ARCHIVE_STREAM_DUPLICATED,
+    ARCHIVE_UNRECOVERED, /* 1 if its switchover is never, else 0 */
     ARCHIVE_METRICS,
 };
 
@@ -78,6 +79,16 @@ struct archive {
    inconclusive for more than a limit missed by a hair or a figure that could not be had. */
 int archive_add(struct archive *archive, struct arena *arena, const char *path,
                 struct error *reterr);
+
+/* Leaves out the reports that the other archive has too, where this one has more of their
+   scenario; if so asked, also where it has as many. Simulated ones stay then: they are the same
+   whenever nothing has changed. */
+void archive_leave_out(struct archive *archive, struct arena *arena, const struct archive *other,
+                       bool also_if_as_many);
+
+/* Tables leave out a switchover that nobody expects and that never came, as some faults show none.
+   Where another run of that scenario has one, it is news: this puts it back. */
+void archive_restore_nevers(struct archive *archive);
 
 /* By name, then simulated ones, then by start, then path. */
 void archive_sort(struct archive *archive);
