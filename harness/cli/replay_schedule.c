@@ -255,15 +255,19 @@ static int check_complete(const struct matching *m)
     return 0;
 }
 
-/* Another node may lead this time. If it were spared, no new leader would come. */
+/* Another node may lead this time: among servers that elect one, or behind a cue. If it were
+   spared, nothing would be tried. */
 static bool asks_again(const struct scenario *scenario, const struct fault *fault)
 {
-    for (size_t i = 0; fault->target == TARGET_LEADER && i < scenario->fault_count; i++) {
-        if (fault_waits(&scenario->faults[i])) {
-            return true;
-        }
+    bool may_differ = false;
+
+    for (size_t i = 0; i < scenario->node_count; i++) {
+        may_differ |= scenario->nodes[i].kind != NODE_STUB;
     }
-    return false;
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        may_differ |= fault_waits(&scenario->faults[i]);
+    }
+    return fault->target == TARGET_LEADER && may_differ;
 }
 
 /* Copies the scenario with the recorded times and targets. Faults that were not recorded stay as

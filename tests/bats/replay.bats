@@ -146,9 +146,32 @@ YAML
     mv kept.reports reports
     run bascule replay --simulate reports/kept.json
     [[ $status == [03] && -f replays/kept.json ]]
-    run bascule compare reports reports
-    [[ $status == 0 || $status == 3 ]] # no run of a busy machine counts
+    run -3 bascule compare reports reports
+    [[ $output == *"1 of HEAD left out"* ]]
     [ "$(bascule history --format json reports | jq '[.. | .reports? // empty | length] | add')" -eq 1 ]
+}
+
+@test "replay: the leader is the one that leads now" {
+    local port server="$python, $root/tests/situations/server, 127.0.0.1, \"\$(port)\""
+    port=$(free_ports 2)
+    # shellcheck disable=SC2016 # the words of the shell that starts a node
+    local elect='sh, -c, '\''exec "$@" leads=`cat "$0.leads"`'\'
+    scenario vote <<YAML
+warmup: 0s
+duration: 1s
+nodes:
+  - {name: blue, port: $port, command: [$elect, blue, $server]}
+  - {name: green, port: $((port + 1)), command: [$elect, green, $server]}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+leader: {get: /role, field: leads, is: "1"}
+faults: [{at: 600ms, kill: leader}]
+YAML
+    echo 0 >blue.leads && echo 99 >green.leads
+    bascule run -o reports vote.yaml || true
+    report reports/vote.json '.runs[-1].faults[0].targets == ["blue"]'
+    echo 99 >blue.leads && echo 0 >green.leads
+    bascule replay reports/vote.json vote.yaml || true
+    report replays/vote.json '.runs[-1].faults[0].targets == ["green"]'
 }
 
 @test "replay: a report is never replaced by its own replay" {
