@@ -169,20 +169,19 @@ bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
     const struct scenario_node *node = &scenario->nodes[process];
     bool names_nodes = scenario_names_nodes(&scenario->traffic);
     bool is_drill = scenario->fault_count == 0 && names_nodes;
-    bool has_no_choice =
-        scenario->client.profile == PROFILE_NONE
-            ? process == 0 || names_nodes
-            : scenario_client_is_seen(&scenario->client) && scenario->node_count == 1;
-    bool is_only_address =
-        (has_no_choice && process < scenario->node_count) ||
+    bool may_be_chosen = scenario->client.profile == PROFILE_NONE
+                             ? process == 0 || names_nodes
+                             : scenario_client_is_seen(&scenario->client);
+    bool is_address =
+        (may_be_chosen && process < scenario->node_count) ||
         (scenario_is_asked_directly(scenario, process) &&
          (node->kind != NODE_EXTERNAL || text_equal(node->url.host, scenario->client.direct.host)));
 
     /* Under other faults a program is asked whether it ends or returns. */
     for (size_t i = 0; node->kind != NODE_EXTERNAL && i < scenario->fault_count; i++) {
-        is_only_address &= scenario->faults[i].kind == FAULT_RUN;
+        is_address &= scenario->faults[i].kind == FAULT_RUN;
     }
-    return is_only_address && node->kind != NODE_STUB && scenario->client.keepalive &&
+    return is_address && node->kind != NODE_STUB && scenario->client.keepalive &&
            (is_drill || scenario_has_fault(scenario, FAULT_RUN));
 }
 

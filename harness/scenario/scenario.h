@@ -291,8 +291,8 @@ struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
 /* Is that node or service the one address of a `direct` client? */
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process);
-/* Does bascule come to it on new connections, beside the traffic? It does where callers have no
-   other address, keep their connection, and something that bascule does not see may close it. */
+/* Does bascule come to it on new connections, beside the traffic? It does where callers come
+   to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 

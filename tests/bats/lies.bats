@@ -58,3 +58,32 @@ allowance() {
     done < <(grep -l "is allowed, add to expect" reports/*.json | grep -v latest.json)
     [ "$followed" -ge 30 ]
 }
+
+@test "lies: a pass names the entry of the mix that missed all faults" {
+    scenario rare <<'YAML'
+duration: 5s
+traffic: {requests: [{path: /api/providers, weight: 100000}, {path: /api/raft/status}]}
+faults: [{at: 1s, for: 2s, kill: primary}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 rare.yaml
+    [[ $output == *"note: no GET /api/raft/status came while a fault held"* ]]
+    sed -i 's/100000/1/' rare.yaml
+    run -0 bascule simulate --seed 1 rare.yaml
+    [[ $output != *note:* ]]
+}
+
+@test "lies: a pass tells that bascule's own request met a cold start" {
+    scenario cold <<YAML
+duration: 5s
+nodes:
+  - {name: blue, port: 8080, command: [$situations/server, "\$(address)", "\$(port)"]}
+  - {name: green, port: 8081, command: [$situations/server, "\$(address)", "\$(port)", cold=1]}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+faults: [{at: 200ms, for: 200ms, kill: green}]
+expect: {failed_requests: 0}
+YAML
+    bascule run -o reports cold.yaml || true
+    report reports/cold.json '.verdict != "pass" or (tostring | test("first request waiting"))'
+    report reports/cold.json '.verdict == "pass" or all(.reasons[]; .code | test("_late$|baseline_unhealthy"))'
+}

@@ -10,13 +10,17 @@
 #include "core/measure/shutdown.h"
 #include "scenario/rate.h"
 
-/* Where the callers of one address have got to among the questions that it was asked. */
+/* Where the requests have got to among the questions that one process was asked. */
 struct door {
     size_t next;
     const struct event *before; /* the last question that began before the request; NULL */
-    nanos unserved_at;          /* when the last request was due that was not served */
-    nanos closed;               /* in all */
     bool was_open;              /* some question got through, so they are the right ones */
+};
+
+/* The callers of one address. */
+struct callers {
+    nanos unserved_at; /* when the last request was due that was not served */
+    nanos closed;      /* in all */
 };
 
 static const struct event *question_from(const struct measure_state *m, uint16_t node, size_t *next)
@@ -29,36 +33,67 @@ static const struct event *question_from(const struct measure_state *m, uint16_t
     return *next < list->count ? list->events[*next] : NULL;
 }
 
-/* The last question has failed, while no caller did: otherwise it was down for everybody, which is
-   downtime already. */
-static bool is_closed_at(const struct measure_state *m, uint16_t node, struct door *door, nanos at)
+static void advance(const struct measure_state *m, uint16_t node, struct door *door, nanos to)
 {
     const struct event *after = NULL;
 
-    while ((after = question_from(m, node, &door->next)) != NULL && after->at <= at) {
+    while ((after = question_from(m, node, &door->next)) != NULL && after->at <= to) {
         door->before = after;
         door->was_open |= after->asked.right;
         door->next++;
     }
-    return door->was_open && !door->before->asked.right &&
-           door->unserved_at < door->before->at - QUIET_NS;
 }
 
-static bool owes_it_to_its_connection(const struct measure_state *m, struct door *door,
-                                      const struct request_record *record)
+static bool has_refused(const struct door *door)
+{
+    return door->before != NULL && !door->before->asked.right;
+}
+
+/* Is it the one process that the caller of this request can ask? */
+static bool is_only_way(const struct measure_state *m, uint16_t node,
+                        const struct request_record *record)
+{
+    return (m->scenario->client.profile == PROFILE_NONE && node == record->node) ||
+           scenario_is_asked_directly(m->scenario, node);
+}
+
+/* The last question has failed while no caller did: otherwise it was down for everybody, which is
+   downtime already. A newcomer who has the choice goes on to another node. */
+static bool is_closed_by_operation(const struct measure_state *m, const struct door *doors,
+                                   uint16_t node, const struct callers *callers,
+                                   const struct request_record *record)
+{
+    bool have_all_refused = node == record->node;
+
+    for (size_t i = 0; i < m->scenario->node_count; i++) {
+        have_all_refused &= has_refused(&doors[i]);
+    }
+    return (have_all_refused || is_only_way(m, node, record)) &&
+           scenario_gets_newcomers(m->scenario, node) && doors[node].was_open &&
+           has_refused(&doors[node]) && callers->unserved_at < doors[node].before->at - QUIET_NS;
+}
+
+static bool is_closed_by_signal(const struct measure_state *m, uint16_t node,
+                                const struct request_record *record)
 {
     const struct intervals *dark = measure_dark_of(m, record->mix);
     size_t next = measure_dark_after(dark, record->due);
     bool is_dark = next < dark->count && dark->items[next].from <= record->due;
-    bool has_no_choice = m->scenario->client.profile == PROFILE_NONE;
 
+    return (is_dark || is_only_way(m, node, record)) &&
+           measure_shutdown_has_closed(m, node, record->due, record->ended);
+}
+
+static bool owes_it_to_its_connection(const struct measure_state *m, struct door *doors,
+                                      const struct callers *callers,
+                                      const struct request_record *record)
+{
     for (uint16_t node = 0; node < m->scenario->process_count; node++) {
-        bool is_only_way = (has_no_choice && node == record->node) ||
-                           scenario_is_asked_directly(m->scenario, node);
-        if (((is_dark || is_only_way) &&
-             measure_shutdown_has_closed(m, node, record->due, record->ended)) ||
-            ((is_only_way || node == record->node) && scenario_gets_newcomers(m->scenario, node) &&
-             is_closed_at(m, node, door, record->due))) {
+        advance(m, node, &doors[node], record->due);
+    }
+    for (uint16_t node = 0; node < m->scenario->process_count; node++) {
+        if (is_closed_by_signal(m, node, record) ||
+            is_closed_by_operation(m, doors, node, callers, record)) {
             return true;
         }
     }
@@ -70,19 +105,20 @@ void measure_newcomers_fill(struct measure_state *m)
     const struct traffic *traffic = &m->scenario->traffic;
     struct measurement *ret = m->ret;
     size_t addresses = scenario_addresses(traffic);
-    struct door *doors = ARENA_ARRAY(m->scratch, struct door, addresses);
+    struct door *doors = ARENA_ARRAY(m->scratch, struct door, m->scenario->process_count);
+    struct callers *all = ARENA_ARRAY(m->scratch, struct callers, addresses);
 
     for (size_t i = 0; i < addresses; i++) {
-        doors[i].unserved_at = INT64_MIN;
+        all[i].unserved_at = INT64_MIN;
     }
     for (size_t i = 0; m->events[EVENT_ASKED].count > 0 && i < ret->request_count; i++) {
         const struct request_record *record = &ret->requests[i];
-        struct door *door = &doors[record->mix % addresses];
+        struct callers *callers = &all[record->mix % addresses];
         if (!record->success || record->ended - record->due > traffic->slow) {
-            door->unserved_at = record->cancelled ? door->unserved_at : record->due;
-        } else if (owes_it_to_its_connection(m, door, record)) {
-            door->closed += rate_span(traffic, record->due, addresses);
-            ret->closed_to_newcomers = nanos_max(ret->closed_to_newcomers, door->closed);
+            callers->unserved_at = record->cancelled ? callers->unserved_at : record->due;
+        } else if (owes_it_to_its_connection(m, doors, callers, record)) {
+            callers->closed += rate_span(traffic, record->due, addresses);
+            ret->closed_to_newcomers = nanos_max(ret->closed_to_newcomers, callers->closed);
             ret->is_closed_at_end |= i + addresses >= ret->request_count;
         }
     }

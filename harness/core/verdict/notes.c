@@ -92,6 +92,67 @@ static void note_fault(struct arena *arena, struct run_result *run,
     }
 }
 
+/* A rare entry of the mix may by chance miss all faults. */
+static void note_untried_entries(struct arena *arena, struct run_result *run)
+{
+    const struct measurement *measurement = &run->measurement;
+    const struct traffic *traffic = &run->scenario->traffic;
+    bool *was_tried = ARENA_ARRAY(arena, bool, traffic->request_count);
+    const struct traffic_request *first = NULL;
+    size_t untried = 0;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *fault = &measurement->faults[i];
+        for (size_t k = 0; fault->was_active && k < measurement->request_count; k++) {
+            const struct request_record *record = &measurement->requests[k];
+            if (record->due < fault->cleared && record->ended >= fault->applied &&
+                record->mix < traffic->request_count) {
+                was_tried[record->mix] = true;
+            }
+        }
+    }
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        if (!was_tried[mix] && untried++ == 0) {
+            first = &traffic->requests[mix];
+        }
+    }
+    if (first != NULL && untried < traffic->request_count) {
+        const char *more =
+            untried > 1 ? arena_printf(arena, ", nor %zu more of the mix", untried - 1) : "";
+        reason_list_add(
+            &run->notes, arena, REASONS, "mix",
+            arena_printf(arena,
+                         "no %s %s came while a fault held%s; raise its 'weight', or the rate",
+                         http_method_word(first->method), first->path, more));
+    }
+}
+
+/* A server may load its application at the first request, and ours come before those of callers. */
+static void note_cold_starts(struct arena *arena, const struct journal *journal,
+                             struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+    bool *is_back = ARENA_ARRAY(arena, bool, scenario->process_count);
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->kind == EVENT_NODE) {
+            is_back[event->node] = event->at > 0 && event->node_change.state == NODE_STATE_READY;
+        } else if (event->kind == EVENT_ASKED && is_back[event->node] && event->asked.right) {
+            is_back[event->node] = false;
+        } else if (event->kind == EVENT_ASKED && is_back[event->node] &&
+                   event->asked.outcome == OUTCOME_TIMEOUT) {
+            reason_list_add(
+                &run->notes, arena, REASONS, "fault",
+                arena_printf(arena,
+                             "'%s' was ready again and kept bascule's own first request waiting; "
+                             "if it loads at its first request, that spared callers the wait",
+                             scenario->nodes[event->node].name));
+            return;
+        }
+    }
+}
+
 static const char *blind_text(struct arena *arena, const struct scenario_node *node)
 {
     if (node->url.is_tls) {
@@ -146,6 +207,12 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
     verdict_register_notes(arena, run);
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         note_fault(arena, run, &run->measurement.faults[i]);
+    }
+    if (run->verdict == VERDICT_PASS && scenario->traffic.request_count > 1) {
+        note_untried_entries(arena, run);
+    }
+    if (run->verdict == VERDICT_PASS) {
+        note_cold_starts(arena, journal, run);
     }
     if (run->measurement.cut_answers > 0) {
         add(arena, run,

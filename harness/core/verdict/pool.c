@@ -20,7 +20,7 @@ struct pool {
     int64_t *samples;
     size_t count;
     nanos error; /* the largest error among them */
-    size_t runs; /* how many runs gave one */
+    size_t runs; /* how many runs gave all that they should */
 };
 
 static void pool_add(struct pool *pool, struct figure figure, nanos error)
@@ -32,19 +32,37 @@ static void pool_add(struct pool *pool, struct figure figure, nanos error)
     pool->error = nanos_max(pool->error, error);
 }
 
-static void pool_disturbances(struct pool *pool, const struct measurement *measurement,
+/* Where callers were hurt, a figure may be missing just because the client did nothing. Only
+   `failback` depends on the scenario alone. */
+static bool lacks_figure(const struct disturbance *disturbance, enum metric metric)
+{
+    return disturbance->figures[metric].state == FIGURE_ABSENT && metric != METRIC_FAILBACK &&
+           disturbance->figures[METRIC_FAILED_REQUESTS].value +
+                   disturbance->figures[METRIC_SLOW_REQUESTS].value >
+               0;
+}
+
+/* Returns whether the run has given all that it should. A recovery alone shows no switchover. */
+static bool pool_disturbances(struct pool *pool, const struct measurement *measurement,
                               const struct pool_filter *filter)
 {
+    bool any = false;
+    bool any_lacking = false;
+
     for (uint32_t i = 0; i < measurement->disturbance_count; i++) {
         const struct disturbance *disturbance = &measurement->disturbances[i];
-        if (!disturbance->was_active) {
-            continue;
-        }
-        if (filter->fault == FAULT_NONE ||
-            verdict_disturbance_has_fault(measurement, i, filter->fault)) {
-            pool_add(pool, disturbance->figures[filter->metric], disturbance->lateness_max);
+        struct figure figure = disturbance->figures[filter->metric];
+        bool is_fault = disturbance->kind == DISTURBANCE_FAULT;
+        if (disturbance->was_active &&
+            (filter->fault == FAULT_NONE ||
+             verdict_disturbance_has_fault(measurement, i, filter->fault))) {
+            pool_add(pool, figure, disturbance->lateness_max);
+            any |=
+                figure.state != FIGURE_ABSENT && (is_fault || filter->metric != METRIC_SWITCHOVER);
+            any_lacking |= is_fault && lacks_figure(disturbance, filter->metric);
         }
     }
+    return any && !any_lacking;
 }
 
 static struct pool pool_collect(struct arena *scratch, const struct scenario_result *result,
@@ -62,14 +80,13 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
         if (result->runs[i].superseded || (filter->is_judged && result->runs[i].idle)) {
             continue;
         }
-        size_t before = pool.count;
         if (by_disturbance) {
-            pool_disturbances(&pool, measurement, filter);
+            pool.runs += pool_disturbances(&pool, measurement, filter);
         } else {
-            pool_add(&pool, verdict_run_figure(measurement, filter->metric, filter->node),
-                     verdict_run_error(measurement));
+            struct figure figure = verdict_run_figure(measurement, filter->metric, filter->node);
+            pool_add(&pool, figure, verdict_run_error(measurement));
+            pool.runs += figure.state != FIGURE_ABSENT;
         }
-        pool.runs += pool.count > before;
     }
     return pool;
 }

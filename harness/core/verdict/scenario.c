@@ -129,9 +129,13 @@ static void doubt_missing_runs(struct arena *arena, const struct scenario_result
     }
     pooled->verdict = VERDICT_INCONCLUSIVE;
     pooled->reason = REASON_NOT_MEASURED;
-    pooled->why =
-        arena_printf(arena, "'%s' pools a figure of every run, but only %zu of %zu runs have one",
-                     pooled->expectation->name, measured, counted);
+    pooled->why = arena_printf(
+        arena, "'%s' pools a figure of every run%s, but only %zu of %zu runs have one",
+        pooled->expectation->name,
+        verdict_is_per_disturbance(pooled->expectation->metric, pooled->expectation->fault)
+            ? " and of every fault that hurt callers"
+            : "",
+        measured, counted);
 }
 
 static struct expectation_result judge_pooled(struct arena *arena,

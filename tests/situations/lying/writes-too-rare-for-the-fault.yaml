@@ -1,8 +1,14 @@
-# The client repeats POSTs, but none met the fault, so duplicates 0 is untested.
+# The standby would refuse every write, and none comes while it serves.
 # Right: inconclusive.
 name: writes-too-rare-for-the-fault
-faults: [{at: 5s, for: 1s, pause: primary}]
-client: {retry: {methods: all}}
-traffic: {rate: 20/s, requests: [{path: /api/providers, weight: 200}, {method: POST, path: /api/reservations, body: {seat: "$(request)"}}]}
-duration: 60s
-expect: {duplicates: 0, lost: 0}
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", takes=500]}
+traffic:
+  rate: 20/s
+  requests:
+    - {path: /items, weight: 5000}
+    - {method: POST, path: /kept, body: {id: "$(request)"}}
+faults: [{at: 1s, kill: blue}]
+expect: {switchover: < 1s, failed_requests: 0}

@@ -161,6 +161,18 @@ TEST(a_fault_between_two_calls_proves_nothing)
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
 }
 
+TEST(nor_does_one_that_a_page_misses_which_takes_turns_with_its_nodes)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(200 * MS, 300 * MS, BACKUP_1);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(4 * S, 4100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    tell(4050 * MS, PRIMARY, (struct page_facts){.sign = PAGE_FAILED});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+}
+
 static void check_lists(int32_t once, int32_t since, int count, enum verdict verdict)
 {
     begin_with_a_short_fault(2 * S, NANOS_NEVER);

@@ -21,32 +21,59 @@ struct call_names {
     size_t count;
 };
 
-static bool is_named(const struct call_names *names, const char *call)
+/* Returns their count if it is not among them. */
+static size_t place_of(const struct call_names *names, const char *call)
 {
     size_t i = 0;
 
     while (i < names->count && !text_equal(names->items[i], call)) {
         i++;
     }
-    return i < names->count;
+    return i;
 }
 
-/* A call that always goes to another node does not try the fault. */
+/* Did the page itself send one call now to this node and now to that one, while all were well? */
+static bool spreads_calls(const struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    struct call_names names = {.count = 0};
+    uint16_t nodes[PAGE_CALLS_MAX];
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->first_fault; i++) {
+        const struct event *event = list->events[i];
+        const struct page_facts *told = &event->program.page;
+        size_t k = told->sign == PAGE_DATA && !told->is_relayed ? place_of(&names, told->text)
+                                                                : PAGE_CALLS_MAX;
+        if (k < names.count && nodes[k] != event->node) {
+            return true;
+        }
+        if (k == names.count && k < PAGE_CALLS_MAX) {
+            names.items[names.count++] = told->text;
+            nodes[k] = event->node;
+        }
+    }
+    return false;
+}
+
+/* A call that always goes to another node does not try the fault, nor one that goes there by turns.
+   A page that spreads its calls may learn of the fault by a health check. */
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct call_names theirs = {.count = 0};
+    bool is_spread = spreads_calls(m);
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
         /* A failure without a node may be that of a health check. */
-        if (told->sign != PAGE_DATA && (told->sign != PAGE_FAILED || event->node == NODE_NONE)) {
+        if (told->sign != PAGE_DATA &&
+            (told->sign != PAGE_FAILED || (event->node == NODE_NONE && !is_spread))) {
             continue;
         }
-        bool is_theirs = is_named(&theirs, told->text);
+        bool is_theirs = place_of(&theirs, told->text) < theirs.count;
         if (event->at >= fault->applied && event->at - told->span < fault->cleared &&
-            (is_theirs || theirs.count == 0 || may_be_at_target(fault, event))) {
+            (may_be_at_target(fault, event) || (!is_spread && (is_theirs || theirs.count == 0)))) {
             return true;
         }
         if (told->sign == PAGE_DATA && !is_theirs && theirs.count < PAGE_CALLS_MAX &&

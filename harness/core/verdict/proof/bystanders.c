@@ -36,8 +36,8 @@ static bool may_depend_on_them(const struct review *review, const struct expecta
         is_of_others |= fault->fault == bound->fault && !fault->is_bystander;
     }
     return is_of_others && verdict_is_per_disturbance(bound->metric, bound->fault) &&
-           verdict_is_upper_bound(bound) &&
-           (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX) &&
+           verdict_is_upper_bound(bound) && bound->pooled != POOLED_MIN &&
+           bound->pooled != POOLED_P50 &&
            verdict_judge_disturbances(review, bound).verdict == VERDICT_PASS;
 }
 

@@ -147,8 +147,8 @@ static void doubt_calls(const struct review *review)
         if (!(scenario->faults[i].by_chance && has_chance_hit) &&
             lies_between_calls(measurement, i)) {
             unasked = arena_printf(review->arena,
-                                   "the page asked for no data while fault '%s' held; hold it for "
-                                   "longer than the page waits between two calls",
+                                   "no call of the page met fault '%s'; hold it for "
+                                   "longer than the page waits between two calls to its node",
                                    scenario->faults[i].id);
         }
     }

@@ -159,11 +159,14 @@ static const struct fault *unable_standby(const struct review *review,
     return NULL;
 }
 
-/* Are `duplicates` bounded, and writes so rare that none came in faults of a second or more? */
+/* Are writes so rare that none came in faults of a second or more? Those of a spare try nothing
+   but `duplicates`. */
 static bool were_writes_spared(const struct review *review)
 {
-    bool is_asked = verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE) &&
+    bool is_asked = review->scenario->expectation_count > 0 &&
+                    !review->scenario->client.page.given &&
                     measure_has_writes(&review->scenario->traffic);
+    bool counts_all = verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE);
     bool any_long = false;
 
     for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
@@ -171,9 +174,28 @@ static bool were_writes_spared(const struct review *review)
         if (met_by(review, record).write) {
             return false;
         }
-        any_long |= record->opens && record->cleared >= nanos_add(record->applied, QUIET_NS);
+        any_long |= record->opens && (record->was_active || counts_all) &&
+                    record->cleared >= nanos_add(record->applied, QUIET_NS);
     }
     return any_long;
+}
+
+/* A stub logs the requests that have a number, as those of callers do. If it refused more than
+   these, and nothing else comes without one, they were health checks. */
+static bool has_failed_health_checks(const struct review *review, const struct fault_record *record)
+{
+    const struct scenario *scenario = review->scenario;
+    uint64_t refused = 0;
+    bool has_numbers = false;
+
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        has_numbers |= event->kind == EVENT_EXECUTED;
+        refused += event->kind == EVENT_EXECUTED && !event->executed.executed &&
+                   verdict_share_a_node(&event->node, 1, record->targets, record->target_count);
+    }
+    return has_numbers && record->hits > refused && scenario->traffic.stream_count == 0 &&
+           !scenario->leader.enabled;
 }
 
 /* What only one kind of fault can leave untried. */
@@ -189,6 +211,9 @@ static const char *why_kind_is_unfelt(const struct review *review,
     if (fault->parameters.between == BETWEEN_NODES && record->hits == 0) {
         return "no packet between nodes was lost; nodes reach each other at $(address.NODE), and "
                "built-in stubs never do";
+    }
+    if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
+        return "health checks failed too, as it spares only /api/health; let them ask for that";
     }
     if (fault->kind == FAULT_NAME && record->hits == 0) {
         return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
@@ -273,7 +298,7 @@ const char *verdict_unfelt_fault(const struct review *review)
                                 review->scenario->faults[record->fault].id, why);
         }
     }
-    return were_writes_spared(review) ? "no write came while a fault held, so 'duplicates' shows "
-                                        "nothing; raise the 'weight' of writes, or the rate"
+    return were_writes_spared(review) ? "no write came while a fault held, so nobody knows what "
+                                        "becomes of one; raise the 'weight' of writes, or the rate"
                                       : NULL;
 }
