@@ -1,7 +1,7 @@
-/* After the traffic every node that is ready is asked for the register's keys: by `read` for those
-   that were acknowledged, then by `local` for all. Copies lag, so what is amiss is
-   asked for again, round after round, until a round has begun after the time of grace. The last
-   answers go into the journal. */
+/* After the traffic every node that is ready is asked for the register's keys: by `local` for all,
+   then by `read` for those that were acknowledged, as reading may repair a copy. Copies lag, so
+   what is amiss is asked for again, round after round, until a round has begun after the time of
+   grace. The last answers go into the journal. */
 #include "engine/register.h"
 
 #include <string.h>
@@ -230,8 +230,8 @@ void engine_read_back(struct engine *engine)
     run->read_back->values =
         ARENA_ARRAY(engine->arena, uint32_t, engine->scenario->node_count * run->key_count + 1);
     run->read_back->is_open = ARENA_ARRAY(engine->arena, bool, run->key_count + 1);
-    ask_all(engine, REGISTER_STEP_KEPT, &settings->read);
     if (settings->local.path != NULL) {
         ask_all(engine, REGISTER_STEP_COPY, &settings->local);
     }
+    ask_all(engine, REGISTER_STEP_KEPT, &settings->read);
 }

@@ -87,3 +87,19 @@ YAML
     report reports/cold.json '.verdict != "pass" or (tostring | test("first request waiting"))'
     report reports/cold.json '.verdict == "pass" or all(.reasons[]; .code | test("_late$|baseline_unhealthy"))'
 }
+
+@test "lies: a pass names the fault that met no stream" {
+    scenario stays <<'YAML'
+duration: 14s
+traffic: {streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+faults: [{at: 1s, for: 3s, kill: current}, {at: 8s, for: 4s, hang: current}]
+expect: {stream_gap: < 500ms, failed_requests: 0, switchover: < 2s}
+YAML
+    run -0 bascule simulate --seed 1 stays.yaml
+    [[ $output == *"note: fault 'hang-2' met no stream"* && $output != *"'kill-1' met"* ]]
+}
+
+@test "lies: a seed that hurt callers has not merely proved nothing, although its figure is pooled" {
+    run -3 bascule simulate --seed 1 --seeds 3 "$situations/lying/pooled-figure-that-a-fault-lacks.yaml"
+    [[ $output == *"all inconclusive"* ]]
+}

@@ -52,6 +52,20 @@ static bool was_replaced(const struct run_result *run, const struct fault_record
     return false;
 }
 
+/* Streams stay where a fault has sent them, while requests may return. */
+static bool has_spared_streams(const struct run_result *run, const struct fault_record *record)
+{
+    if (run->verdict != VERDICT_PASS || record->disturbance == DISTURBANCE_NONE ||
+        !verdict_are_streams_judged(run->scenario) ||
+        !scenario_client_is_seen(&run->scenario->client)) {
+        return false;
+    }
+    const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];
+    return disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
+           !disturbance->unreached && disturbance->target_count < run->scenario->node_count &&
+           disturbance->figures[METRIC_STREAM_SWITCHOVER].state == FIGURE_ABSENT;
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -77,6 +91,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
                "standby was there to take over, bound 'outage'";
     } else if (was_replaced(run, record)) {
         what = "gave way to a later one of its kind on the same node: the two do not add up";
+    } else if (has_spared_streams(run, record)) {
+        what = "met no stream, so the bounds on streams say nothing of it";
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other";
     } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&

@@ -288,9 +288,15 @@ bool verdict_lacks_only_luck(const struct scenario_result *result)
             return false;
         }
     }
+    /* A run passes by itself, although it lacks the figure for a pool. */
+    bool is_pool_open = false;
+    for (size_t i = 0; i < result->result_count; i++) {
+        is_pool_open |= result->results[i].expectation->pooled != POOLED_NONE &&
+                        result->results[i].verdict == VERDICT_INCONCLUSIVE;
+    }
     for (size_t i = 0; i < result->run_count; i++) {
         const struct run_result *run = &result->runs[i];
-        if (verdict_run_counts(run) && run->verdict != VERDICT_PASS &&
+        if (verdict_run_counts(run) && (run->verdict != VERDICT_PASS || is_pool_open) &&
             !has_missed_callers(result->scenario, run)) {
             return false;
         }

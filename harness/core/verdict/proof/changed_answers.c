@@ -119,10 +119,12 @@ static const char *change_text(const struct review *review, const struct answer_
                             remedy_for(review, change));
     }
     return arena_printf(review->arena,
-                        "%llu of %llu answers to '%s'%s since the first fault were %s instead of "
+                        "%llu of %llu answers to '%s'%s since %s were %s instead of "
                         "%s; %s",
                         (unsigned long long)change->count, (unsigned long long)change->answers,
-                        name, others, change->found, change->usual, remedy_for(review, change));
+                        name, others,
+                        review->scenario->fault_count > 0 ? "the first fault" : "the rate rose",
+                        change->found, change->usual, remedy_for(review, change));
 }
 
 bool verdict_find_wrong_answers(const struct review *review)
