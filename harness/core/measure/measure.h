@@ -144,6 +144,7 @@ struct disturbance {
     nanos aftermath_end; /* when the last harm was over that came only after the end; end if there
                             was none */
     bool was_active;     /* it is judged: one of its faults was active, or it is a recovery */
+    bool met_stream;     /* a stream was on one of its targets */
     bool unreached; /* callers were answered, but none of their requests reached a node: it has no
                        figures */
     bool untouched; /* no request came while it lasted: its figures tell only of the aftermath */

@@ -399,6 +399,9 @@ void measure_streams_fill(struct measure_state *m)
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];
         find_unheard(m, disturbance);
+        for (uint32_t k = 0; k < m->caller_count; k++) {
+            disturbance->met_stream |= was_on_target(&m->callers[k], disturbance);
+        }
         if (disturbance->kind == DISTURBANCE_FAULT && !disturbance->unreached &&
             measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
                 m->scenario->node_count) {

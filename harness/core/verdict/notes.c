@@ -62,8 +62,7 @@ static bool has_spared_streams(const struct run_result *run, const struct fault_
     }
     const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];
     return disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
-           !disturbance->unreached && disturbance->target_count < run->scenario->node_count &&
-           disturbance->figures[METRIC_STREAM_SWITCHOVER].state == FIGURE_ABSENT;
+           disturbance->fault_count == 1 && !disturbance->met_stream;
 }
 
 /* That no fault at all met a caller is told elsewhere. */
