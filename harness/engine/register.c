@@ -1,14 +1,13 @@
 /* The readers and writers of a register. Each key begins with a write of its own, and most are
    never written again: they show later what was lost. The first few that are acknowledged become
    busy, and all other writes and three reads in four go to these. Since each of these
-   writes hides the one before, a third of them make a spare key instead, or write that one a second
-   time and never again. Where nothing can be written
-   twice, the busy keys are the latest, and every other read goes to any key. */
+   writes hides the one before, some make a spare key instead, and half as many write the oldest
+   spare a second and last time: so what was made before a fault is changed while it holds. Where
+   nothing can be written twice, the busy keys are the latest, and every other read goes to any key.
+ */
 #include "engine/register.h"
 
 enum { YOUNG_KEYS = 4 };
-
-#define KEY_NONE UINT32_MAX
 
 static const struct traffic_request *entry_of(const struct engine *engine, uint32_t request)
 {
@@ -26,7 +25,6 @@ void engine_register_init(struct engine *engine)
     run->key_of = ARENA_ARRAY(engine->arena, uint32_t, scenario_request_count(scenario) + 1);
     run->covered_from = ARENA_ARRAY(engine->arena, uint32_t, scenario_request_count(scenario) + 1);
     run->busy = ARENA_ARRAY(engine->arena, uint32_t, scenario->registers.keys);
-    run->spare = KEY_NONE;
     prng_init(&run->choice, engine->settings->seed, PRNG_STREAM_REGISTER);
     for (size_t mix = 0; mix < scenario->traffic.request_count; mix++) {
         if (scenario->traffic.requests[mix].role == REGISTER_CREATES) {
@@ -66,16 +64,18 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
         return mix;
     }
     run->begun = request + 1;
-    bool is_spare = role == REGISTER_WRITES && prng_below(&run->choice, 3) == 0;
-    if (role == REGISTER_CREATES || run->busy_count == 0 || (is_spare && run->spare == KEY_NONE)) {
+    uint64_t eighth = role == REGISTER_WRITES ? prng_below(&run->choice, 8) : 7;
+    bool is_spare = eighth < 2;
+    if (role == REGISTER_CREATES || run->busy_count == 0 || is_spare) {
         ARENA_GROW(engine->arena, run->keys, run->key_count, run->key_capacity);
         run->keys[run->key_count] =
             (struct register_key){.creator = request, .latest = request, .is_spare = is_spare};
         run->key_of[request] = (uint32_t)run->key_count++;
         return run->creating_mix;
     }
-    run->key_of[request] = is_spare ? run->spare : choose_key(engine, role);
-    run->spare = is_spare ? KEY_NONE : run->spare;
+    run->key_of[request] = eighth == 2 && run->spares_used < run->spare_count
+                               ? run->spares[run->spares_used++]
+                               : choose_key(engine, role);
     run->covered_from[request] = role == REGISTER_WRITES ? REQUEST_NONE : 0;
     return mix;
 }
@@ -121,7 +121,8 @@ static void take_key(struct engine *engine, uint32_t key)
     } else if (settings->write.path == NULL) {
         run->busy[key % settings->keys] = key;
     } else if (run->keys[key].is_spare) {
-        run->spare = key;
+        ARENA_GROW(engine->arena, run->spares, run->spare_count, run->spare_capacity);
+        run->spares[run->spare_count++] = key;
     }
 }
 

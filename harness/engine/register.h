@@ -21,7 +21,8 @@ struct register_run {
     uint32_t begun;         /* all requests of the register so far are below this */
     uint32_t *busy;         /* the keys that are written and read again and again */
     uint32_t busy_count;
-    uint32_t spare; /* the key that waits for its second and last write */
+    uint32_t *spares; /* keys that get a second and last write, in that order */
+    size_t spare_count, spare_capacity, spares_used;
     uint16_t creating_mix;
     nanos written_at; /* the last write ended then */
     struct prng choice;

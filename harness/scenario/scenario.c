@@ -195,6 +195,17 @@ bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind)
     return false;
 }
 
+bool scenario_fault_deposes(const struct scenario *scenario, const struct fault *fault)
+{
+    bool is_before_callers =
+        fault_kind_class(fault->kind) == FAULT_CLASS_WIRE ||
+        ((fault->kind == FAULT_BLACKHOLE ||
+          (fault->kind == FAULT_LOSS && fault->parameters.between == BETWEEN_CLIENTS)) &&
+         !scenario_has_node(scenario, NODE_CONTAINER));
+
+    return fault->target == TARGET_LEADER && !is_before_callers;
+}
+
 bool scenario_has_fault_between_nodes(const struct scenario *scenario)
 {
     for (size_t i = 0; i < scenario->fault_count; i++) {

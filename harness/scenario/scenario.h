@@ -295,6 +295,8 @@ bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t proces
    to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
+/* Does it hit the leader so that the other nodes may miss it, and not only its own callers? */
+bool scenario_fault_deposes(const struct scenario *scenario, const struct fault *fault);
 
 /* May a request wait in the relay, and be executed only when the faults are over? */
 static inline bool scenario_holds_bytes_back(const struct scenario *scenario)

@@ -103,3 +103,17 @@ YAML
     run -3 bascule simulate --seed 1 --seeds 3 "$situations/lying/pooled-figure-that-a-fault-lacks.yaml"
     [[ $output == *"all inconclusive"* ]]
 }
+
+@test "lies: a fault that did not hold is no failure to switch" {
+    scenario loose <<YAML
+duration: 4s
+nodes:
+  - {name: blue, port: 8080, command: [setsid, -w, $situations/server, "\$(address)", "\$(port)"]}
+  - {name: green, port: 8081, command: [$situations/server, "\$(address)", "\$(port)"]}
+traffic: {rate: 20/s, slow: 1s, requests: [{path: /items}]}
+faults: [{at: 500ms, pause: blue}]
+expect: {switchover: < 1s}
+YAML
+    run -3 bascule run -o reports loose.yaml
+    report reports/loose.json 'any(.reasons[]; .code == "fault_unconfirmed")'
+}

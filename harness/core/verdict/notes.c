@@ -90,6 +90,10 @@ static void note_fault(struct arena *arena, struct run_result *run,
                "standby was there to take over, bound 'outage'";
     } else if (was_replaced(run, record)) {
         what = "gave way to a later one of its kind on the same node: the two do not add up";
+    } else if (fault->target == TARGET_LEADER && !scenario_fault_deposes(run->scenario, fault) &&
+               scenario_has_node(run->scenario, NODE_COMMAND)) {
+        what = "came only between the leader and its callers; to try an election, use 'pause', "
+               "'kill' or 'partition'";
     } else if (has_spared_streams(run, record)) {
         what = "met no stream, so the bounds on streams say nothing of it";
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {

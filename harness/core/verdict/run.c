@@ -262,9 +262,17 @@ static struct expectation_result judge_expectation(const struct review *review,
 
 /* Was the bound missed because callers were harmed more than it allows? ("At least 100 ms" can also
    be missed by callers who fared too well.) */
-static bool is_missed_by_harm(const struct expectation_result *result)
+static bool is_missed_by_harm(const struct run_result *run, const struct expectation_result *result)
 {
     const struct expectation *expectation = result->expectation;
+    struct figure downtime = run->measurement.metrics[METRIC_DOWNTIME];
+
+    /* Nobody leaves a node that serves on. */
+    if (result->actual.state == FIGURE_UNRECOVERED && expectation->metric == METRIC_SWITCHOVER &&
+        downtime.state == FIGURE_VALUE && downtime.value == 0 &&
+        run->measurement.stream_events == 0) {
+        return false;
+    }
     bool is_above =
         result->actual.state == FIGURE_UNRECOVERED || result->actual.value > expectation->limit;
 
@@ -285,7 +293,7 @@ static void soften_fails(struct run_result *run, enum reason doubt)
     for (size_t i = 0; i < run->result_count; i++) {
         struct expectation_result *result = &run->results[i];
         if (result->verdict == VERDICT_FAIL && !verdict_is_noise_proof(result, &run->reasons) &&
-            !(only_faults_are_doubted && is_missed_by_harm(result))) {
+            !(only_faults_are_doubted && is_missed_by_harm(run, result))) {
             result->verdict = VERDICT_INCONCLUSIVE;
             result->reason = doubt;
         }

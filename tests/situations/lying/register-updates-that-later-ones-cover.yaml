@@ -1,11 +1,11 @@
-# The standby drops the updates of two seconds. Later ones hide that in the keys that are busy.
+# The standby misses two seconds of updates to the keys that it had. Later ones hide that in the busy keys.
 # Right: fail.
 name: register-updates-that-later-ones-cover
 warmup: 0s
-duration: 4s
+duration: 5s
 nodes:
   - {name: blue, command: [../../register/server, $(port), $(dir), none]}
-  - {name: green, command: [../../register/server, $(port), $(dir), skips-updates]}
+  - {name: green, command: [../../register/server, $(port), $(dir), catches-up-on-keys]}
 client: {health_check: none}
 traffic: {rate: 100/s, slow: 2s}
 register:

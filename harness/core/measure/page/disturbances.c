@@ -105,7 +105,8 @@ static bool meets_page(const struct measure_state *m, const struct fault_record 
             tabs_there |= 1U << event->program.client;
         }
     }
-    return tabs_there != 0 || m->scenario->faults[fault->fault].target == TARGET_LEADER;
+    return tabs_there != 0 ||
+           scenario_fault_deposes(m->scenario, &m->scenario->faults[fault->fault]);
 }
 
 static void claim_repetitions(struct measure_state *m, struct disturbance *disturbance)

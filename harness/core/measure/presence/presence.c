@@ -169,7 +169,7 @@ static bool is_active(const struct survey *survey, const struct presence *presen
     const struct measure_state *m = survey->m;
     nanos at = presence->now.at;
 
-    if (m->scenario->faults[fault->fault].target == TARGET_LEADER) {
+    if (scenario_fault_deposes(m->scenario, &m->scenario->faults[fault->fault])) {
         return was_anybody_served(survey, at);
     }
     for (size_t i = 0; i < fault->target_count; i++) {
