@@ -291,6 +291,9 @@ struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
 /* Is that node or service the one address of a `direct` client? */
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process);
+/* May that request of a built-in client go over a connection that others use too? NULL: a probe. */
+bool scenario_keeps_connection(const struct scenario *scenario,
+                               const struct traffic_request *request);
 /* Does bascule come to it on new connections, beside the traffic? It does where callers come
    to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);

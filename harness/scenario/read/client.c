@@ -106,7 +106,7 @@ const struct setting client_keys[] = {
     MAP("hedge", hedge, .enabled = offsetof(struct client_settings, hedge.enabled), .only = IN_RESILIENT, .about = "a second attempt of a GET or HEAD beside one that takes long"),
     MAP("health_check", health_check, .form = "a mapping like {path: /health, interval: 1s}, or 'none'", .enabled = offsetof(struct client_settings, health_check.enabled), .only = IN_RESILIENT | IN_APISERVICE, .about = "probes of the nodes"),
     MAP("retry", retry, .only = IN_RESILIENT | IN_APISERVICE, .about = "how often a request is tried"),
-    KEY("keepalive", BOOL, keepalive, .only = IN_PROFILES | IN_DIRECT, .about = "connections are used again"),
+    KEY("keepalive", BOOL, keepalive, .only = IN_PROFILES | IN_DIRECT, .about = "connections are used again; for what is not idempotent only by `none` and `direct`"),
     KEY("instances", COUNT, instances, .min = 1, .max = SCENARIO_CLIENTS_MAX, .only = IN_PROFILES | IN_DIRECT | IN_EXEC, .about = "independent clients, each with its own view of the nodes; they take turns with the requests"),
     {0},
 };

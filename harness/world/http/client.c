@@ -37,7 +37,6 @@ struct http_client {
 static void make_messages(struct http_client *client)
 {
     const struct traffic *traffic = &client->settings.scenario->traffic;
-    bool keepalive = client->settings.scenario->client.keepalive;
     struct arena *arena = &client->arena;
 
     client->message_count = traffic->request_count + 1;
@@ -45,8 +44,9 @@ static void make_messages(struct http_client *client)
     for (size_t i = 0; i < client->message_count; i++) {
         struct http_client_message *message = &client->messages[i];
         bool is_probe = i == traffic->request_count;
-        http_client_message_init(message, arena, is_probe ? NULL : &traffic->requests[i],
-                                 keepalive);
+        const struct traffic_request *request = is_probe ? NULL : &traffic->requests[i];
+        http_client_message_init(message, arena, request,
+                                 scenario_keeps_connection(client->settings.scenario, request));
         message->keyed = !is_probe && client->settings.scenario->client.idempotency_key &&
                          traffic->requests[i].method == METHOD_POST &&
                          scenario_header(&traffic->requests[i], "Idempotency-Key") == NULL;
@@ -82,7 +82,6 @@ static void make_questions(struct http_client *client, struct http_client_messag
             .method = i / 2 ? METHOD_POST : METHOD_GET,
             .headers = headers,
             .header_count = like->header_count,
-            .idempotent = i % 2 == 0,
         };
         for (size_t k = 0; k < (question.method == METHOD_POST ? 3U : 2U); k++) {
             if (scenario_header(like, ours[k].name) == NULL) {
@@ -90,7 +89,7 @@ static void make_questions(struct http_client *client, struct http_client_messag
             }
         }
         struct http_client_message *message = &messages[i / 2][i % 2];
-        http_client_message_init(message, &client->arena, &question, true);
+        http_client_message_init(message, &client->arena, &question, i % 2 == 0);
         message->path = NULL;
         message->list = http_client_attempt_lines(&client->arena, message);
     }

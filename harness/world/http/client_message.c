@@ -128,10 +128,6 @@ void http_client_message_init(struct http_client_message *message, struct arena 
         message->unpacks = has_header(request, "Accept-Encoding");
         message->sends_body =
             !message->is_head && (request->body != NULL || method_has_body(request->method));
-        /* An idle connection may die at the moment it is used, and then nobody can tell whether the
-           request was executed. What must not run twice pays for a connection of its own instead: a
-           refusal of it is proof. */
-        message->own_connection = message->own_connection || !request->idempotent;
         message->body = http_client_body_cut(arena, request->body != NULL ? request->body : "");
     }
     add_lines(message, arena, request);

@@ -122,14 +122,13 @@ void sim_messages_init(struct sim *sim)
     for (size_t i = 0; i < traffic->request_count; i++) {
         const struct traffic_request *request = &traffic->requests[i];
         message_init(&sim->messages[i], without_query(sim->arena, request->path), request);
-        /* What must not run twice has a connection of its own, as with the real client. */
-        sim->messages[i].own_connection = !client->keepalive || !request->idempotent;
+        sim->messages[i].own_connection = !scenario_keeps_connection(sim->scenario, request);
         set_key(sim, i);
     }
     struct sim_message *probe = &sim->messages[traffic->request_count];
     const char *path = client->health_check.path;
     message_init(probe, path != NULL ? without_query(sim->arena, path) : "/", NULL);
-    probe->own_connection = !client->keepalive;
+    probe->own_connection = !scenario_keeps_connection(sim->scenario, NULL);
 }
 
 const struct sim_message *sim_message_of(const struct sim *sim, const struct world_attempt *what)

@@ -159,23 +159,27 @@ static const struct fault *unable_standby(const struct review *review,
     return NULL;
 }
 
-/* Are writes so rare that none came in faults of a second or more? Those of a spare try nothing
-   but `duplicates`. */
-static bool were_writes_spared(const struct review *review)
+/* Are writes so rare that none came in a fault of a second or more, in any of its turns? What
+   chance drew counts as one fault. That of a spare tries nothing but `duplicates`. */
+static bool were_writes_spared(const struct review *review, const struct fault *fault)
 {
-    bool is_asked = review->scenario->expectation_count > 0 &&
-                    !review->scenario->client.page.given &&
-                    measure_has_writes(&review->scenario->traffic);
+    const struct scenario *scenario = review->scenario;
+    bool is_asked = scenario->expectation_count > 0 && !scenario->client.page.given &&
+                    measure_has_writes(&scenario->traffic);
     bool counts_all = verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE);
     bool any_long = false;
 
     for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
+        if (!fault->by_chance && &scenario->faults[record->fault] != fault) {
+            continue;
+        }
         if (met_by(review, record).write) {
             return false;
         }
         any_long |= record->opens && (record->was_active || counts_all) &&
-                    record->cleared >= nanos_add(record->applied, QUIET_NS);
+                    nanos_min(record->cleared, review->measurement->traffic_end) >=
+                        nanos_add(record->applied, QUIET_NS);
     }
     return any_long;
 }
@@ -298,7 +302,14 @@ const char *verdict_unfelt_fault(const struct review *review)
                                 review->scenario->faults[record->fault].id, why);
         }
     }
-    return were_writes_spared(review) ? "no write came while a fault held, so nobody knows what "
-                                        "becomes of one; raise the 'weight' of writes, or the rate"
-                                      : NULL;
+    for (size_t i = 0; i < review->scenario->fault_count; i++) {
+        if (were_writes_spared(review, &review->scenario->faults[i])) {
+            return arena_printf(
+                review->arena,
+                "no write came while fault '%s' held, so nobody knows what becomes of "
+                "one; raise the 'weight' of writes, or the rate",
+                review->scenario->faults[i].id);
+        }
+    }
+    return NULL;
 }
