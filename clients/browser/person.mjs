@@ -65,11 +65,11 @@ export class Person {
         sight.since = this.#triedAt = now();
     }
 
-    /** @param {Sight} sight */
-    async #doSteps(sight) {
+    /** @param {Sight} sight @param {boolean} isOpen */
+    async #doSteps(sight, isOpen) {
         const { page } = this.tab;
         const { open, fill, click } = this.options;
-        if (open !== undefined || !this.task) {
+        if (!isOpen && (open !== undefined || !this.task)) {
             await page.goto(open ?? '/', { waitUntil: 'domcontentloaded' });
         }
         sight.step = 'the task to end';
@@ -93,12 +93,12 @@ export class Person {
     }
 
     /** The steps go on beside the looking, since an error may come during any of them. */
-    #load() {
+    #load(isOpen = false) {
         /** @type {Sight} */
         const sight = { since: now(), changes: 0, isWatching: false, step: 'the page to load' };
         this.#sight = sight;
         this.#hasToldLoop = false;
-        this.#doSteps(sight).catch((error) => (sight.thrown = error ?? 'nothing'));
+        this.#doSteps(sight, isOpen).catch((error) => (sight.thrown = error ?? 'nothing'));
     }
 
     /** @param {string} click */
@@ -263,8 +263,30 @@ export class Person {
             : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }
 
+    /** Who leaves the page at once never learns what becomes of the calls that it still has to make good. */
+    async #linger() {
+        const since = now();
+        while (!this.#isStopped && this.tab.network.tellUnanswered(since) && this.options.changes === undefined) {
+            await sleep(GLANCE);
+        }
+        this.#tellMisconduct();
+    }
+
+    /** People do not click the moment that a page has loaded: it may have chosen its node before the fault. */
+    async #actOnOpenPage() {
+        const { open, every } = this.options;
+        await this.tab.reset(this.#triedAt === Infinity);
+        const loaded = this.tab.page.goto(open ?? '/', { waitUntil: 'domcontentloaded' }).then(() => true, () => false);
+        await sleep(every);
+        const isOpen = await within(GLANCE, loaded);
+        if (!this.#isStopped) {
+            this.#load(isOpen === true);
+            await this.#persist(this.#sight.since);
+        }
+    }
+
     async repeat() {
-        const { changes, every } = this.options;
+        const { changes, click, every } = this.options;
         this.tab.network.isRehearsing = false;
         this.#toldAt = now();
         while (!this.#isStopped) {
@@ -280,13 +302,14 @@ export class Person {
                 this.#repetition = this.#persist(this.#toldAt);
             }
             await this.#repetition;
-            await sleep(changes === undefined ? every : 0);
-            // Who leaves the page at once never learns what becomes of the calls that it still has to make good.
-            const paused = now();
-            while (!this.#isStopped && this.tab.network.tellUnanswered(paused) && changes === undefined) {
-                await sleep(GLANCE);
+            if (changes === undefined && click !== undefined && !this.task) {
+                await this.#linger();
+                this.#repetition = this.#isStopped ? this.#repetition : this.#actOnOpenPage();
+                await this.#repetition;
+            } else {
+                await sleep(changes === undefined ? every : 0);
             }
-            this.#tellMisconduct();
+            await this.#linger();
         }
     }
 

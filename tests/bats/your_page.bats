@@ -210,6 +210,17 @@ YAML
     sly spinner stall
 }
 
+@test "page: one that chose its node when it was loaded is clicked after that node has died" {
+    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s, every: 4s" <<'YAML'
+duration: 9s
+faults: [{at: 3s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail"'
+}
+
 @test "page: a toast is seen although its frame has no size" {
     sly toast kill
 }

@@ -217,18 +217,45 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
     return ceased ? last_right : NANOS_NEVER;
 }
 
+/* A node may answer nobody but its load balancer. Returns when the first caller was served whose
+   request had come to it last. */
+static nanos first_served(const struct measure_state *m, uint16_t node, nanos down)
+{
+    struct event_list arrivals = measure_arrivals_of_callers(m);
+    bool *came_later = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    nanos first = NANOS_NEVER;
+
+    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at >= down; i--) {
+        uint32_t request = measure_arrived_request(arrivals.events[i - 1]);
+        if (!came_later[request] && arrivals.events[i - 1]->node == node &&
+            m->record_of[request] != RECORD_NONE) {
+            const struct request_record *record = &m->ret->requests[m->record_of[request]];
+            if (record->outcome == OUTCOME_ANSWER && record->status < 400) {
+                first = nanos_min(first, record->ended);
+            }
+        }
+        came_later[request] = true;
+    }
+    return first;
+}
+
 nanos measure_shutdown_able(const struct measure_state *m, uint16_t node, nanos down, nanos ready)
 {
     struct questions questions = questions_to(m, node);
     const struct event *event = NULL;
     bool was_asked = false;
+    bool any_right = false;
     nanos able = NANOS_NEVER;
 
     while ((event = next_question(&questions)) != NULL) {
+        any_right |= is_right(&questions, event);
         if (event->at >= down && is_right(&questions, event)) {
             able = nanos_min(able, event->asked.end);
         }
         was_asked = was_asked || event->at >= down;
+    }
+    if (was_asked && !any_right && !scenario_client_is_seen(&m->scenario->client)) {
+        return first_served(m, node, down);
     }
     return was_asked ? able : ready;
 }

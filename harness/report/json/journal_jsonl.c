@@ -99,6 +99,10 @@ static json_t *faults_value(const struct scenario *scenario)
         value_put(value, "ratio_ppm", value_count(fault->parameters.ratio_ppm));
         value_put(value, "of_ppm", value_count(fault->parameters.of_ppm));
         value_put(value, "after_bytes", value_count(fault->parameters.after_bytes));
+        if (fault->kind == FAULT_LOSS) {
+            value_put(value, "between_nodes",
+                      json_boolean(fault->parameters.between == BETWEEN_NODES));
+        }
         value_put(value, "target", value_text(target_word_of(fault)));
         value_put(value, "acts_as", value_text(fault_kind_word(scenario_fault_acts_as(fault))));
         value_put(value, "hold_ns", nanos_value(fault->hold));

@@ -12,6 +12,7 @@
 #include <openssl/evp.h>
 #include <stddef.h>
 #include <stdlib.h>
+#include <time.h>
 
 struct http_client {
     struct http_client_settings settings;
@@ -159,10 +160,13 @@ struct http_client *http_client_new(const struct http_client_settings *settings,
         .deadline = NANOS_NEVER,
     };
     id_map_init(&client->under_way, &client->arena);
+    struct timespec today;
+    CHECK(clock_gettime(CLOCK_REALTIME, &today) == 0);
     client->ground = (struct http_client_ground){
         .arena = &client->arena,
         .sockets = &client->pools.sockets,
         .run = settings->run,
+        .began = (uint64_t)(today.tv_sec * NANOS_PER_S + today.tv_nsec),
         .tls = settings->tls,
         .sha256 = EVP_MD_fetch(NULL, "SHA256", NULL),
         .targets = &client->targets,

@@ -33,6 +33,7 @@ struct http_client_ground {
     struct http_client_sockets *sockets;
     struct tls_client *tls; /* NULL: no address has https */
     uint32_t run;
+    uint64_t began;  /* in each Idempotency-Key, since servers remember those of earlier runs */
     size_t body_max; /* bytes of the longest body that is written for each request */
     EVP_MD *sha256;
     struct http_client_media_types media_types;
@@ -59,7 +60,7 @@ struct http_client_attempt {
     struct curl_slist twin_line;
     char twin_text[sizeof REQUEST_ID_TWIN ": " + REQUEST_ID_MAX];
     struct curl_slist key_line;
-    char key_text[sizeof "Idempotency-Key: 4294967295-4294967295"];
+    char key_text[sizeof "Idempotency-Key: ffffffffffffffff-4294967295"];
     char *body; /* body_max bytes once they are needed */
 
     const struct http_client_message

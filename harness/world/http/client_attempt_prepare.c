@@ -106,8 +106,8 @@ static void set_lines(struct http_client_attempt *attempt)
                           attempt->ground->run, attempt->what.request);
     CHECK(length > 0 && (size_t)length < sizeof attempt->id_text);
     if (attempt->message->keyed) {
-        length = snprintf(attempt->key_text, sizeof attempt->key_text, "Idempotency-Key: %u-%u",
-                          attempt->ground->run, attempt->what.request);
+        length = snprintf(attempt->key_text, sizeof attempt->key_text, "Idempotency-Key: %llx-%u",
+                          (unsigned long long)attempt->ground->began, attempt->what.request);
         CHECK(length > 0 && (size_t)length < sizeof attempt->key_text);
         attempt->key_line = (struct curl_slist){.data = attempt->key_text, .next = lines};
         lines = &attempt->key_line;

@@ -98,4 +98,15 @@ class Asked:
         asked = [event for event in self.questions if event["at"] >= down]
         if not asked:
             return ready
+        if not self.run.looked_into and not any(self.is_right(event) for event in self.questions):
+            return self.first_served(down)
         return min((event["end"] for event in asked if self.is_right(event)), default=NEVER)
+
+    def first_served(self, down: int) -> int:
+        """It may answer nobody but its load balancer: when was a request served that came here last?"""
+        ends = {attempt.request: attempt for attempt in self.attempts}
+        last = {event["request"]: event for event in self.run.events["arrived"]
+                if event["request"] in ends and event["at"] < ends[event["request"]].end}
+        return min((ends[request].end for request, event in last.items()
+                    if self.run.node(event) == self.node and event["at"] >= down
+                    and ends[request].outcome == "answer" and ends[request].status < 400), default=NEVER)

@@ -253,7 +253,8 @@ def find_missed(scene: Scene, disturbances: list[Disturbance]) -> None:
         if disturbance.kind == "fault" and served and missed > 0:
             for fault in disturbance.faults:
                 hits_service = any(node >= len(scene.run.nodes) for node in fault.targets)
-                fault.was_active |= hits_service or missed >= MISSED_MIN
+                fault.was_active |= (hits_service or missed >= MISSED_MIN
+                                     or presence.was_asked_meanwhile(scene.run, fault))
 
 
 def settle(scene: Scene, disturbance: Disturbance) -> None:

@@ -26,6 +26,7 @@ MAY_DRAIN = {"terminate", "restart", "upgrade"}  # a program that is told to end
 # What leaves a node able to answer at least some requests rightly.
 MILD = {"unhealthy", "wrong_role", "slow", "trickle", "delay", "throttle", "corrupt", "slow_close",
         "partition", "loss", "name", "disk", "run"}
+ON_THE_WIRE = {"reset", "delay", "throttle", "corrupt", "slow_close", "cut_off"}
 HEALTH = "/api/health"
 ANY_REQUEST = {"method": "GET", "path": "/"}
 WRITES = {"POST", "PUT", "PATCH", "DELETE"}
@@ -75,7 +76,7 @@ class Fault:
     path: str | None
     ratio: int
     statuses: list[int]
-    target: str  # "leader" where it was asked for
+    deposes: bool  # it hits the leader, and not only between that and its callers
     targets: dict[int, OnTarget] = field(default_factory=dict)  # by node
     hits: int = 0
     confirmed_by: str | None = None
@@ -151,10 +152,13 @@ class Fault:
 
 def describe(run: Run, parameters: dict[str, Event], index: int) -> Fault:
     described = run.scenario["faults"][index]
+    is_before_callers = described["kind"] in ON_THE_WIRE or (
+        described["kind"] in ("blackhole", "loss") and not described.get("between_nodes")
+        and not run.scenario.get("containers"))
     return Fault(
         index=index, id=described["id"], kind=described["kind"], acts_as=described["acts_as"],
         of=described["of_ppm"], after_bytes=described["after_bytes"], path=described["path"],
-        ratio=described["ratio_ppm"], target=described["target"],
+        ratio=described["ratio_ppm"], deposes=described["target"] == "leader" and not is_before_callers,
         statuses=parameters.get(described["id"], {}).get("statuses", []))
 
 

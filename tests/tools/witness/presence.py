@@ -151,6 +151,13 @@ def was_anybody_served(run: Run, requests: list[Request], at: int) -> bool:
             or any(event["at"] < at and not event["dropped"] for event in run.events["stream_event"]))
 
 
+def was_asked_meanwhile(run: Run, fault: Fault) -> bool:
+    """Did the request of a client that nobody looks into arrive at a target while the fault held?"""
+    return not run.looked_into and not streams.read_callers(run) and any(
+        node in fault.targets and fault.onset <= at <= fault.cleared
+        for (at, _), _, node in Arrivals(run).came)
+
+
 def find_active(run: Run, requests: list[Request], faults: list[Fault]) -> None:
     """requests: those of the warm-up, too. Fills was_active of each fault."""
     who: Client | Arrivals = Client(run) if run.looked_into else Arrivals(run)
@@ -164,7 +171,7 @@ def find_active(run: Run, requests: list[Request], faults: list[Fault]) -> None:
         targets = set(fault.targets)
         for moment in strikes(run, fault):
             fault.was_active |= (
-                was_anybody_served(run, requests, moment[0]) if fault.target == "leader"
+                was_anybody_served(run, requests, moment[0]) if fault.deposes
                 else who.is_at(targets, moment) or streams.any_on(callers, targets, moment[0]))
         fault.was_active |= any(target.was_used for target in fault.targets.values())
 

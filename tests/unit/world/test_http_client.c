@@ -153,6 +153,28 @@ TEST(one_idempotency_key)
     }
 }
 
+/* A server that remembers keys would execute nothing in a second run. */
+TEST(no_two_runs_share_an_idempotency_key)
+{
+    struct traffic_request request = {.method = METHOD_POST, .path = "/things", .idempotent = true};
+    struct http_fixture *fixture = *state;
+    char keys[2][64];
+
+    fixture->scenario.traffic = (struct traffic){.requests = &request, .request_count = 1};
+    fixture->scenario.client.idempotency_key = true;
+    fixture->server[0].serve = keep_and_answer;
+    for (size_t i = 0; i < 2; i++) {
+        fixture_renew_client(fixture);
+        struct world_attempt attempt = fixture_attempt(fixture, 0);
+        attempt.what = &request;
+        attempt.request = 7;
+        (void)http_client_start(fixture->http, &attempt);
+        assert_int_equal(fixture_end(fixture)->attempt.outcome, OUTCOME_ANSWER);
+        assert_int_equal(sscanf(strstr(seen, "Idempotency-Key:"), "%*s %63s", keys[i]), 1);
+    }
+    assert_string_not_equal(keys[0], keys[1]);
+}
+
 /* One easy handle serves all of these one after another: nothing of one may remain in the next. */
 TEST(methods_do_not_leak_into_each_other)
 {

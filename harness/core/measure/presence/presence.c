@@ -285,7 +285,7 @@ static bool may_be_missed(const struct scenario *scenario)
 }
 
 /* A target that callers missed was in use, even if another node seemed to serve them: it may be the
-   replica that the primary waits for, or a service. */
+   replica that the primary waits for, a service, or a node with a small share of the load. */
 static void find_missed(struct measure_state *m)
 {
     bool may_be_any = may_be_missed(m->scenario);
@@ -298,7 +298,9 @@ static void find_missed(struct measure_state *m)
             struct fault_record *fault = &m->ret->faults[disturbance->faults[k]];
             bool hits_service = measure_disturbances_nodes(m, fault->targets, fault->target_count) <
                                 fault->target_count;
-            bool is_missed = missing >= (hits_service ? 1 : missed_min);
+            bool was_asked = fault->was_met && !scenario_client_is_seen(&m->scenario->client) &&
+                             m->scenario->traffic.stream_count == 0;
+            bool is_missed = missing >= (hits_service || was_asked ? 1 : missed_min);
             fault->was_idle = !fault->was_active;
             fault->is_bystander = fault->was_idle && !(is_missed && (may_be_any || fault->was_met));
             fault->was_active = fault->was_active || is_missed;

@@ -82,7 +82,7 @@ static bool was_down(const struct traffic *traffic, const struct request_record 
 }
 
 /* Reads that are served must not hide that no write is. Returns for how long that had been so. */
-static nanos unended_entry(const struct review *review)
+static nanos unended_entry(const struct review *review, bool only_failures)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
@@ -95,7 +95,8 @@ static nanos unended_entry(const struct review *review)
             if (record->mix != mix) {
                 continue;
             }
-            if (!was_down(traffic, record)) {
+            if (only_failures ? !record->failed || record->unavoidable
+                              : !was_down(traffic, record)) {
                 break;
             }
             count++;
@@ -166,7 +167,7 @@ static nanos unended_downtime(const struct review *review)
             return rate_span(traffic, measurement->requests[since].due, count * addresses);
         }
     }
-    return nanos_max(unended_entry(review), unended_share(review));
+    return nanos_max(unended_entry(review, false), unended_share(review));
 }
 
 static const char *unended_text(const struct review *review, const struct expectation *expectation)
@@ -197,6 +198,26 @@ static const char *unended_text(const struct review *review, const struct expect
                                     "longer; a longer 'duration' tells whether '%s' holds",
                                     what, verdict_nanos_text(review->arena, wait),
                                     metric_word(expectation->metric));
+}
+
+/* A budget of failures is kept by any client, if only the run is short enough. */
+static const char *open_budget_text(const struct review *review)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_budget = verdict_is_upper_bound(bound) ? bound->metric == METRIC_FAILED_REQUESTS
+                                                       : bound->metric == METRIC_SUCCESS_RATIO &&
+                                                             bound->comparison != COMPARISON_EQUAL;
+        nanos wait = is_budget ? unended_entry(review, true) : 0;
+        if (wait > 0 && review->scenario->known_why == NULL) {
+            return arena_printf(
+                review->arena,
+                "callers had failed for %s when the run ended, and went on failing; a longer "
+                "'duration', or a 'for' at the fault, tells whether '%s' holds",
+                verdict_nanos_text(review->arena, wait), bound->name);
+        }
+    }
+    return NULL;
 }
 
 /* Was it dark to the end because a node that was started again never served? What was unavoidable
@@ -233,5 +254,6 @@ const char *verdict_unended_wait(const struct review *review)
             text = unended_text(review, expectation);
         }
     }
+    text = text != NULL ? text : open_budget_text(review);
     return text != NULL ? text : unreturned_text(review);
 }
