@@ -288,6 +288,9 @@ export class Person {
     async repeat() {
         const { changes, click, every } = this.options;
         this.tab.network.isRehearsing = false;
+        if (changes === undefined) {
+            await sleep(every * this.tab.number / this.options.tabs); // in step they would all miss the same moments
+        }
         this.#toldAt = now();
         while (!this.#isStopped) {
             if (changes === undefined) {

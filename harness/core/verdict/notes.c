@@ -122,7 +122,8 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *fault = &measurement->faults[i];
-        for (size_t k = 0; fault->was_active && k < measurement->request_count; k++) {
+        bool is_long = fault->cleared >= nanos_add(fault->applied, QUIET_NS);
+        for (size_t k = 0; fault->was_active && is_long && k < measurement->request_count; k++) {
             const struct request_record *record = &measurement->requests[k];
             if (record->due < fault->cleared && record->ended >= fault->applied &&
                 record->mix < traffic->request_count) {

@@ -76,13 +76,20 @@ static nanos unended_request(const struct measurement *measurement,
     return 0;
 }
 
-static bool was_down(const struct traffic *traffic, const struct request_record *record)
+/* To `downtime` a caller is not served who waits or gets a 4xx; to a budget, who fails avoidably.
+ */
+enum unserved { UNSERVED_DOWN, UNSERVED_FAILED };
+
+static bool was_unserved(const struct traffic *traffic, const struct request_record *record,
+                         enum unserved how)
 {
-    return !(record->success || record->cancelled) || record->ended - record->due > traffic->slow;
+    return how == UNSERVED_FAILED ? record->failed && !record->unavoidable
+                                  : !(record->success || record->cancelled) ||
+                                        record->ended - record->due > traffic->slow;
 }
 
 /* Reads that are served must not hide that no write is. Returns for how long that had been so. */
-static nanos unended_entry(const struct review *review, bool only_failures)
+static nanos unended_entry(const struct review *review, enum unserved how)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
@@ -95,8 +102,7 @@ static nanos unended_entry(const struct review *review, bool only_failures)
             if (record->mix != mix) {
                 continue;
             }
-            if (only_failures ? !record->failed || record->unavoidable
-                              : !was_down(traffic, record)) {
+            if (!was_unserved(traffic, record, how)) {
                 break;
             }
             count++;
@@ -112,7 +118,7 @@ static nanos unended_entry(const struct review *review, bool only_failures)
 /* Are some callers still failing at the end, between others who are served? They are unless the
    good run at the end is over twice as long as any between the failures of the last two seconds.
    Returns for how long that has gone on at least, or 0. */
-static nanos unended_share(const struct review *review)
+static nanos unended_share(const struct review *review, enum unserved how)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
@@ -129,7 +135,7 @@ static nanos unended_share(const struct review *review)
             record->due < measurement->traffic_end - 2 * QUIET_NS) {
             break;
         }
-        if (record->answered_4xx || !was_down(traffic, record)) {
+        if (record->answered_4xx || !was_unserved(traffic, record, how)) {
             run++;
             continue;
         }
@@ -158,7 +164,7 @@ static nanos unended_downtime(const struct review *review)
         for (size_t back = first; back <= measurement->request_count; back += addresses, count++) {
             const struct request_record *record =
                 &measurement->requests[measurement->request_count - back];
-            if (!was_down(traffic, record)) {
+            if (!was_unserved(traffic, record, UNSERVED_DOWN)) {
                 break;
             }
         }
@@ -167,7 +173,7 @@ static nanos unended_downtime(const struct review *review)
             return rate_span(traffic, measurement->requests[since].due, count * addresses);
         }
     }
-    return nanos_max(unended_entry(review, false), unended_share(review));
+    return nanos_max(unended_entry(review, UNSERVED_DOWN), unended_share(review, UNSERVED_DOWN));
 }
 
 static const char *unended_text(const struct review *review, const struct expectation *expectation)
@@ -200,20 +206,41 @@ static const char *unended_text(const struct review *review, const struct expect
                                     metric_word(expectation->metric));
 }
 
-/* A budget of failures is kept by any client, if only the run is short enough. */
+/* Did twice as many fail in the last two seconds as the bound on the ratio allows? */
+static bool ends_far_below(const struct measurement *measurement, const struct expectation *bound)
+{
+    int64_t all = 0;
+    int64_t failed = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        bool is_late = measurement->requests[i].due >= measurement->traffic_end - 2 * QUIET_NS;
+        all += is_late;
+        failed += is_late && measurement->requests[i].failed;
+    }
+    return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
+}
+
+/* A budget of failures is kept by any client, if only the run is short enough. A share that goes on
+   failing uses up any count, but not any ratio. */
 static const char *open_budget_text(const struct review *review)
 {
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
-        bool is_budget = verdict_is_upper_bound(bound) ? bound->metric == METRIC_FAILED_REQUESTS
-                                                       : bound->metric == METRIC_SUCCESS_RATIO &&
-                                                             bound->comparison != COMPARISON_EQUAL;
-        nanos wait = is_budget ? unended_entry(review, true) : 0;
-        if (wait > 0 && review->scenario->known_why == NULL) {
+        bool is_count = bound->metric == METRIC_FAILED_REQUESTS && verdict_is_upper_bound(bound);
+        bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !verdict_is_upper_bound(bound) &&
+                        bound->comparison != COMPARISON_EQUAL;
+        nanos wait = is_count || is_ratio ? unended_entry(review, UNSERVED_FAILED) : 0;
+        if (wait == 0 && review->measurement->fault_count > 0 &&
+            (is_count || (is_ratio && ends_far_below(review->measurement, bound)))) {
+            wait = unended_share(review, UNSERVED_FAILED);
+        }
+        if (wait > 0 && review->scenario->known_why == NULL &&
+            !verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE)) {
             return arena_printf(
                 review->arena,
                 "callers had failed for %s when the run ended, and went on failing; a longer "
-                "'duration', or a 'for' at the fault, tells whether '%s' holds",
+                "'duration', or a 'for' at the fault, tells whether '%s' holds; if they may fail "
+                "for good, bound 'successes' too",
                 verdict_nanos_text(review->arena, wait), bound->name);
         }
     }

@@ -133,8 +133,8 @@ nanos verdict_started_again(const struct fault *fault, const struct fault_record
 }
 
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
-   then makes it dark, and no bound on `switchover` is held against it. Returns the fault that was
-   to be over by then; NULL if there is none, or if the time without answers is bounded. */
+   then makes it dark, and no bound on `switchover` or waits is held against it. Returns the fault
+   that was to be over by then; NULL if there is none, or if the time without answers is bounded. */
 static const struct fault *unable_standby(const struct review *review,
                                           const struct fault_record *record)
 {
@@ -143,7 +143,9 @@ static const struct fault *unable_standby(const struct review *review,
     if (!record->was_active || record->disturbance == DISTURBANCE_NONE ||
         measurement->disturbances[record->disturbance].was_active ||
         record->target_count >= review->scenario->node_count ||
-        !verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
+        !(verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_WORST_LATENCY, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_SLOW_REQUESTS, record->disturbance)) ||
         verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance) ||
         verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
         return NULL;
