@@ -183,11 +183,10 @@ static void record(struct engine *engine)
 }
 
 static void ask_all(struct engine *engine, enum register_step step,
-                    const struct traffic_request *how)
+                    const struct traffic_request *how, nanos grace_end)
 {
     struct read_back *back = engine->registers->read_back;
     const size_t nodes = engine->scenario->node_count;
-    const nanos grace_end = engine->now + GRACE;
 
     back->step = step;
     back->how = how;
@@ -197,7 +196,7 @@ static void ask_all(struct engine *engine, enum register_step step,
     for (size_t i = 0; i < nodes * engine->registers->key_count; i++) {
         back->values[i] = REGISTER_UNKNOWN;
     }
-    for (nanos next = engine->now, began = next;
+    for (nanos next = engine->now, began = INT64_MIN;
          began < grace_end && engine->signal == 0 && find_open(engine);
          next = nanos_min(engine->now + ROUND_PAUSE, grace_end)) {
         engine_wait_until(engine, next);
@@ -230,8 +229,9 @@ void engine_read_back(struct engine *engine)
     run->read_back->values =
         ARENA_ARRAY(engine->arena, uint32_t, engine->scenario->node_count * run->key_count + 1);
     run->read_back->is_open = ARENA_ARRAY(engine->arena, bool, run->key_count + 1);
+    const nanos grace_end = engine->now + GRACE;
     if (settings->local.path != NULL) {
-        ask_all(engine, REGISTER_STEP_COPY, &settings->local);
+        ask_all(engine, REGISTER_STEP_COPY, &settings->local, grace_end);
     }
-    ask_all(engine, REGISTER_STEP_KEPT, &settings->read);
+    ask_all(engine, REGISTER_STEP_KEPT, &settings->read, grace_end);
 }

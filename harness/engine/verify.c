@@ -295,8 +295,9 @@ static bool may_keep_old_writes(const struct scenario *scenario)
     return false;
 }
 
-/* A node that is let go may still pass on what it alone has, which callers would never get. Only
-   `corrupt` would spoil the answers. */
+/* A node that is let go may still pass on what it alone has, which callers would never get. But
+   `corrupt` would spoil the answers, and a leader that is cut off drops its writes only once it
+   hears of the new one. */
 static bool should_keep_faults(const struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
@@ -308,7 +309,8 @@ static bool should_keep_faults(const struct engine *engine)
         }
         any_for_good |= scenario->faults[i].hold == NANOS_NEVER;
     }
-    return any_for_good && may_keep_old_writes(scenario) &&
+    return any_for_good && !scenario_has_fault_between_nodes(scenario) &&
+           may_keep_old_writes(scenario) &&
            (is_direct(engine) || is_serving(engine, engine->serving));
 }
 

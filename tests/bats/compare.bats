@@ -174,7 +174,7 @@ YAML
     jq '.runs[:9][].disturbances[] |= (.switchover_ms = "unrecovered" | .recovered = false
         | .unrecovered_why = "nobody else served")' faster/frozen.json | sealed >head.json
     compared 1 base head.json
-    [[ $output =~ unrecovered\ +0\ +0,\ mean\ 0.3.*WORSE ]]
+    [[ $output =~ unrecovered\ +0\ +0,\ mean\ 0.3.*WORSE && $output == *downtime* ]]
 }
 
 @test "compare: a rush that now keeps callers waiting is worse, although there is no fault" {

@@ -91,6 +91,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (was_replaced(run, record)) {
         what = "gave way to a later one of its kind on the same node: the two do not add up";
     } else if (fault->target == TARGET_LEADER && !scenario_fault_deposes(run->scenario, fault) &&
+               (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
                scenario_has_node(run->scenario, NODE_COMMAND)) {
         what = "came only between the leader and its callers; to try an election, use 'pause', "
                "'kill' or 'partition'";

@@ -123,7 +123,7 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         bool idle = i == ARCHIVE_SWITCHOVER && !asked && is_all_never(row.base.sample) &&
                     is_all_never(row.head.sample);
         /* Each row more asks for more runs, so downtime gets none where the switchover tells it. */
-        double told = i == ARCHIVE_DOWNTIME ? switchover : 0;
+        double told = i == ARCHIVE_DOWNTIME && !sample_is_infinite(switchover) ? switchover : 0;
         bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
         switchover = i == ARCHIVE_SWITCHOVER && !idle ? largest_of(&row) : switchover;
         /* Ranks hide a few more runs that never recover behind many that got a little faster. */

@@ -4,5 +4,5 @@ name: budget-that-half-of-all-callers-use-up
 duration: 6s
 client: {profile: none}
 traffic: {rate: 20/s}
-faults: [{at: 3s, respond: primary, status: 503, ratio: 50%}]
+faults: [{at: 2s, respond: primary, status: 503, ratio: 50%}]
 expect: {failed_requests: at most 50}

@@ -220,17 +220,42 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
     return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
 }
 
+/* Returns when the last fault struck; NANOS_NEVER if there is none, or one is still to be undone.
+ */
+static nanos last_onset(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos last = NANOS_NEVER;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (review->scenario->faults[record->fault].hold != NANOS_NEVER &&
+            record->cleared > measurement->traffic_end - QUIET_NS) {
+            return NANOS_NEVER;
+        }
+        last = record->opens ? record->onset : last;
+    }
+    return last;
+}
+
 /* A budget of failures is kept by any client, if only the run is short enough. A share that goes on
    failing uses up any count, but not any ratio. */
 static const char *open_budget_text(const struct review *review)
 {
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+    nanos onset = last_onset(review);
+    bool has_settled = onset <= review->measurement->traffic_end - 3 * QUIET_NS;
+    size_t count = review->measurement->request_count;
+    bool ends_in_failure = count > 0 && review->measurement->requests[count - 1].failed;
+
+    for (size_t i = 0; onset != NANOS_NEVER && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         bool is_count = bound->metric == METRIC_FAILED_REQUESTS && verdict_is_upper_bound(bound);
         bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !verdict_is_upper_bound(bound) &&
                         bound->comparison != COMPARISON_EQUAL;
-        nanos wait = is_count || is_ratio ? unended_entry(review, UNSERVED_FAILED) : 0;
-        if (wait == 0 && review->measurement->fault_count > 0 &&
+        nanos wait = (is_count || is_ratio) && (has_settled || ends_in_failure)
+                         ? unended_entry(review, UNSERVED_FAILED)
+                         : 0;
+        if (wait == 0 && has_settled &&
             (is_count || (is_ratio && ends_far_below(review->measurement, bound)))) {
             wait = unended_share(review, UNSERVED_FAILED);
         }
