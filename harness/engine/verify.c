@@ -4,8 +4,8 @@
    The numbers of requests are the same in each run, and a store may outlive one. So a few writes
    are looked for before they are made, too: if they are there, finding them later proves nothing.
 
-   What callers depend on answers for itself: as long as it does, a node that is frozen for good
-   stays so, and if it is too busy for our questions, they wait.
+   A node that is frozen for good stays so, unless callers depend on it and get no answer. If what
+   they depend on is too busy for our questions, these wait.
  */
 #include "base/check.h"
 #include "base/text.h"
@@ -298,9 +298,8 @@ static bool may_keep_old_writes(const struct scenario *scenario)
 /* A node that is let go may still pass on what it alone has, which callers would never get. But
    `corrupt` would spoil the answers, and a leader that is cut off drops its writes only once it
    hears of the new one. */
-static bool should_keep_faults(const struct engine *engine)
+static bool should_keep_faults(const struct scenario *scenario)
 {
-    const struct scenario *scenario = engine->scenario;
     bool any_for_good = false;
 
     for (size_t i = 0; i < scenario->fault_count; i++) {
@@ -310,8 +309,7 @@ static bool should_keep_faults(const struct engine *engine)
         any_for_good |= scenario->faults[i].hold == NANOS_NEVER;
     }
     return any_for_good && !scenario_has_fault_between_nodes(scenario) &&
-           may_keep_old_writes(scenario) &&
-           (is_direct(engine) || is_serving(engine, engine->serving));
+           may_keep_old_writes(scenario);
 }
 
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
@@ -360,13 +358,16 @@ void engine_verify(struct engine *engine)
     if (engine->verifications == NULL) {
         return;
     }
+    if (scenario_has_fault_between_nodes(engine->scenario)) {
+        end_faults(engine); /* Nodes need their time to hear of each other, too. */
+    }
     /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask
        again instead would let a load balancer find whichever node has it. */
     engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
     if (engine->signal != 0) {
         return;
     }
-    engine->verify_keeps_faults = should_keep_faults(engine);
+    engine->verify_keeps_faults = should_keep_faults(engine->scenario);
     if (!engine->verify_keeps_faults) {
         end_faults(engine);
     }
@@ -381,6 +382,10 @@ void engine_verify(struct engine *engine)
             continue;
         }
         has_writes = true;
+        /* Only all nodes together can say that none has it. */
+        if (is_control && engine->verify_keeps_faults && wait_for(engine, 1, limit)) {
+            end_faults(engine);
+        }
         if (!wait_for(engine, LOOKUPS_AT_ONCE, limit)) {
             /* If one write cannot be checked, the result as a whole is unknown. */
             const struct world_event nobody = nobody_answered(engine);

@@ -204,16 +204,31 @@ static bool has_failed_health_checks(const struct review *review, const struct f
            !scenario->leader.enabled;
 }
 
+static const char *why_upgrade_is_unfelt(const struct review *review,
+                                         const struct fault_record *record)
+{
+    if (record->cleared >= review->measurement->traffic_end) {
+        return "a node did not answer right in its new version before traffic ended; see its log, "
+               "or lengthen 'duration'";
+    }
+    if (are_all_turns_shunned(review->measurement, record->fault)) {
+        return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
+               "all nodes, lengthen 'each' and "
+               "'duration', or spread the load ('order: round-robin')";
+    }
+    if (record->target_count > 0 && kept_versions_apart(review, record)) {
+        return "the versions never served side by side, as a node takes as long to start as "
+               "'each'; raise that";
+    }
+    return NULL;
+}
+
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
 
-    if (fault->kind == FAULT_UPGRADE && record->cleared >= review->measurement->traffic_end) {
-        return "a node did not answer right in its new version before traffic ended; see its log, "
-               "or lengthen 'duration'";
-    }
     if (fault->parameters.between == BETWEEN_NODES && record->hits == 0) {
         return "no packet between nodes was lost; nodes reach each other at $(address.NODE), and "
                "built-in stubs never do";
@@ -230,15 +245,8 @@ static const char *why_kind_is_unfelt(const struct review *review,
         return "the name was looked up, but callers stayed with the old node; stop that too, to "
                "see whether they can follow";
     }
-    if (fault->kind == FAULT_UPGRADE && are_all_turns_shunned(review->measurement, record->fault)) {
-        return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
-               "all nodes, lengthen 'each' and "
-               "'duration', or spread the load ('order: round-robin')";
-    }
-    if (fault->kind == FAULT_UPGRADE && record->target_count > 0 &&
-        kept_versions_apart(review, record)) {
-        return "the versions never served side by side, as a node takes as long to start as "
-               "'each'; raise that";
+    if (fault->kind == FAULT_UPGRADE) {
+        return why_upgrade_is_unfelt(review, record);
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
     if (fault->kind == FAULT_DISK && !met_by(review, record).disturbed) {
