@@ -9,5 +9,6 @@ client: {health_check: none}
 traffic: {rate: 10/s, requests: [{path: /items}]}
 faults:
   - {at: 1s, run: [curl, -s, "http://127.0.0.1:8080/reload",
-                   "http://127.0.0.1:8081/reload"], settle: 3s}
+                   "http://127.0.0.1:8081/reload"],
+     inside: true, settle: 3s}
 expect: {downtime: < 500ms}

@@ -6,5 +6,6 @@ nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", demotes=yes]}
 client: {direct: "http://127.0.0.1:8080"}
 traffic: {rate: 20/s, slow: 2s, requests: [{method: POST, path: /kept, body: {id: "$(request)"}}]}
-faults: [{at: 500ms, run: [curl, -s, "http://127.0.0.1:8080/reload"], settle: 1s, within: 2s}]
+faults: [{at: 500ms, run: [curl, -s, "http://127.0.0.1:8080/reload"],
+     inside: true, settle: 1s, within: 2s}]
 expect: {downtime: < 500ms}
