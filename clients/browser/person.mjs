@@ -12,6 +12,7 @@ const RETRY = 1000; // between two clicks at an error
 const DRAWN_WITHIN = 200; // the last data before a failure vouch for no later change
 const DIALOG_STAYS = 1000;
 const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
+const STAGGER = 1000; // the last tab begins so much later, since in step all would miss the same moments
 const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is as bad as so much more of waiting
 
 /** @typedef {import('./flaws.mjs').Sight} Sight */
@@ -289,7 +290,7 @@ export class Person {
         const { changes, click, every } = this.options;
         this.tab.network.isRehearsing = false;
         if (changes === undefined) {
-            await sleep(every * this.tab.number / this.options.tabs); // in step they would all miss the same moments
+            await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(this.options.tabs - 1, 1));
         }
         this.#toldAt = now();
         while (!this.#isStopped) {
@@ -305,14 +306,13 @@ export class Person {
                 this.#repetition = this.#persist(this.#toldAt);
             }
             await this.#repetition;
-            if (changes === undefined && click !== undefined && !this.task) {
-                await this.#linger();
-                this.#repetition = this.#isStopped ? this.#repetition : this.#actOnOpenPage();
-                await this.#repetition;
-            } else {
-                await sleep(changes === undefined ? every : 0);
-            }
+            await sleep(changes === undefined ? every : 0);
             await this.#linger();
+            if (changes === undefined && click !== undefined && !this.task && !this.#isStopped) {
+                this.#repetition = this.#actOnOpenPage();
+                await this.#repetition;
+                await this.#linger();
+            }
         }
     }
 

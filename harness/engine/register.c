@@ -1,10 +1,10 @@
 /* The readers and writers of a register. Each key begins with a write of its own, and most are
    never written again: they show later what was lost. The first few that are acknowledged become
-   busy, and all other writes and three reads in four go to these. Since each of these
-   writes hides the one before, some make a spare key instead, and half as many write the oldest
-   spare a second and last time: so what was made before a fault is changed while it holds. Where
-   nothing can be written twice, the busy keys are the latest, and every other read goes to any key.
- */
+   busy, and most other writes and three reads in four go to these. Where nothing can be written
+   twice, the busy keys are the latest, and every other read goes to any key.
+
+   Each write to a busy key hides the one before. So some make a spare key instead, and half as many
+   write the oldest spare a second and last time: what was made before a fault is changed in it. */
 #include "engine/register.h"
 
 enum { YOUNG_KEYS = 4 };
@@ -66,6 +66,7 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
     run->begun = request + 1;
     uint64_t eighth = role == REGISTER_WRITES ? prng_below(&run->choice, 8) : 7;
     bool is_spare = eighth < 2;
+    bool changes_spare = eighth == 2 && run->spares_used < run->spare_count;
     if (role == REGISTER_CREATES || run->busy_count == 0 || is_spare) {
         ARENA_GROW(engine->arena, run->keys, run->key_count, run->key_capacity);
         run->keys[run->key_count] =
@@ -73,9 +74,8 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
         run->key_of[request] = (uint32_t)run->key_count++;
         return run->creating_mix;
     }
-    run->key_of[request] = eighth == 2 && run->spares_used < run->spare_count
-                               ? run->spares[run->spares_used++]
-                               : choose_key(engine, role);
+    run->key_of[request] =
+        changes_spare ? run->spares[run->spares_used++] : choose_key(engine, role);
     run->covered_from[request] = role == REGISTER_WRITES ? REQUEST_NONE : 0;
     return mix;
 }

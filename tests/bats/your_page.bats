@@ -211,9 +211,9 @@ YAML
 }
 
 @test "page: one that chose its node when it was loaded is clicked after that node has died" {
-    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s, every: 4s" <<'YAML'
-duration: 9s
-faults: [{at: 3s, kill: primary}]
+    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s, every: 3s" <<'YAML'
+duration: 11s
+faults: [{at: 5500ms, kill: primary}]
 expect: {page_well: 100%}
 YAML
     judge it.yaml

@@ -76,8 +76,7 @@ static nanos unended_request(const struct measurement *measurement,
     return 0;
 }
 
-/* To `downtime` a caller is not served who waits or gets a 4xx; to a budget, who fails avoidably.
- */
+/* `downtime` counts those who wait or get a 4xx too, a budget only avoidable failures. */
 enum unserved { UNSERVED_DOWN, UNSERVED_FAILED };
 
 static bool was_unserved(const struct traffic *traffic, const struct request_record *record,
@@ -220,8 +219,7 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
     return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
 }
 
-/* Returns when the last fault struck; NANOS_NEVER if there is none, or one is still to be undone.
- */
+/* Returns when the last fault struck; NANOS_NEVER if none did, or one is still to be undone. */
 static nanos last_onset(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
