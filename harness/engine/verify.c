@@ -165,12 +165,16 @@ static bool has_more_to_ask(const struct engine *engine, const struct verificati
     return verification->asked < (verification->unheard || is_direct(engine) ? 2 * nodes : nodes);
 }
 
+/* Who has answered other questions can answer this one, too, and nobody else may in its place. */
 static bool has_to_wait(const struct engine *engine, const struct world_event *seen)
 {
-    bool is_busy = seen->looked_up.status == 429 || seen->looked_up.status == 503;
+    uint16_t status = seen->looked_up.status;
+    bool is_busy = status == 429 || status == 503;
 
-    return engine->verify_keeps_faults ||
-           (is_busy && (engine->verify_was_answered || engine->verify_pauses < BUSY_PAUSES_MAX));
+    return engine->verify_was_answered
+               ? is_busy || status == 0 || (is_direct(engine) && (status == 502 || status == 504))
+               : engine->verify_keeps_faults ||
+                     (is_busy && engine->verify_pauses < BUSY_PAUSES_MAX);
 }
 
 void engine_verify_hear(struct engine *engine, const struct world_event *seen)
@@ -237,7 +241,7 @@ static bool ask_again(struct engine *engine)
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         any |= engine->verifications[place].waits;
     }
-    if (any && engine->verify_keeps_faults) {
+    if (any && engine->verify_keeps_faults && !engine->verify_was_answered) {
         end_faults(engine);
     } else if (any) {
         engine->verify_pauses++;

@@ -257,14 +257,17 @@ static const char *open_budget_text(const struct review *review)
             (is_count || (is_ratio && ends_far_below(review->measurement, bound)))) {
             wait = unended_share(review, UNSERVED_FAILED);
         }
+        if (bound->metric == METRIC_CANCELLED && verdict_is_upper_bound(bound) && has_settled &&
+            review->measurement->metrics[METRIC_CANCELLED].value > 0) {
+            wait = unended_entry(review, UNSERVED_DOWN);
+        }
         if (wait > 0 && review->scenario->known_why == NULL &&
             !verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE)) {
-            return arena_printf(
-                review->arena,
-                "callers had failed for %s when the run ended, and went on failing; a longer "
-                "'duration', or a 'for' at the fault, tells whether '%s' holds; if they may fail "
-                "for good, bound 'successes' too",
-                verdict_nanos_text(review->arena, wait), bound->name);
+            return arena_printf(review->arena,
+                                "callers had not been served for %s when the run ended; a longer "
+                                "'duration', or a fault that is over before the end, tells whether "
+                                "'%s' holds; if that may last for good, bound 'successes' too",
+                                verdict_nanos_text(review->arena, wait), bound->name);
         }
     }
     return NULL;
