@@ -82,8 +82,8 @@ static int compare_with(struct comparing *comparing, const struct options *optio
     bool good = archives_read(&base, comparing->arena, &options->operands[0], 1);
     good = archives_read(&head, comparing->arena, &options->operands[1], 1) && good;
     /* One folder may lie in the other, and what is on both sides would hide a change. */
-    archive_leave_out(&head, comparing->arena, &base, true);
-    archive_leave_out(&base, comparing->arena, &head, false);
+    archive_leave_out(&head, comparing->arena, &base);
+    archive_leave_out(&base, comparing->arena, &head);
     if (good &&
         changes_make(&changes, comparing->arena, &base, &head, comparing->rules, &error) < 0) {
         (void)fprintf(stderr, "bascule compare: %s\n",

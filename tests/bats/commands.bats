@@ -136,22 +136,20 @@ YAML
         and .cleared_ms != null'
 }
 
-@test "commands: a node that is paused to the end is let go before writes are read back from it" {
+@test "commands: a node that is paused to the end vouches for no write, and is let go afterwards" {
     pair read-back <<'YAML'
 duration: 3s
 verify: {get: "/$(request)", field: name}
 faults: [{at: 1s, pause: a}]
 YAML
-    sed -i 's|^client: {|&order: round-robin, |' read-back.yaml # so that both are asked
+    sed -i 's|^client: {|&order: round-robin, |' read-back.yaml # so that any may have it
     # shellcheck disable=SC2016 # for bascule
     sed -i 's|requests: \[.*|requests: [{method: POST, path: /, body: "$(request)"}]}|' read-back.yaml
     start read-back --journal read-back.yaml
     finish read-back 0
     report read-back.reports/read-back.json '.runs[-1].faults[0].cleared_ms > 3000'
-    for node in a b; do
-        [ "$(grep '"event":"verified"' read-back.reports/read-back.journal.jsonl |
-            grep -c "\"node\":\"$node\".*\"found\":true")" -ge 20 ]
-    done
+    jq -es 'map(select(.event == "verified" and .found and .at > 3e9))[:-1] | length >= 40 and all(.node == "b")' \
+        read-back.reports/read-back.journal.jsonl
     "$python" "$root/tests/tools/recompute.py" read-back.reports/read-back.json \
         read-back.reports/read-back.journal.jsonl
 }

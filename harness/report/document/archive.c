@@ -187,17 +187,14 @@ static size_t count_named(const struct archive *archive, const char *name)
     return count;
 }
 
-void archive_leave_out(struct archive *archive, struct arena *arena, const struct archive *other,
-                       bool also_if_as_many)
+void archive_leave_out(struct archive *archive, struct arena *arena, const struct archive *other)
 {
     struct archive kept = {.copies = archive->copies};
 
     for (size_t i = 0; i < archive->count; i++) {
         const struct archive_report *report = &archive->items[i];
-        size_t here = count_named(archive, report->name);
-        size_t there = count_named(other, report->name);
         if (is_known(other, report) &&
-            (here > there || (here == there && also_if_as_many && report->started_at != NULL))) {
+            count_named(archive, report->name) > count_named(other, report->name)) {
             kept.copies++;
         } else {
             add_report(&kept, arena, *report);

@@ -81,10 +81,8 @@ int archive_add(struct archive *archive, struct arena *arena, const char *path,
                 struct error *reterr);
 
 /* Leaves out the reports that the other archive has too, where this one has more of their
-   scenario; if so asked, also where it has as many. Simulated ones stay then: they are the same
-   whenever nothing has changed. */
-void archive_leave_out(struct archive *archive, struct arena *arena, const struct archive *other,
-                       bool also_if_as_many);
+   scenario. */
+void archive_leave_out(struct archive *archive, struct arena *arena, const struct archive *other);
 
 /* Tables leave out a switchover that nobody expects and that never came, as some faults show none.
    Where another run of that scenario has one, it is news: this puts it back. */
