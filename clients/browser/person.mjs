@@ -203,22 +203,22 @@ export class Person {
         }
     }
 
-    /** One repetition. @param {number} began */
+    /** Looks until a repetition is done, and returns whether it was before the end. @param {number} began */
     async #persist(began) {
         const { click, patience, allowed } = this.options;
         this.#told = { look: 'waiting' };
-        this.#tell('began', began);
         for (let limit = began + patience; ;) {
             const waited = now() + GLANCE - began;
             const done = await this.#glance(limit, waited > allowed);
             const sight = this.#sight;
             this.#tellMisconduct();
             if (done) {
-                return this.#tell('done', done.at, { node: done.node });
+                this.#tell('done', done.at, { node: done.node });
+                return true;
             }
             this.#tellUnwell(waited);
             if (this.#isStopped && waited > allowed) {
-                return;
+                return false;
             }
             if (now() > limit || sight.thrown !== undefined) {
                 await sleep(sight.thrown === undefined ? 0 : RETRY);
@@ -267,10 +267,17 @@ export class Person {
     /** Who leaves the page at once never learns what becomes of the calls that it still has to make good. */
     async #linger() {
         const since = now();
-        while (!this.#isStopped && this.tab.network.tellUnanswered(since) && this.options.changes === undefined) {
+        while (!this.#isStopped && this.tab.network.tellUnanswered(since)) {
             await sleep(GLANCE);
         }
         this.#tellMisconduct();
+    }
+
+    /** @param {boolean} isOpen */
+    #doTask(isOpen) {
+        this.#load(isOpen);
+        this.#tell('began', this.#sight.since);
+        return this.#persist(this.#sight.since);
     }
 
     /** People do not click the moment that a page has loaded: it may have chosen its node before the fault. */
@@ -281,38 +288,49 @@ export class Person {
         await sleep(every);
         const isOpen = await within(GLANCE, loaded);
         if (!this.#isStopped) {
-            this.#load(isOpen === true);
-            await this.#persist(this.#sight.since);
+            await this.#doTask(isOpen === true);
         }
     }
 
-    async repeat() {
-        const { changes, click, every } = this.options;
-        this.tab.network.isRehearsing = false;
-        if (changes === undefined) {
-            await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(this.options.tabs - 1, 1));
-        }
-        this.#toldAt = now();
+    async #repeatTask() {
+        const { click, every, tabs } = this.options;
+        await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
         while (!this.#isStopped) {
-            if (changes === undefined) {
-                this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => {
-                    this.#load();
-                    return this.#persist(this.#sight.since);
-                });
-            } else {
-                const { content } = this.#sight.isWatching ? this.#sight
-                    : await read(this.tab.page.locator(changes)).catch(() => this.#sight);
-                this.#sight = { since: this.#toldAt, changes: 0, isWatching: true, content, lastTrue: content };
-                this.#repetition = this.#persist(this.#toldAt);
-            }
+            this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask(false));
             await this.#repetition;
-            await sleep(changes === undefined ? every : 0);
+            await sleep(every);
             await this.#linger();
-            if (changes === undefined && click !== undefined && !this.task && !this.#isStopped) {
+            if (click !== undefined && !this.task && !this.#isStopped) {
                 this.#repetition = this.#actOnOpenPage();
                 await this.#repetition;
                 await this.#linger();
             }
+        }
+    }
+
+    /** The wait for the next change begins with the last, also if the page stood still so long after it that the run
+     * is over when it is seen. @param {string} changes */
+    async #awaitChange(changes) {
+        const since = this.#toldAt;
+        const { content } = this.#sight.isWatching ? this.#sight
+            : await read(this.tab.page.locator(changes)).catch(() => this.#sight);
+        this.#sight = { since, changes: 0, isWatching: true, content, lastTrue: content };
+        if (await this.#persist(since)) {
+            this.#tell('began', this.#toldAt);
+        }
+    }
+
+    async repeat() {
+        const { changes } = this.options;
+        this.tab.network.isRehearsing = false;
+        if (changes === undefined) {
+            return this.#repeatTask();
+        }
+        this.#tell('began', now());
+        while (!this.#isStopped) {
+            this.#repetition = this.#awaitChange(changes);
+            await this.#repetition;
+            this.tab.network.tellUnanswered(now());
         }
     }
 

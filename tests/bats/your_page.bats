@@ -174,6 +174,17 @@ YAML
     fails_for page_invents
 }
 
+@test "page: one that stands still from a change until after the end is not well" {
+    page "open: /blocking.html, changes: '#figure', every: 500ms" <<'YAML'
+duration: 7s
+faults: [{at: 2s, pause: backup-1}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and .runs[-1].metrics.page_well < 0.8'
+}
+
 @test "page: an error that stays after recovery is found, and needs a reload" {
     page "open: '/?flaw=error-stays#live', patience: 7s, $watches" <<'YAML'
 duration: 11s
@@ -185,9 +196,9 @@ YAML
 }
 
 @test "page: a request in an endless loop is found" {
-    page "open: '/?flaw=loop', every: 2s, $signs_in" <<'YAML'
-duration: 7s
-traffic: {slow: 7s}
+    page "open: '/?flaw=loop', $signs_in" <<'YAML'
+duration: 10s
+traffic: {slow: 9s}
 faults: [{at: 2s, kill: primary}]
 expect: {switchover: < 4s}
 YAML
@@ -211,9 +222,9 @@ YAML
 }
 
 @test "page: one that chose its node when it was loaded is clicked after that node has died" {
-    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s, every: 3s" <<'YAML'
-duration: 11s
-faults: [{at: 5500ms, kill: primary}]
+    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s, every: 5s" <<'YAML'
+duration: 17s
+faults: [{at: 9500ms, kill: primary}]
 expect: {page_well: 100%}
 YAML
     judge it.yaml
