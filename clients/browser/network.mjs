@@ -16,7 +16,7 @@ const KEPT = 500; // of each list
  * @typedef {object} Call
  * @property {string} name such as "POST /api/auth/login"
  * @property {string} pattern the name without its ids
- * @property {boolean} isRelayed it goes to a service
+ * @property {boolean} isRelayed it does not go straight to a node
  * @property {string} place the node's name, else host and port
  * @property {string} [node]
  * @property {boolean} isWanted its path may be that of the task's data
@@ -303,7 +303,8 @@ export class Network {
         if (!call.failure) {
             Object.assign(call, { failure, failedAt: seconds * 1000 });
             const text = oneLine(`${call.name} at ${call.place}: ${failure}`);
-            this.note('failed', { at: call.failedAt, node: call.isData ? call.node : undefined, text });
+            const node = call.isData ? call.node : undefined;
+            this.note('failed', { at: call.failedAt, node, text, relayed: call.isRelayed });
         }
     }
 }

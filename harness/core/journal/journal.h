@@ -163,7 +163,7 @@ struct page_facts {
     int32_t bytes;      /* DATA: of the whole answer; -1: it has not ended */
     uint8_t sign;       /* enum page_sign */
     uint8_t reason;     /* FLAW */
-    bool is_relayed;    /* DATA: the page asked a service, not the node itself */
+    bool is_relayed;    /* DATA, FAILED: the page asked a service, not a node itself */
 };
 
 enum phase {

@@ -369,7 +369,7 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if (page->sign == PAGE_STARVED || page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED) {
         add_time(line, "span", page->span);
     }
-    if (page->sign == PAGE_DATA) {
+    if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {
         add_bool(line, "relayed", page->is_relayed);
     }
     if (page->sign == PAGE_DATA && page->bytes >= 0) {

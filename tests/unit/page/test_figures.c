@@ -169,7 +169,9 @@ TEST(nor_does_one_that_a_page_misses_which_takes_turns_with_its_nodes)
     repetition(1 * S, 1100 * MS, PRIMARY);
     repetition(4 * S, 4100 * MS, BACKUP_1);
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
-    tell(4050 * MS, PRIMARY, (struct page_facts){.sign = PAGE_FAILED});
+    tell(4020 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED, .is_relayed = true});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    tell(4050 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED}); /* a health check */
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
 }
 

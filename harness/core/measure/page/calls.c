@@ -15,14 +15,7 @@ static bool may_be_at_target(const struct fault_record *fault, const struct even
            measure_is_among(fault->targets, fault->target_count, event->node);
 }
 
-/* The calls that its targets had answered before the fault. */
-struct call_names {
-    const char *items[PAGE_CALLS_MAX];
-    size_t count;
-};
-
-/* Returns their count if it is not among them. */
-static size_t place_of(const struct call_names *names, const char *call)
+size_t measure_page_find_call(const struct call_names *names, const char *call)
 {
     size_t i = 0;
 
@@ -42,8 +35,9 @@ static bool spreads_calls(const struct measure_state *m)
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->first_fault; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
-        size_t k = told->sign == PAGE_DATA && !told->is_relayed ? place_of(&names, told->text)
-                                                                : PAGE_CALLS_MAX;
+        size_t k = told->sign == PAGE_DATA && !told->is_relayed
+                       ? measure_page_find_call(&names, told->text)
+                       : PAGE_CALLS_MAX;
         if (k < names.count && nodes[k] != event->node) {
             return true;
         }
@@ -56,22 +50,23 @@ static bool spreads_calls(const struct measure_state *m)
 }
 
 /* A call that always goes to another node does not try the fault, nor one that goes there by turns.
-   A page that spreads its calls may learn of the fault by a health check. */
+   A page that spreads its calls may learn of the fault by a health check, which fails without
+   the name of a node. */
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
-    struct call_names theirs = {.count = 0};
+    struct call_names theirs = {.count = 0}; /* those that its targets have answered */
     bool is_spread = spreads_calls(m);
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
-        /* A failure without a node may be that of a health check. */
+        bool is_failed_check = is_spread && !told->is_relayed;
         if (told->sign != PAGE_DATA &&
-            (told->sign != PAGE_FAILED || (event->node == NODE_NONE && !is_spread))) {
+            (told->sign != PAGE_FAILED || (event->node == NODE_NONE && !is_failed_check))) {
             continue;
         }
-        bool is_theirs = place_of(&theirs, told->text) < theirs.count;
+        bool is_theirs = measure_page_find_call(&theirs, told->text) < theirs.count;
         if (event->at >= fault->applied && event->at - told->span < fault->cleared &&
             (may_be_at_target(fault, event) || (!is_spread && (is_theirs || theirs.count == 0)))) {
             return true;

@@ -4,19 +4,19 @@
      GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
 
    A heading over an empty list looks well, so people's waits do not show that. */
-#include "base/text.h"
 #include "core/measure/page/parts.h"
 
 #include <string.h>
 
 enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
 enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
+enum { HOLLOW_PART = 10 /* of the shortest full answer */ };
+enum { ROW_BEYOND_CHANCE = 10 };
 enum { KIND_FULL, KIND_HOLLOW };
 
 /* The sizes of the whole answers to one call, from its first full one on: a list may be empty at
    first, and then fill. */
 struct call_history {
-    const char *name;
     int32_t *sizes;
     size_t count, capacity;
     size_t before;       /* so many came before the first fault */
@@ -69,7 +69,7 @@ static bool has_first_row(const struct series *series)
             chance /= (double)(series->before + 1);
         }
     }
-    return longest >= 10 || (longest > 0 && chance < FALSE_DOUBT_LEVEL);
+    return longest >= ROW_BEYOND_CHANCE || (longest > 0 && chance < FALSE_DOUBT_LEVEL);
 }
 
 static bool has_emptied(struct arena *arena, const struct call_history *call, double level)
@@ -78,7 +78,8 @@ static bool has_emptied(struct arena *arena, const struct call_history *call, do
     const struct series series = {.kinds = kinds, .count = call->count, .before = call->before};
 
     for (size_t i = 0; i < call->count; i++) {
-        bool is_hollow = call->sizes[i] <= HOLLOW_BYTES_MAX || call->sizes[i] < call->shortest / 10;
+        bool is_hollow =
+            call->sizes[i] <= HOLLOW_BYTES_MAX || call->sizes[i] < call->shortest / HOLLOW_PART;
         kinds[i] = is_hollow ? KIND_HOLLOW : KIND_FULL;
     }
     return has_first_row(&series) || measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
@@ -89,22 +90,19 @@ void measure_page_find_emptied(struct measure_state *m)
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, PAGE_CALLS_MAX);
     struct page_measurement *page = &m->ret->page;
-    size_t count = 0;
+    struct call_names names = {.count = 0};
 
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
         const struct page_facts *told = &list->events[i]->program.page;
         if (told->sign != PAGE_UNANSWERED && (told->sign != PAGE_DATA || told->bytes < 0)) {
             continue;
         }
-        size_t k = 0;
-        while (k < count && !text_equal(calls[k].name, told->text)) {
-            k++;
-        }
+        size_t k = measure_page_find_call(&names, told->text);
         if (k == PAGE_CALLS_MAX) {
             continue;
         }
-        count += k == count;
-        calls[k].name = told->text;
+        names.count += k == names.count;
+        names.items[k] = told->text;
         if (told->sign == PAGE_UNANSWERED) {
             add_unanswered(m, &calls[k], list->events[i]);
         } else {
@@ -112,14 +110,14 @@ void measure_page_find_emptied(struct measure_state *m)
                        list->events[i]->at < m->ret->first_fault);
         }
     }
-    for (size_t k = 0; k < count; k++) {
+    for (size_t k = 0; k < names.count; k++) {
         const struct call_history *call = &calls[k];
         if (page->emptied == NULL &&
-            has_emptied(m->scratch, call, FALSE_DOUBT_LEVEL / (double)count)) {
-            page->emptied = arena_copy(m->arena, call->name, strlen(call->name));
+            has_emptied(m->scratch, call, FALSE_DOUBT_LEVEL / (double)names.count)) {
+            page->emptied = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         } else if (page->unanswered == NULL && !call->was_unanswered &&
                    call->unanswered >= UNANSWERED_FROM) {
-            page->unanswered = arena_copy(m->arena, call->name, strlen(call->name));
+            page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }
     }
 }

@@ -23,7 +23,14 @@ static inline nanos measure_page_allowed_wait(const struct measure_state *m)
 
 enum { PAGE_CALLS_MAX = 256 /* that are told apart */ };
 
+struct call_names {
+    const char *items[PAGE_CALLS_MAX];
+    size_t count;
+};
+
 /* calls.c */
+/* Returns their count if it is not among them. */
+size_t measure_page_find_call(const struct call_names *names, const char *call);
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);
 bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault);
 bool measure_page_ends_in_failure(const struct measure_state *m);
