@@ -149,7 +149,8 @@ void engine_do_faults(struct engine *engine)
             apply_step(engine, planned);
             continue;
         }
-        const struct fault_slot *slot = &engine->faults[planned->fault];
+        struct fault_slot *slot = &engine->faults[planned->fault];
+        slot->is_undone = true;
         for (size_t i = 0; i < slot->count; i++) {
             undo_step(engine, planned->fault, slot->nodes[i]);
         }

@@ -131,39 +131,47 @@ void engine_leader_hear(struct engine *engine, const struct world_event *seen)
     }
 }
 
-/* Of a partition nobody knows which side suffers, unless it was aimed at the leader. */
-static bool was_hit(const struct engine *engine, uint16_t node)
+enum struck { STRUCK_NEVER, STRUCK_BEFORE, STRUCK_STILL };
+
+/* Of a partition nobody knows which side suffers, unless it was aimed at the leader. A process that
+   was ended and says something has been started again. */
+static enum struck how_struck(const struct engine *engine, uint16_t node)
 {
-    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
+    enum struck struck = STRUCK_NEVER;
+
+    for (uint32_t i = 0; struck != STRUCK_STILL && i < engine->scenario->fault_count; i++) {
         const struct fault *fault = &engine->scenario->faults[i];
         const struct fault_slot *slot = &engine->faults[i];
+        bool holds = !slot->is_undone && fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS;
         for (size_t k = 0; slot->nodes != NULL && k < slot->count; k++) {
             if (slot->nodes[k] == node &&
                 (fault->kind != FAULT_PARTITION || fault->target == TARGET_LEADER)) {
-                return true;
+                struck = holds ? STRUCK_STILL : STRUCK_BEFORE;
             }
         }
     }
-    return false;
+    return struck;
 }
 
-/* An old leader may not know yet that it is none, so of several that say so it is the one that no
-   fault has hit. If that does not decide, a follower may be hit. */
+/* An old leader may not know yet that it is none, so of several that say so it is the one that has
+   been spared most. That is sure only while faults hold on all others: one whose fault is over may
+   have been elected again. */
 uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
 {
     uint16_t found = NODE_NONE;
     unsigned claims = 0;
-    unsigned spared = 0;
+    unsigned free_claims = 0;
 
     for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
          node++) {
         if (engine_leader_claims(engine, node, INT64_MIN)) {
+            enum struck struck = how_struck(engine, node);
             claims++;
-            spared += !was_hit(engine, node);
-            found = found == NODE_NONE || !was_hit(engine, node) ? node : found;
+            free_claims += struck != STRUCK_STILL;
+            found = found == NODE_NONE || struck < how_struck(engine, found) ? node : found;
         }
     }
-    if (claims > 1 && spared != 1) {
+    if (claims > 1 && free_claims != 1) {
         engine_record_problem(
             engine, engine->now, NODE_NONE, REASON_FAULT_UNCONFIRMED,
             arena_printf(engine->settings->journal->arena,

@@ -46,6 +46,7 @@ struct fault_slot {
     nanos done_at; /* the programs of an operation; NANOS_NEVER: not yet */
     nanos give_up_at;
     bool is_operating;
+    bool is_undone;
     bool awaits_new_leader; /* another fault waits for a new leader after this one */
     nanos leaders_noted_at; /* who leads is written down once more then; 0: not at all */
 };
