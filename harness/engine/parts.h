@@ -63,18 +63,6 @@ struct leader_answer {
     bool was_heard;
 };
 
-/* A write that is looked for after the run. */
-struct verification {
-    uint32_t request; /* REQUEST_NONE: the place is free */
-    uint16_t asked;   /* so often */
-    uint16_t first;   /* the node that was asked first */
-    uint16_t lacking; /* so many nodes said at once that they do not have it */
-    bool unheard;     /* a node gave no answer at all */
-    bool stays;       /* the first node serves callers and made an error: no other may answer */
-    bool waits;       /* to be put once more to the same node */
-    bool is_early;    /* it is asked before the write is made */
-};
-
 struct engine {
     const struct engine_settings *settings;
     const struct scenario *scenario;
@@ -93,18 +81,11 @@ struct engine {
     struct stream_slot *stream_slots; /* by number */
     uint32_t stream_count;
     struct alerts *alerts;
-    struct cues *cues;             /* NULL: no fault waits for another */
-    struct leader_answer *leaders; /* by node; NULL: nobody asks */
-    nanos leader_ask_at;           /* NANOS_NEVER: not now */
-    struct verification *verifications;
-    struct world_event *verify_zero; /* the answer for write 0 if it was "0", or NULL */
-    bool verify_keeps_faults;        /* those without an end are still in force */
-    bool verify_was_answered;        /* by what callers depend on */
-    uint32_t verify_pauses;          /* since that was busy */
-    bool verify_echoes;              /* the answer for another write was its number */
-    struct register_run *registers;  /* NULL: the scenario has none */
-    bool *deaf;         /* by node: gave no answer to the last question of verification */
-    uint32_t verifying; /* of them that are out */
+    struct cues *cues;              /* NULL: no fault waits for another */
+    struct leader_answer *leaders;  /* by node; NULL: nobody asks */
+    nanos leader_ask_at;            /* NANOS_NEVER: not now */
+    struct verify_run *verify;      /* NULL: the scenario has none */
+    struct register_run *registers; /* likewise */
     uint32_t alert_count;
     uint32_t operating; /* so many operations are not over ... */
     uint32_t all_ended; /* ... the requests before this one have ended ... */

@@ -13,6 +13,7 @@
        proof/proof.c         does a run that kept every bound prove anything?
          changed_answers.c     are callers answered differently since the first fault?
          cut_waits.c           was a bound kept only because the run ended?
+         unserved.c            ... while callers were still unserved?
          growing_queue.c       was a queue still growing then?
          untried_faults.c      did a fault leave untried what it is there to try?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
@@ -24,7 +25,9 @@
          page_harm.c           the same questions, of a page
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
-       notes.c, disk_notes.c what has a reader to know, whatever the verdict?
+       notes/notes.c         what has a reader to know, whatever the verdict?
+         faults.c              which fault tried less than it was meant to?
+         disks.c               what did a node with a bad disk say of itself?
        not_shown.c           what cannot be asked of a client from the command line?
      scenario.c            what do all runs of a scenario say together?
        pool.c                which figure stands for several runs?
@@ -216,7 +219,11 @@ bool verdict_find_wrong_answers(const struct review *review);
 /* Names a wait that the end of the run cut, and the bound that is not proved for that. NULL if
    there is none. */
 const char *verdict_unended_wait(const struct review *review);
-/* The same of waits that were still growing then. */
+/* The same of a budget that callers were still using up. */
+const char *verdict_open_budget(const struct review *review);
+/* Returns for how long the callers of some address had not been served in time at the end, or 0. */
+nanos verdict_unended_downtime(const struct review *review);
+/* Names waits that were still growing then. */
 const char *verdict_growing_queue(const struct review *review);
 
 /* Names a way in which callers were harmed that no expectation bounds, and the line that is missing
@@ -262,6 +269,11 @@ bool verdict_are_streams_judged(const struct scenario *scenario);
 /* Is there a bound on how long the callers of that disturbance waited who were served in the end,
    or those who were not? */
 bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served);
+
+/* ---- notes/ ---- */
+
+void verdict_note_faults(struct arena *arena, const struct journal *journal,
+                         struct run_result *run);
 
 /* ---- not_shown.c ---- */
 

@@ -1,0 +1,190 @@
+/* Were callers still unserved when the run ended? Any client keeps a bound on `downtime` or a
+   budget of failures, if only the run is short enough.
+
+     requests   · · · ┤ fault ├ x · x · x · x · ┤ end      `failed_requests: at most 9` is not
+   proved
+
+   docs/metrics.md, "When a run may pass". */
+#include "core/verdict/parts.h"
+#include "scenario/rate.h"
+
+/* `downtime` counts those who wait or get a 4xx too, a budget only avoidable failures. */
+enum unserved { UNSERVED_DOWN, UNSERVED_FAILED };
+
+static bool was_unserved(const struct traffic *traffic, const struct request_record *record,
+                         enum unserved how)
+{
+    return how == UNSERVED_FAILED ? record->failed && !record->unavoidable
+                                  : !(record->success || record->cancelled) ||
+                                        record->ended - record->due > traffic->slow;
+}
+
+/* Reads that are served must not hide that no write is. Returns for how long that had been so. */
+static nanos unended_entry(const struct review *review, enum unserved how)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        size_t count = 0;
+        nanos since = 0;
+        for (size_t i = measurement->request_count; i > 0; i--) {
+            const struct request_record *record = &measurement->requests[i - 1];
+            if (record->mix != mix) {
+                continue;
+            }
+            if (!was_unserved(traffic, record, how)) {
+                break;
+            }
+            count++;
+            since = record->due;
+        }
+        if (count >= 5) {
+            return measurement->traffic_end - since;
+        }
+    }
+    return 0;
+}
+
+/* Are some callers still failing at the end, between others who are served? They are unless the
+   good run at the end is over twice as long as any between the failures of the last two seconds.
+   Returns for how long that has gone on at least, or 0. */
+static nanos unended_share(const struct review *review, enum unserved how)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t tail = 0; /* served requests behind the last one that was not */
+    size_t run = 0;
+    size_t longest = 0;
+    size_t pauses = 0;
+    nanos since = NANOS_NEVER;
+
+    for (size_t back = 1; back <= measurement->request_count; back++) {
+        const struct request_record *record =
+            &measurement->requests[measurement->request_count - back];
+        if (back > 2 * (size_t)QUIET_REQUESTS &&
+            record->due < measurement->traffic_end - 2 * QUIET_NS) {
+            break;
+        }
+        if (record->answered_4xx || !was_unserved(traffic, record, how)) {
+            run++;
+            continue;
+        }
+        if (since == NANOS_NEVER) {
+            tail = run;
+        } else if (run > 0) {
+            pauses++;
+            longest = run > longest ? run : longest;
+        }
+        since = record->due;
+        run = 0;
+    }
+    return pauses >= 3 && tail <= 2 * longest ? measurement->traffic_end - since : 0;
+}
+
+/* One or two unserved callers of an address may be the 404 that comes now and then. */
+nanos verdict_unended_downtime(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t addresses = scenario_addresses(traffic);
+
+    for (size_t first = 1; first <= addresses; first++) {
+        size_t count = 0;
+        for (size_t back = first; back <= measurement->request_count; back += addresses, count++) {
+            const struct request_record *record =
+                &measurement->requests[measurement->request_count - back];
+            if (!was_unserved(traffic, record, UNSERVED_DOWN)) {
+                break;
+            }
+        }
+        if (count > 2) {
+            size_t since = measurement->request_count - first - (count - 1) * addresses;
+            return rate_span(traffic, measurement->requests[since].due, count * addresses);
+        }
+    }
+    return nanos_max(unended_entry(review, UNSERVED_DOWN), unended_share(review, UNSERVED_DOWN));
+}
+
+/* Did twice as many fail in the last two seconds as the bound on the ratio allows? */
+static bool ends_far_below(const struct measurement *measurement, const struct expectation *bound)
+{
+    int64_t all = 0;
+    int64_t failed = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        bool is_late = measurement->requests[i].due >= measurement->traffic_end - 2 * QUIET_NS;
+        all += is_late;
+        failed += is_late && measurement->requests[i].failed;
+    }
+    return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
+}
+
+/* Returns when the last fault struck; NANOS_NEVER if none did, or one is still to be undone. */
+static nanos last_onset(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos last = NANOS_NEVER;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (review->scenario->faults[record->fault].hold != NANOS_NEVER &&
+            record->cleared > measurement->traffic_end - QUIET_NS) {
+            return NANOS_NEVER;
+        }
+        last = record->opens ? record->onset : last;
+    }
+    return last;
+}
+
+/* Returns for how long callers had been using this budget up at the end, or 0. A share that goes on
+   failing uses up any count, but not any ratio. Soon after a fault failures are no news, unless a
+   whole entry has not come out of them. */
+static nanos unended_spending(const struct review *review, const struct expectation *bound,
+                              bool has_settled)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t count = measurement->request_count;
+    bool is_upper = verdict_is_upper_bound(bound);
+    bool is_count = bound->metric == METRIC_FAILED_REQUESTS && is_upper;
+    bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !is_upper;
+
+    if (bound->metric == METRIC_CANCELLED && is_upper) {
+        return has_settled && measurement->metrics[METRIC_CANCELLED].value > 0
+                   ? unended_entry(review, UNSERVED_DOWN)
+                   : 0;
+    }
+    if (!is_count && !is_ratio) {
+        return 0;
+    }
+    nanos wait = unended_entry(review, UNSERVED_FAILED);
+    if (!has_settled) {
+        return count > 0 && measurement->requests[count - 1].failed ? wait : 0;
+    }
+    return wait == 0 && (is_count || ends_far_below(measurement, bound))
+               ? unended_share(review, UNSERVED_FAILED)
+               : wait;
+}
+
+const char *verdict_open_budget(const struct review *review)
+{
+    nanos onset = last_onset(review);
+    bool has_settled = onset <= review->measurement->traffic_end - 3 * QUIET_NS;
+
+    if (onset == NANOS_NEVER || review->scenario->known_why != NULL ||
+        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        nanos wait = unended_spending(review, bound, has_settled);
+        if (wait > 0) {
+            return arena_printf(review->arena,
+                                "callers had not been served for %s when the run ended; a longer "
+                                "'duration', or a fault that is over before the end, tells whether "
+                                "'%s' holds; if that may last for good, bound 'successes' too",
+                                verdict_nanos_text(review->arena, wait), bound->name);
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,42 @@
+/* What verify.c and verify_write.c share. */
+#ifndef BASCULE_ENGINE_VERIFY_H
+#define BASCULE_ENGINE_VERIFY_H
+
+#include "engine/parts.h"
+
+/* So many questions at a time. All may go to one node, and fit into a short accept queue. */
+#define LOOKUPS_AT_ONCE 8
+
+/* A write that is looked for after the run. */
+struct verification {
+    uint32_t request; /* REQUEST_NONE: the place is free */
+    uint16_t asked;   /* so often */
+    uint16_t first;   /* the node that was asked first */
+    uint16_t lacking; /* so many nodes said at once that they do not have it */
+    bool unheard;     /* a node gave no answer at all */
+    bool stays;       /* the first node serves callers and made an error: no other may answer */
+    bool waits;       /* to be put once more to the same node */
+    bool is_early;    /* it is asked before the write is made */
+};
+
+struct verify_run {
+    struct verification places[LOOKUPS_AT_ONCE];
+    uint32_t out;             /* so many of them are taken */
+    bool *is_deaf;            /* by node: it gave no answer to the last question */
+    bool keeps_faults;        /* those without an end are still in force */
+    bool was_answered;        /* by what callers depend on */
+    uint32_t pauses;          /* since that was busy */
+    struct world_event *zero; /* the answer for write 0 if it was "0", or NULL */
+    bool echoes;              /* the answer for another write was its number */
+};
+
+/* Takes a place for the write, of which one must be free, and asks the first node. */
+void engine_verify_look_for(struct engine *engine, uint32_t request);
+/* Asks the next node. */
+void engine_verify_ask(struct engine *engine, uint32_t place);
+/* Frees the place, with that as the last word on its write. */
+void engine_verify_conclude(struct engine *engine, uint32_t place, const struct world_event *seen);
+void engine_verify_record(struct engine *engine, uint32_t request, const struct world_event *seen,
+                          bool answered);
+
+#endif

@@ -1,0 +1,196 @@
+/* Is one write there? One node after the other is asked, until one has an answer. Where callers
+   have one address (`direct`), that is asked each time. */
+#include "base/check.h"
+#include "base/text.h"
+#include "engine/verify.h"
+
+#include <stdio.h>
+
+#define LOOKUP_LIMIT    (2 * NANOS_PER_S)
+/* Who has answered none after so many pauses takes no such questions. */
+#define BUSY_PAUSES_MAX 20
+
+static bool is_direct(const struct engine *engine)
+{
+    return engine->scenario->client.profile == PROFILE_DIRECT;
+}
+
+/* Returns whether callers depend on this node alone. What it lacks is lost to them, even if others
+   have it. */
+static bool is_serving(const struct engine *engine, uint16_t node)
+{
+    const struct client_settings *client = &engine->scenario->client;
+
+    return scenario_client_is_seen(client) && !scenario_client_spreads(client) &&
+           node == engine->serving;
+}
+
+/* Returns whom to ask first: the node that serves, if callers depend on one, else another one for
+   each write. Nodes that gave no answer to the last question are passed over. */
+static uint16_t first_node(const struct engine *engine, uint32_t request)
+{
+    size_t nodes = engine->scenario->node_count;
+    size_t node = is_serving(engine, engine->serving) ? engine->serving : request % nodes;
+
+    for (size_t i = 0; i < nodes && engine->verify->is_deaf[node]; i++) {
+        node = (node + 1) % nodes;
+    }
+    return (uint16_t)node;
+}
+
+void engine_verify_ask(struct engine *engine, uint32_t place)
+{
+    struct verification *verification = &engine->verify->places[place];
+    size_t nodes = engine->scenario->node_count;
+    size_t node = (verification->first + (verification->stays ? 0U : verification->asked)) % nodes;
+    const struct world_lookup lookup = {
+        .question = &engine->scenario->verify.question,
+        .limit = engine->ops->now(engine->world) + LOOKUP_LIMIT,
+        .lookup = place,
+        .request = verification->request,
+        .node = is_direct(engine) ? NODE_NONE : (uint16_t)node,
+    };
+
+    verification->asked++;
+    engine->ops->look_up(engine->world, &lookup);
+}
+
+static bool is_success(const struct world_event *seen)
+{
+    return seen->looked_up.status >= 200 && seen->looked_up.status < 300;
+}
+
+static bool is_missing(const struct world_event *seen)
+{
+    return seen->looked_up.status == 404 || seen->looked_up.status == 410;
+}
+
+/* Where any node may have the write, it is gone once each has said so. */
+static bool is_answer(const struct engine *engine, const struct verification *verification,
+                      const struct world_event *seen)
+{
+    return is_success(seen) ||
+           (is_missing(seen) && (is_direct(engine) || is_serving(engine, seen->node) ||
+                                 verification->lacking == engine->scenario->node_count));
+}
+
+/* Does the field hold the very number of the request? */
+static bool is_echo(uint32_t request, const struct world_event *seen)
+{
+    char number[sizeof "4294967295"];
+
+    (void)snprintf(number, sizeof number, "%u", request);
+    return is_success(seen) && text_equal(seen->looked_up.value, number);
+}
+
+/* Many a server makes an error of what it does not find. One that is busy, or takes no such
+   question at all, says nothing of the write. */
+static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
+{
+    uint16_t status = seen->looked_up.status;
+
+    return is_serving(engine, seen->node) && status >= 400 && status != 405 && status != 429 &&
+           status != 503;
+}
+
+void engine_verify_record(struct engine *engine, uint32_t request, const struct world_event *seen,
+                          bool answered)
+{
+    engine_record(engine, (struct event){.at = seen->at,
+                                         .node = answered ? seen->node : NODE_NONE,
+                                         .kind = EVENT_VERIFIED,
+                                         .verified = {
+                                             .request = request,
+                                             .status = answered ? seen->looked_up.status : 0,
+                                             .found = is_success(seen) && seen->looked_up.holds,
+                                         }});
+}
+
+void engine_verify_conclude(struct engine *engine, uint32_t place, const struct world_event *seen)
+{
+    uint32_t request = engine->verify->places[place].request;
+
+    engine->verify->echoes |= request > 1 && is_echo(request, seen);
+    if (request == 0 && !engine->verify->places[place].is_early && is_echo(request, seen)) {
+        engine->verify->zero = ARENA_NEW(engine->arena, struct world_event);
+        *engine->verify->zero = *seen;
+    } else if (!engine->verify->places[place].is_early) {
+        engine_verify_record(engine, request, seen,
+                             is_answer(engine, &engine->verify->places[place], seen));
+    } else if (is_success(seen) && seen->looked_up.holds &&
+               engine->requests[request].state == REQUEST_STATE_TO_COME) {
+        engine_verify_record(engine, (uint32_t)scenario_request_count(engine->scenario), seen,
+                             true);
+    }
+    engine->verify->places[place].request = REQUEST_NONE;
+    engine->verify->out--;
+}
+
+/* All nodes are asked twice if one of them gave no answer at all: its accept queue may have been
+   full. A load balancer is asked as often, since it may choose a dead node again. */
+static bool has_more_to_ask(const struct engine *engine, const struct verification *verification)
+{
+    size_t nodes = engine->scenario->node_count;
+
+    return verification->asked < (verification->unheard || is_direct(engine) ? 2 * nodes : nodes);
+}
+
+/* Who has answered other questions can answer this one, too, and nobody else may in its place. */
+static bool has_to_wait(const struct engine *engine, const struct world_event *seen)
+{
+    uint16_t status = seen->looked_up.status;
+    bool is_busy = status == 429 || status == 503;
+
+    return engine->verify->was_answered
+               ? is_busy || status == 0 || (is_direct(engine) && (status == 502 || status == 504))
+               : engine->verify->keeps_faults ||
+                     (is_busy && engine->verify->pauses < BUSY_PAUSES_MAX);
+}
+
+void engine_verify_hear(struct engine *engine, const struct world_event *seen)
+{
+    uint32_t place = seen->looked_up.lookup;
+
+    CHECK(place < LOOKUPS_AT_ONCE);
+    struct verification *verification = &engine->verify->places[place];
+    if (verification->request == REQUEST_NONE) {
+        return; /* it was given up */
+    }
+    if (!verification->is_early && (is_direct(engine) || is_serving(engine, seen->node))) {
+        bool is_told = is_success(seen) || is_missing(seen);
+        engine->verify->was_answered |= is_told;
+        verification->waits = !is_told && has_to_wait(engine, seen);
+        if (verification->waits) {
+            return;
+        }
+    }
+    if (!is_direct(engine) && !verification->is_early) {
+        engine->verify->is_deaf[seen->node] = seen->looked_up.status == 0;
+        verification->stays |= may_lack_write(engine, seen);
+    }
+    verification->unheard |= seen->looked_up.status == 0;
+    if (is_missing(seen) && verification->asked <= engine->scenario->node_count) {
+        verification->lacking++;
+    }
+    if (!is_answer(engine, verification, seen) && has_more_to_ask(engine, verification)) {
+        engine_verify_ask(engine, place);
+        return;
+    }
+    engine_verify_conclude(engine, place, seen);
+}
+
+void engine_verify_look_for(struct engine *engine, uint32_t request)
+{
+    for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
+        if (engine->verify->places[place].request == REQUEST_NONE) {
+            engine->verify->places[place] = (struct verification){
+                .request = request,
+                .first = first_node(engine, request),
+            };
+            engine->verify->out++;
+            engine_verify_ask(engine, place);
+            return;
+        }
+    }
+    CHECK(false && "a free place");
+}

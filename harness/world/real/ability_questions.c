@@ -1,0 +1,152 @@
+/* What those are asked who are to be asked, how often, and which answers are right. */
+#include "scenario/rate.h"
+#include "world/real/ability_parts.h"
+
+enum { PATIENCE_IN_SLOWS = 20 };
+
+#define NEWCOMER_INTERVAL (500 * NANOS_PER_MS)
+/* A handshake with a far server takes longer than a request over an open connection. */
+#define NEWCOMER_PATIENCE (2 * NANOS_PER_S)
+
+bool ability_is_right_status(const struct right_answer *right, uint16_t status)
+{
+    if (right == NULL || right->status_count == 0) {
+        return status >= 200 && status < 300;
+    }
+    for (size_t i = 0; i < right->status_count; i++) {
+        if (right->statuses[i] == status) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The GET of the mix may be meant for another node, and so may the secrets in its headers. */
+static bool is_only_connected_to(const struct ability_asker *ability, uint16_t node)
+{
+    const struct scenario *scenario = ability->settings.scenario;
+    const struct traffic_request *get = scenario_common_get(scenario);
+
+    return ability_is_front(ability, node) ||
+           (ability->nodes[node].stage == ABILITY_WATCHED &&
+            (get == NULL || scenario->client.profile == PROFILE_DIRECT ||
+             (get->node != NULL && scenario_node_index(scenario, get->node) != node)));
+}
+
+static void ask(struct ability_asker *ability, uint16_t node, struct node_question *question,
+                nanos limit, nanos now)
+{
+    const struct ability_settings *settings = &ability->settings;
+    const struct asked_node *asked = &ability->nodes[node];
+    const char *path =
+        ability->path != NULL ? ability->path : settings->scenario->nodes[node].ready.http;
+    const struct node_question_what what = {
+        .loop = settings->loop,
+        .http = settings->http,
+        .place = &settings->places->own[node],
+        .path = is_only_connected_to(ability, node) ? NULL : path,
+        .judged_by = asked->stage == ABILITY_WATCHED && !asked->is_too_much ? ability->right : NULL,
+        .headers = HEADERS_OF_COMMON_GET,
+        .node = node,
+        .limit = nanos_add(now, limit),
+    };
+    node_question_ask(question, &what, now);
+}
+
+static bool is_right(const struct ability_asker *ability, const struct node_question *question)
+{
+    if (question->outcome != OUTCOME_ANSWER || question->what.path == NULL) {
+        return question->outcome == OUTCOME_ANSWER;
+    }
+    bool is_body_wrong =
+        question->body == BODY_WRONG || (question->is_hollow && !ability->saw_hollow);
+    return ability_is_right_status(ability->right, question->status) &&
+           !(is_body_wrong && ability->nodes[question->what.node].had_right_body);
+}
+
+static void take_answer(struct ability_asker *ability, uint16_t node,
+                        const struct node_question *question)
+{
+    struct asked_node *asked = &ability->nodes[node];
+    const struct world_event told = {
+        .at = question->start,
+        .kind = WORLD_EVENT_ASKED,
+        .node = node,
+        .asked = {.end = question->end,
+                  .status = question->status,
+                  .outcome = question->outcome,
+                  .right = is_right(ability, question)},
+    };
+    asked->had_right_body |=
+        told.asked.right && question->body != BODY_WRONG && !question->is_hollow;
+    asked->is_too_much |= !asked->was_asked && question->outcome != OUTCOME_ANSWER;
+    asked->was_asked = true;
+    if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && told.asked.right)) {
+        asked->stage = ABILITY_UNASKED;
+        ability_let_go(ability, node);
+    }
+    ability->settings.report(ability->settings.context, &told);
+}
+
+static bool is_asked(const struct asked_node *asked)
+{
+    return asked->stage != ABILITY_UNASKED && asked->stage != ABILITY_AWAY;
+}
+
+static bool is_to_ask(const struct asked_node *asked)
+{
+    return is_asked(asked) && !asked->question.is_on && asked->blackholes == 0;
+}
+
+nanos ability_deadline(const struct ability_asker *ability)
+{
+    nanos deadline = NANOS_NEVER;
+    for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->process_count;
+         node++) {
+        const struct asked_node *asked = &ability->nodes[node];
+        deadline = nanos_min(deadline, is_to_ask(asked) ? asked->next
+                                                        : node_question_deadline(&asked->question));
+        deadline = nanos_min(deadline, node_question_deadline(&asked->patient));
+    }
+    return deadline;
+}
+
+static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
+{
+    struct asked_node *asked = &ability->nodes[node];
+    nanos slow = ability->settings.scenario->traffic.slow;
+
+    if (node_question_poll(&asked->patient, now) && is_right(ability, &asked->patient)) {
+        take_answer(ability, node, &asked->patient);
+    }
+    if (node_question_poll(&asked->question, now)) {
+        take_answer(ability, node, &asked->question);
+        if (asked->stage == ABILITY_RETURNING && asked->question.outcome == OUTCOME_TIMEOUT &&
+            !asked->patient.is_on) {
+            ask(ability, node, &asked->patient, PATIENCE_IN_SLOWS * slow, now);
+        }
+    }
+    if (!is_to_ask(asked) || asked->next > now) {
+        return;
+    }
+    if (asked->stage == ABILITY_WATCHED) {
+        nanos spacing = rate_resolution(&ability->settings.scenario->traffic);
+        asked->next = now + nanos_max(NEWCOMER_INTERVAL, spacing);
+        ask(ability, node, &asked->question, nanos_max(NEWCOMER_PATIENCE, slow), now);
+    } else {
+        asked->next = now + ABILITY_INTERVAL;
+        ask(ability, node, &asked->question, slow, now);
+    }
+}
+
+void ability_poll(struct ability_asker *ability, nanos now)
+{
+    bool has_work = false;
+    for (uint16_t node = 0; ability->has_work && node < ability->settings.scenario->process_count;
+         node++) {
+        const struct asked_node *asked = &ability->nodes[node];
+        poll_node(ability, node, now);
+        has_work = has_work || asked->question.is_on || asked->patient.is_on || is_asked(asked);
+    }
+    ability->has_work = has_work;
+}
