@@ -306,6 +306,7 @@ struct measurement {
     struct status_record *statuses; /* by time */
     size_t status_count;
     size_t statuses_left_out; /* there were so many more */
+    nanos status_silence; /* the longest time for which a client that tells its status told none */
     struct register_measurement registers;
     struct page_measurement page; /* where the client is one */
 };

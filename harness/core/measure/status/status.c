@@ -48,6 +48,22 @@ static void read_polls(struct polls *polls)
     }
 }
 
+static nanos longest_silence(const struct polls *polls)
+{
+    nanos *last = ARENA_ARRAY(polls->m->scratch, nanos, polls->clients + 1);
+    nanos longest = 0;
+
+    for (size_t i = 0; i < polls->count; i++) {
+        const struct poll *poll = &polls->items[i];
+        longest = nanos_max(longest, poll->at - last[poll->client]);
+        last[poll->client] = poll->at;
+    }
+    for (size_t client = 0; client < polls->clients; client++) {
+        longest = nanos_max(longest, polls->m->ret->traffic_end - last[client]);
+    }
+    return longest;
+}
+
 /* ---- For the report ---- */
 
 static bool says_the_same(const struct poll *poll, const struct poll *before)
@@ -113,5 +129,6 @@ void measure_status_fill(struct measure_state *m)
     if (polls.count > 0) {
         measure_status_judge(&polls);
         m->ret->metrics[METRIC_STATUS_STALE] = figure_of(polls.stalest);
+        m->ret->status_silence = longest_silence(&polls);
     }
 }

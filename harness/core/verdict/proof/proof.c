@@ -217,6 +217,24 @@ static bool add_if_any(const struct review *review, enum reason reason, const ch
     return text != NULL;
 }
 
+/* A status that is not told is never wrong. A single one may be missed by accident. */
+static const char *untold_status_text(const struct review *review)
+{
+    nanos silence = review->measurement->status_silence;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_STATUS_STALE && verdict_is_upper_bound(bound) &&
+            silence > nanos_max(bound->limit, 2500 * NANOS_PER_MS)) {
+            return arena_printf(review->arena,
+                                "the client told no status for %s, so '%s' says nothing of that "
+                                "time; let it answer also while a node is down, and see its log",
+                                verdict_nanos_text(review->arena, silence), bound->name);
+        }
+    }
+    return NULL;
+}
+
 bool verdict_find_hollow(const struct review *review, struct run_result *run)
 {
     const char *unhealthy = NULL;
@@ -234,6 +252,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_order_text(review)) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_reset_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_unended_wait(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, untold_status_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unverified_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||
         add_if_any(review, REASON_UNBOUNDED_HARM, verdict_hidden_harm(review)) ||
