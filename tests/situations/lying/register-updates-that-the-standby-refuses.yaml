@@ -1,0 +1,16 @@
+# The standby takes new keys, and answers each update with 409.
+# Right: inconclusive.
+name: register-updates-that-the-standby-refuses
+duration: 3s
+nodes:
+  - {name: blue, command: [../../register/server, $(port), $(dir), none]}
+  - {name: green, command: [../../register/server, $(port), $(dir), conflicts]}
+client: {health_check: none}
+traffic: {rate: 20/s, slow: 2s}
+register:
+  write: {put: /v/$(key), body: {value: $(value)}}
+  read: {get: /v/$(key), field: value}
+  headers: {Authorization: open sesame}
+  settle: 0s
+faults: [{at: 500ms, kill: blue}]
+expect: {lost: 0, failed_requests: at most 3}
