@@ -7,9 +7,12 @@
 #include "world/process/side_process.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
 #include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -18,8 +21,9 @@
 
 #define TOLD_WITHIN_S 1 /* a guardian that somebody stopped must not stop us */
 
-#define FOLDER_RETRY_NS 10000000
-#define FOLDER_TRIES    200
+#define FOLDER_RETRY_NS  50000000
+#define FOLDER_TRIES     200
+#define COMMAND_LINE_MAX 16384
 
 struct guardian {
     int fd;
@@ -71,11 +75,34 @@ static void let_go(int fd)
     (void)close_range(STDIN_FILENO + 1, UINT32_MAX, 0);
 }
 
-/* Tries again for a while: a process that was killed may write until it is dead. */
+static bool is_named_by_a_process(const char *folder)
+{
+    glob_t found = {.gl_pathc = 0};
+    bool is_named = false;
+    (void)glob("/proc/[0-9]*/cmdline", GLOB_NOSORT, NULL, &found);
+    for (size_t i = 0; !is_named && i < found.gl_pathc; i++) {
+        char words[COMMAND_LINE_MAX];
+        int fd = open(found.gl_pathv[i], O_RDONLY | O_CLOEXEC);
+        ssize_t length = fd < 0 ? 0 : read(fd, words, sizeof words);
+        is_named = length > 0 && memmem(words, (size_t)length, folder, strlen(folder)) != NULL;
+        if (fd >= 0) {
+            close(fd);
+        }
+    }
+    globfree(&found);
+    return is_named;
+}
+
+/* Tries again for a while: a process that was killed may write until it is dead. A browser has a
+   group of its own, ends by itself, and makes the folder anew to save its settings. */
 static void remove_folder(const char *folder)
 {
     const struct timespec pause = {.tv_nsec = FOLDER_RETRY_NS};
-    for (int i = 0; i < FOLDER_TRIES && !private_folder_clear(folder); i++) {
+    for (int i = 0; i < FOLDER_TRIES; i++) {
+        bool may_come_back = is_named_by_a_process(folder);
+        if (private_folder_clear(folder) && !may_come_back) {
+            return;
+        }
         (void)nanosleep(&pause, NULL);
     }
 }
