@@ -57,12 +57,32 @@ export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.lo
  */
 export async function read(locator) {
     const { content, at } = await locator.evaluateAll((all) => {
-        /** The frame around a toast often has no size of its own. @param {Element} element @returns {boolean} */
+        /** @param {Element} element */
+        const isDrawn = (element) => element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: true });
+        /** @param {Element | Text} node @returns {Element | undefined} */
+        const boxAround = (node) => {
+            const around = node.assignedSlot ?? node.parentElement ?? Reflect.get(node.getRootNode(), 'host');
+            return around && getComputedStyle(around).display === 'contents' ? boxAround(around) : around;
+        };
+        /** @param {Node} node */
+        const isSeenText = (node) => {
+            const range = new Range();
+            range.selectNode(node);
+            const box = node instanceof Text && range.getBoundingClientRect().height > 1 && boxAround(node);
+            return Boolean(box && isDrawn(box));
+        };
+        /** The frame around a toast often has no size of its own, and a web component no box at all.
+         * @param {Element} element @returns {boolean} */
         const isSeen = (element) => {
             const { width, height } = element.getBoundingClientRect();
-            const { overflow, clip } = getComputedStyle(element);
-            return width > 1 && height > 1 ? element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: true })
-                : overflow === 'visible' && clip === 'auto' && Array.from(element.children).some(isSeen);
+            const { overflow, clip, display } = getComputedStyle(element);
+            const list = element instanceof HTMLOptionElement && element.selected && element.closest('select');
+            if (list || (width > 1 && height > 1)) {
+                return list ? isSeen(list) : isDrawn(element);
+            }
+            const inner = [...element.children, ...element.shadowRoot?.children ?? []];
+            return overflow === 'visible' && clip === 'auto' &&
+                (inner.some(isSeen) || (display === 'contents' && [...element.childNodes].some(isSeenText)));
         };
         /** A box that has collapsed hides what is in it, but for what is placed by a box further out.
          * @param {Element} element @returns {boolean} */

@@ -11,7 +11,9 @@ setup_file() {
     export tree=$BUILD/page built=$BATS_FILE_TMPDIR/dist lacks=
     local page=$tree/clients/page
     mkdir -p "$page"
-    tar --exclude=node_modules --exclude=dist -cf - clients/page scenarios/page | tar -C "$tree" -xf -
+    # A file that is written again makes Vite reload the pages of those who run beside us.
+    find clients/page scenarios/page \( -name node_modules -o -name dist \) -prune -o -type f \
+        -exec cp -u --parents -t "$tree" {} +
     if ! command -v chromium >/dev/null || ! command -v npm >/dev/null; then
         lacks="chromium or npm is not installed"
     elif ! unshare -Urnpmf true; then
@@ -234,6 +236,10 @@ YAML
 
 @test "page: a toast is seen although its frame has no size" {
     sly toast kill
+}
+
+@test "page: a web component is seen although it has no box" {
+    sly component kill
 }
 
 @test "page: what lies in a box that has collapsed is not seen" {
