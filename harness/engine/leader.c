@@ -168,7 +168,7 @@ uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
             enum struck struck = how_struck(engine, node);
             claims++;
             free_claims += struck != STRUCK_STILL;
-            found = found == NODE_NONE || struck < how_struck(engine, found) ? node : found;
+            found = found == NODE_NONE || struck <= how_struck(engine, found) ? node : found;
         }
     }
     if (claims > 1 && free_claims != 1) {

@@ -130,7 +130,7 @@ enum {
     ANSWER_OPEN_ENDED = 1 << 2, /* neither a length nor chunks: it ends where its connection ends */
     ANSWER_ENCODED = 1 << 3,    /* compressed: its bytes need not be those of the node */
     ANSWER_LEADS_ON = 1 << 4,   /* a redirect to the node `leads_to` */
-    ANSWER_FLAGS = 5,           /* their number */
+    ANSWER_LEADS_AWAY = 1 << 5, /* a redirect to an address that the scenario does not have */
 };
 
 /* Does the body hold what `right` of its entry asks for? */

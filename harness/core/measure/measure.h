@@ -279,6 +279,7 @@ struct measurement {
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right ... */
     uint16_t unjudged_mix;      /* ... the first of them to this entry */
+    const struct traffic_request *led_away; /* since the fault, out of the scenario; or NULL */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */
@@ -291,11 +292,12 @@ struct measurement {
     bool is_closed_at_end;     /* ... and so it was when traffic ended */
     nanos stream_unnumbered;   /* for so long the events of one had lost their numbers */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
-    bool stream_is_blind;       /* the events of one went on, but their numbers had stopped */
-    bool verify_is_unanswered;  /* of some write no node could tell */
-    bool verify_finds_anything; /* `verify` found even a write that never was */
-    bool overload_before_fault; /* a request could not be sent before the first fault */
-    nanos first_fault;          /* when it was applied; NANOS_NEVER: there was none */
+    bool stream_is_blind;        /* the events of one went on, but their numbers had stopped */
+    bool stream_is_only_greeted; /* again and again one event came of an opening, and no more */
+    bool verify_is_unanswered;   /* of some write no node could tell */
+    bool verify_finds_anything;  /* `verify` found even a write that never was */
+    bool overload_before_fault;  /* a request could not be sent before the first fault */
+    nanos first_fault;           /* when it was applied; NANOS_NEVER: there was none */
     struct timeline_bucket *timeline;
     uint32_t **timeline_by_node; /* [node][bucket]: successes by due time */
     size_t bucket_count;
@@ -305,7 +307,8 @@ struct measurement {
     size_t alert_count;
     struct status_record *statuses; /* by time */
     size_t status_count;
-    size_t statuses_left_out; /* there were so many more */
+    size_t statuses_left_out;  /* there were so many more */
+    nanos status_wrong_at_end; /* for so long a status had been wrong when the traffic ended */
     nanos status_silence; /* the longest time for which a client that tells its status told none */
     struct register_measurement registers;
     struct page_measurement page; /* where the client is one */

@@ -390,11 +390,33 @@ static void find_lag(struct measure_state *m, uint32_t index)
     m->ret->stream_lag_at_end = nanos_max(m->ret->stream_lag_at_end, lag);
 }
 
+/* A server may greet whoever opens a stream, and say nothing more. Each time that the client gives
+   up and comes again, that ends a silence. */
+static bool is_only_greeted(const struct measure_state *m, uint32_t index)
+{
+    const struct caller *caller = &m->callers[index];
+    size_t opening = 0;
+    size_t row = 0;
+
+    for (size_t i = 1; row < REGULAR_EVENTS && i < caller->events.count; i++) {
+        const struct event *last = caller->events.events[i - 1];
+        nanos next = caller->events.events[i]->at;
+        while (opening < caller->opening_count && caller->openings[opening].from <= last->at) {
+            opening++;
+        }
+        bool was_reopened =
+            opening < caller->opening_count && caller->openings[opening].from <= next;
+        row = was_reopened && measure_streams_is_too_long(m, index, next - last->at) ? row + 1 : 0;
+    }
+    return row == REGULAR_EVENTS;
+}
+
 void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
     for (uint32_t i = 0; i < m->caller_count; i++) {
         find_lag(m, i);
+        m->ret->stream_is_only_greeted |= is_only_greeted(m, i);
     }
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];

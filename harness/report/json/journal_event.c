@@ -508,6 +508,10 @@ void journal_event_add(struct text *line, const struct scenario *scenario,
         (event->request_end.answer.flags & ANSWER_LEADS_ON) != 0) {
         add_word(line, "leads_to", scenario->nodes[event->request_end.answer.leads_to].name);
     }
+    if (event->kind == EVENT_REQUEST_END &&
+        (event->request_end.answer.flags & ANSWER_LEADS_AWAY) != 0) {
+        add_bool(line, "leads_away", true);
+    }
     text_add_bytes(line, "}\n", 2);
 }
 

@@ -102,9 +102,8 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
         return;
     }
     if (names_host(line->location)) {
-        node = http_client_targets_find(&client->targets, line->location);
-    }
-    if (node != NODE_NONE) {
+        http_client_targets_follow(&client->targets, line->location, facts);
+    } else if (node != NODE_NONE) {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
     }

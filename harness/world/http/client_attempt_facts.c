@@ -41,12 +41,13 @@ static bool is_open_ended(const struct http_client_attempt *attempt)
 }
 
 /* libcurl makes one address of a relative one and the request's. */
-static uint16_t node_ahead(const struct http_client_attempt *attempt)
+static void add_location(const struct http_client_attempt *attempt, struct answer_facts *facts)
 {
     const char *address = NULL;
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_REDIRECT_URL, &address) == CURLE_OK);
-    return address == NULL ? NODE_NONE
-                           : http_client_targets_find(attempt->ground->targets, address);
+    if (address != NULL) {
+        http_client_targets_follow(attempt->ground->targets, address, facts);
+    }
 }
 
 struct answer_facts http_client_attempt_facts(struct http_client_attempt *attempt, uint16_t status)
@@ -54,7 +55,6 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
     struct answer_body *body = &attempt->answer;
     const char *content_type = NULL;
     uint8_t flags = ANSWER_TOLD;
-    uint16_t ahead = status >= 300 && status < 400 ? node_ahead(attempt) : NODE_NONE;
     enum body_judgement judgement = answer_body_judge(body);
 
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_CONTENT_TYPE, &content_type) == CURLE_OK);
@@ -69,11 +69,14 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
     if (attempt->message->is_head || status == 304) {
         judgement = BODY_UNJUDGED; /* it speaks of a body that nobody sees */
     }
-    return (struct answer_facts){
+    struct answer_facts facts = {
         .media_type = http_client_media_type(&attempt->ground->media_types, content_type),
         .length = body->length < UINT32_MAX ? (uint32_t)body->length : UINT32_MAX,
-        .leads_to = ahead == NODE_NONE ? 0 : ahead,
-        .flags = (uint8_t)(flags | (ahead == NODE_NONE ? 0 : ANSWER_LEADS_ON)),
+        .flags = flags,
         .body = (uint8_t)judgement,
     };
+    if (status >= 300 && status < 400) {
+        add_location(attempt, &facts);
+    }
+    return facts;
 }

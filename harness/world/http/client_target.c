@@ -89,32 +89,56 @@ static bool is_at(const struct node_place *place, const char *host, unsigned lon
     return is_named || (address == address_of(host) && place->port == port);
 }
 
-static uint16_t find(const struct http_client_targets *targets, const char *host,
-                     unsigned long port)
+/* A server may well advertise a name or an address of its own that the scenario does not have, such
+   as 0.0.0.0. Its port tells then, unless that is one which any site has. */
+static uint16_t find_by_port(const struct http_client_targets *targets, unsigned long port)
 {
-    for (uint16_t node = 0; node < targets->node_count; node++) {
-        if (is_at(http_client_targets_seen(targets, node)->place, host, port) ||
-            is_at(http_client_targets_own(targets, node)->place, host, port)) {
-            return node;
+    uint16_t found = NODE_NONE;
+    size_t count = 0;
+    for (uint16_t node = 0; port >= IPPORT_RESERVED && node < targets->process_count; node++) {
+        if (http_client_targets_seen(targets, node)->place->port == port ||
+            http_client_targets_own(targets, node)->place->port == port) {
+            found = node;
+            count++;
         }
     }
-    return NODE_NONE;
+    return count == 1 ? found : NODE_NONE;
 }
 
-uint16_t http_client_targets_find(const struct http_client_targets *targets, const char *url)
+static void follow(const struct http_client_targets *targets, const char *host, unsigned long port,
+                   struct answer_facts *facts)
+{
+    const struct node_place *direct = http_client_targets_seen(targets, NODE_NONE)->place;
+    uint16_t node = 0;
+    while (node < targets->process_count &&
+           !is_at(http_client_targets_seen(targets, node)->place, host, port) &&
+           !is_at(http_client_targets_own(targets, node)->place, host, port)) {
+        node++;
+    }
+    node = node < targets->process_count ? node : find_by_port(targets, port);
+    if (node < targets->node_count) {
+        facts->leads_to = node;
+        facts->flags |= ANSWER_LEADS_ON;
+    } else if (node == NODE_NONE && (direct->authority == NULL || !is_at(direct, host, port))) {
+        facts->flags |= ANSWER_LEADS_AWAY;
+    }
+}
+
+void http_client_targets_follow(const struct http_client_targets *targets, const char *url,
+                                struct answer_facts *facts)
 {
     CURLU *parts = curl_url();
     char *host = NULL;
     char *port = NULL;
-    uint16_t node = NODE_NONE;
     CHECK_MEMORY(parts != NULL);
-    if (curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
+    /* "//host/path" takes its scheme from the request. */
+    CHECK_MEMORY(curl_url_set(parts, CURLUPART_URL, "http://localhost/", 0) == CURLUE_OK);
+    if (strstr(url, "//") != NULL && curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT) == CURLUE_OK) {
-        node = find(targets, host, strtoul(port, NULL, 10));
+        follow(targets, host, strtoul(port, NULL, 10), facts);
     }
     curl_free(host);
     curl_free(port);
     curl_url_cleanup(parts);
-    return node;
 }

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/error.h"
+#include "core/journal/journal.h"
 #include "scenario/scenario.h"
 #include "world/network/node_places.h"
 
@@ -32,9 +33,9 @@ int http_client_targets_init(struct http_client_targets *targets, const struct s
 /* The node as clients see it. NODE_NONE: client.direct. */
 const struct http_client_target *http_client_targets_seen(const struct http_client_targets *targets,
                                                           uint16_t node);
-/* Returns the node that an address leads to, by the name or the number of its host, or
-   NODE_NONE. */
-uint16_t http_client_targets_find(const struct http_client_targets *targets, const char *url);
+/* Adds to the facts of a redirect where that address leads: to a node, or out of the scenario. */
+void http_client_targets_follow(const struct http_client_targets *targets, const char *url,
+                                struct answer_facts *facts);
 /* Where the process listens. NODE_NONE: client.direct. */
 const struct http_client_target *http_client_targets_own(const struct http_client_targets *targets,
                                                          uint16_t node);

@@ -149,6 +149,7 @@ TEST(redirects)
         {"/login", 307, 0},
         {"/login?next=http://127.0.0.1:8081/", 307, 0},
         {"//example.org/", 307, -1},
+        {"//127.0.0.1:8081/x", 307, 1},
         {"http://127.0.0.1:9999/x", 307, -1},
         {"https://example.org/", 307, -1},
         {"http://127.0.0.1:8081/x", 200, -1},
@@ -156,7 +157,8 @@ TEST(redirects)
     for (size_t i = 0; i < sizeof redirects / sizeof redirects[0]; i++) {
         const char *member = arena_printf(&arena, ",\"location\":\"%s\"", redirects[i].location);
         struct answer_facts facts = told(PLAIN, redirects[i].status, member);
-        assert_int_equal(facts.flags, redirects[i].to < 0 ? 0 : ANSWER_LEADS_ON);
+        int otherwise = redirects[i].status == 200 ? 0 : ANSWER_LEADS_AWAY;
+        assert_int_equal(facts.flags, redirects[i].to < 0 ? otherwise : ANSWER_LEADS_ON);
         assert_int_equal(facts.leads_to, redirects[i].to < 0 ? 0 : redirects[i].to);
     }
 }

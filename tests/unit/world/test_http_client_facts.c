@@ -195,8 +195,8 @@ TEST(leads_to_a_node)
     assert_int_equal(redirected(fixture, "/login"), 0);
     assert_int_equal(redirected(fixture, "../b"), 0);
     assert_int_equal(redirected_to(fixture, "127.0.0.1", 1), NODE_NONE);
-    assert_int_equal(redirected_to(fixture, "127.0.0.9", second), NODE_NONE);
-    assert_int_equal(redirected_to(fixture, "example.org", second), NODE_NONE);
+    assert_int_equal(redirected_to(fixture, "0.0.0.0", second), 1);
+    assert_int_equal(redirected_to(fixture, "its-own-name", second), 1);
     assert_int_equal(redirected(fixture, "http://127.0.0.1/"), NODE_NONE);
     assert_int_equal(redirected(fixture, "http://:::/"), NODE_NONE);
     assert_int_equal(redirected(fixture, ""), NODE_NONE);

@@ -21,7 +21,9 @@ static struct node_place own[PROCESSES] = {
     [SERVICE] = {.authority = "127.0.0.1:8090", .address = INADDR_LOOPBACK, .port = 8090},
 };
 
-TEST(find)
+enum { AWAY = PROCESSES };
+
+TEST(where_a_redirect_leads)
 {
     static const struct {
         const char *url;
@@ -34,12 +36,11 @@ TEST(find)
         {"http://DB.example:5000/a?b", OUTSIDE},
         {"http://10.0.0.7:5000/", OUTSIDE},
         {"http://127.0.0.1:40001/", OUTSIDE},
-        {"http://db.example:5001/", NODE_NONE},
-        {"http://db.example/", NODE_NONE},
-        {"http://db.exampl:5000/", NODE_NONE},
-        {"http://10.0.0.7:8080/", NODE_NONE},
+        {"http://db.example:5001/", AWAY},
+        {"http://db.example/", AWAY},
+        {"http://its-own-name:5000/", OUTSIDE},
+        {"http://0.0.0.0:8080/", HIDDEN},
         {"http://127.0.0.1:8090/", NODE_NONE}, /* A service is no node. */
-        {"http://0.0.0.0:8080/", NODE_NONE},
         {"/a", NODE_NONE},
         {"", NODE_NONE},
     };
@@ -51,7 +52,9 @@ TEST(find)
     struct error error = {0};
     assert_int_equal(http_client_targets_init(&targets, &scenario, &places, &arena, &error), 0);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        assert_int_equal(http_client_targets_find(&targets, cases[i].url), cases[i].node);
+        struct answer_facts facts = {.leads_to = NODE_NONE};
+        http_client_targets_follow(&targets, cases[i].url, &facts);
+        assert_int_equal(facts.flags == ANSWER_LEADS_AWAY ? AWAY : facts.leads_to, cases[i].node);
     }
     arena_done(&arena);
 }

@@ -152,6 +152,33 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
     }
 }
 
+/* Nobody sees what callers find at an address that the scenario does not have. That is no news
+   where all were sent there before the fault, or nearly as many in a row. */
+static bool has_begun_to_lead_away(const struct measure_state *m, uint16_t mix)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    size_t row = 0;
+    size_t longest_before = 0;
+    bool were_some_kept = false;
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        uint32_t request = end->request_end.request;
+        if (request >= m->request_ids || m->replies[request].mix != mix ||
+            !measure_answers_served(m, end)) {
+            continue;
+        }
+        row = (end->request_end.answer.flags & ANSWER_LEADS_AWAY) != 0 ? row + 1 : 0;
+        if (end->at < m->ret->first_fault) {
+            longest_before = row > longest_before ? row : longest_before;
+            were_some_kept |= row == 0;
+        } else if (were_some_kept && row >= QUIET_REQUESTS + 3 * longest_before) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void measure_answers_judge_redirects(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
@@ -166,5 +193,8 @@ void measure_answers_judge_redirects(struct measure_state *m)
             answers = collect_answers(m, &count);
         }
         judge_entry(m, answers, count, (uint16_t)mix);
+        if (has_begun_to_lead_away(m, (uint16_t)mix)) {
+            m->ret->led_away = &traffic->requests[mix];
+        }
     }
 }

@@ -23,6 +23,10 @@ struct watch {
 static void note_stale(struct polls *polls, nanos from, nanos to)
 {
     polls->stalest = nanos_max(polls->stalest, nanos_min(to, polls->m->ret->traffic_end) - from);
+    if (to >= polls->m->ret->traffic_end) {
+        nanos *cut = &polls->m->ret->status_wrong_at_end;
+        *cut = nanos_max(*cut, polls->m->ret->traffic_end - from);
+    }
 }
 
 /* ---- What is said of a node ---- */

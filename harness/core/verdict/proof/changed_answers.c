@@ -146,6 +146,15 @@ bool verdict_find_wrong_answers(const struct review *review)
                 : "they tell no length or are too short, and connections were cut meanwhile");
         return true;
     }
+    if (measurement->led_away != NULL) {
+        VERDICT_ADD_REASON(
+            review, REASON_NOT_MEASURED,
+            "since the first fault callers of '%s %s' are redirected to an address that is no "
+            "node's or service's, and nobody knows whether it answers; let the servers name the "
+            "address that the scenario has, or list that one as an 'external' service",
+            http_method_word(measurement->led_away->method), measurement->led_away->path);
+        return true;
+    }
     for (size_t i = 0; i < measurement->answer_change_count; i++) {
         const struct answer_change *change = &measurement->answer_changes[i];
         if (!is_allowed(review, change)) {

@@ -93,6 +93,10 @@ static const char *unended_text(const struct review *review, const struct expect
                is_kept(expectation, measurement->metrics[METRIC_STREAM_GAP])) {
         what = "a stream had been silent";
         wait = measurement->silent_at_end;
+    } else if (expectation->metric == METRIC_STATUS_STALE &&
+               is_kept(expectation, measurement->metrics[METRIC_STATUS_STALE])) {
+        what = "a client's status had been wrong";
+        wait = measurement->status_wrong_at_end;
     } else if (expectation->metric == METRIC_STALENESS && measurement->registers.is_age_cut &&
                is_kept(expectation, measurement->metrics[METRIC_STALENESS])) {
         what = "callers had seen a copy stay behind";

@@ -277,6 +277,10 @@ static const char *lag_text(const struct review *review)
         return "the events of a stream had numbers, and then for long they had none; see "
                "whether the node sends errors or signs of life in their place";
     }
+    if (measurement->stream_is_only_greeted) {
+        return "a stream was opened again and again, and fell silent each time after one event; "
+               "see whether the node sends nothing but a greeting";
+    }
     if (measurement->stream_lag <= VERDICT_PATIENCE_NS &&
         measurement->stream_lag_at_end <= 2 * NANOS_PER_S) {
         return NULL;
