@@ -180,8 +180,13 @@ bool private_folder_holds(const char *folder, const char *path)
 {
     char outer[PATH_MAX];
     char inner[PATH_MAX];
-    return realpath(folder, outer) != NULL && realpath(path, inner) != NULL &&
-           text_has_prefix(inner, outer) && strchr("/", inner[strlen(outer)]) != NULL;
+    if (realpath(path, inner) == NULL) {
+        /* The link of a descriptor still tells where a file without a name lies. */
+        ssize_t length = readlink(path, inner, sizeof inner - 1);
+        inner[length > 0 ? length : 0] = '\0';
+    }
+    return realpath(folder, outer) != NULL && text_has_prefix(inner, outer) &&
+           strchr("/", inner[strlen(outer)]) != NULL;
 }
 
 static bool leads_elsewhere(const char *folder, const FTSENT *entry)

@@ -43,6 +43,9 @@ TEST(only_what_lengthens_a_file_of_the_folder_or_fills_a_hole_needs_room)
     assert_true(needs_room(folder, SYS_pwrite64, fd, 50, 1 << 23));
     assert_int_equal(fcntl(fd, F_SETFL, O_APPEND), 0);
     assert_true(needs_room(folder, SYS_writev, fd, 1, 0));
+    assert_int_equal(unlink(path), 0); /* as with O_TMPFILE */
+    assert_true(needs_room(folder, SYS_writev, fd, 1, 0));
+    assert_false(needs_room("/usr", SYS_writev, fd, 1, 0));
     close(fd);
     assert_true(private_folder_clear(folder));
 }
