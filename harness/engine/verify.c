@@ -161,6 +161,18 @@ void engine_verify_begin(struct engine *engine)
     }
 }
 
+/* A node that drops the questions for what it lacks is not deaf, and will have the last write. */
+static void try_last_write(struct engine *engine, uint64_t count, nanos limit)
+{
+    while (count > 0 && !is_acknowledged_write(engine, (uint32_t)(count - 1))) {
+        count--;
+    }
+    if (count > 0) {
+        engine_verify_try(engine, (uint32_t)(count - 1));
+        (void)wait_for(engine, 1, limit);
+    }
+}
+
 void engine_verify(struct engine *engine)
 {
     uint64_t count = scenario_request_count(engine->scenario);
@@ -183,6 +195,7 @@ void engine_verify(struct engine *engine)
     }
     nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
     bool has_writes = false;
+    try_last_write(engine, count, limit);
     for (uint64_t request = 0; request <= count; request++) {
         /* The last question is about a write that never was. If it is found too, the answers mean
            nothing. */

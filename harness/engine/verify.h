@@ -17,6 +17,7 @@ struct verification {
     bool stays;       /* the first node serves callers and made an error: no other may answer */
     bool waits;       /* to be put once more to the same node */
     bool is_early;    /* it is asked before the write is made */
+    bool is_trial;    /* only whether it is answered counts */
 };
 
 struct verify_run {
@@ -32,6 +33,8 @@ struct verify_run {
 
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);
+/* The same, but only to learn whether the node that callers depend on answers such questions. */
+void engine_verify_try(struct engine *engine, uint32_t request);
 /* Asks the next node. */
 void engine_verify_ask(struct engine *engine, uint32_t place);
 /* Frees the place, with that as the last word on its write. */

@@ -83,14 +83,15 @@ static bool is_echo(uint32_t request, const struct world_event *seen)
     return is_success(seen) && text_equal(seen->looked_up.value, number);
 }
 
-/* Many a server makes an error of what it does not find. One that is busy, or takes no such
-   question at all, says nothing of the write. */
+/* Many a server makes an error of what it does not find, or sends people back to the list. One that
+   is busy, names another node for it, or takes no such question at all, says nothing of the write.
+ */
 static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
 {
     uint16_t status = seen->looked_up.status;
 
-    return is_serving(engine, seen->node) && status >= 400 && status != 405 && status != 429 &&
-           status != 503;
+    return is_serving(engine, seen->node) && status >= 300 && status != 307 && status != 308 &&
+           status != 405 && status != 429 && status != 503;
 }
 
 void engine_verify_record(struct engine *engine, uint32_t request, const struct world_event *seen,
@@ -156,6 +157,12 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     if (verification->request == REQUEST_NONE) {
         return; /* it was given up */
     }
+    if (verification->is_trial) {
+        engine->verify->was_answered = is_success(seen) || is_missing(seen);
+        verification->request = REQUEST_NONE;
+        engine->verify->out--;
+        return;
+    }
     if (!verification->is_early && (is_direct(engine) || is_serving(engine, seen->node))) {
         bool is_told = is_success(seen) || is_missing(seen);
         engine->verify->was_answered |= is_told;
@@ -179,18 +186,28 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     engine_verify_conclude(engine, place, seen);
 }
 
+static void begin(struct engine *engine, struct verification verification)
+{
+    uint32_t place = 0;
+
+    CHECK(engine->verify->out < LOOKUPS_AT_ONCE);
+    while (engine->verify->places[place].request != REQUEST_NONE) {
+        place++;
+    }
+    engine->verify->places[place] = verification;
+    engine->verify->out++;
+    engine_verify_ask(engine, place);
+}
+
 void engine_verify_look_for(struct engine *engine, uint32_t request)
 {
-    for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
-        if (engine->verify->places[place].request == REQUEST_NONE) {
-            engine->verify->places[place] = (struct verification){
-                .request = request,
-                .first = first_node(engine, request),
-            };
-            engine->verify->out++;
-            engine_verify_ask(engine, place);
-            return;
-        }
+    begin(engine, (struct verification){.request = request, .first = first_node(engine, request)});
+}
+
+void engine_verify_try(struct engine *engine, uint32_t request)
+{
+    if (is_serving(engine, engine->serving) && engine->serving != NODE_NONE) {
+        begin(engine, (struct verification){
+                          .request = request, .first = engine->serving, .is_trial = true});
     }
-    CHECK(false && "a free place");
 }

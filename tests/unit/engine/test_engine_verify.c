@@ -17,6 +17,7 @@ struct toy {
     uint32_t reads;
     bool lacks[3];            /* These nodes say 404 to readers. */
     bool stutters;            /* No node answers the first question about a write. */
+    uint32_t drops_below;     /* The first node gives no answer about earlier writes. */
     bool holds_zero;          /* What readers find is 0. */
     bool asked[REQUESTS_MAX]; /* These writes were asked about before. */
     uint32_t out, out_most;   /* So many reads are under way, now and at most. */
@@ -85,7 +86,8 @@ static void toy_release(struct world *world)
 
 static void toy_look_up(struct world *world, const struct world_lookup *lookup)
 {
-    bool deaf = toy.is_deaf[lookup->node] || (toy.stutters && !toy.asked[lookup->request]);
+    bool deaf = toy.is_deaf[lookup->node] || (toy.stutters && !toy.asked[lookup->request]) ||
+                (lookup->node == 0 && lookup->request < toy.drops_below);
     bool found = !deaf && toy.holds[lookup->request];
     (void)world;
     toy.asked[lookup->request] = true;
@@ -181,7 +183,7 @@ TEST(all_writes_are_there)
 {
     assert_int_equal(run(), 0);
     assert_int_equal(count_verified(true, true), 100);
-    assert_int_equal(toy.reads, 101);
+    assert_int_equal(toy.reads, 102); /* with the trial, and the write that never was */
     /* Only a few reads run at once, as a listener's queue may be short. */
     assert_in_range(toy.out_most, 2, 8);
     assert_int_equal(toy.released, 1);
@@ -266,7 +268,14 @@ TEST(a_node_known_as_deaf_is_not_asked_first)
     toy.is_deaf[0] = true;
     run();
     assert_int_equal(count_verified(true, true), 100);
-    assert_in_range(toy.reads, 102, 109);
+    assert_in_range(toy.reads, 103, 110);
+}
+
+TEST(nobody_vouches_for_a_serving_node_that_drops_the_questions_for_what_it_lacks)
+{
+    toy.drops_below = 40;
+    run();
+    assert_int_equal(lost().state, FIGURE_ABSENT);
 }
 
 TEST(without_any_answer_nobody_knows)
