@@ -6,7 +6,7 @@ import { now, oneLine, tell, within } from './tell.mjs';
 
 const VIEWPORT = { width: 1024, height: 640 };
 const NOTES_A_SECOND = 50; // a page in a loop would fill the journal
-const STORES = 'cookies,local_storage,indexeddb,cache_storage';
+const STORES = 'cookies,local_storage,indexeddb,cache_storage,file_systems';
 
 /** Runs in each document. The mark is gone when the driver has cleared the storage.
  * @param {{ origin: string, entries: string[][] }} preset */
