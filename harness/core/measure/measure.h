@@ -111,12 +111,12 @@ struct fault_record {
     bool was_met;      /* a caller's request or stream was on a target while it held */
     bool was_idle;     /* no target was serving at the onset, though callers may have missed one */
     bool is_bystander; /* it struck where nobody was, and is not what callers suffered from */
-    bool was_shunned;  /* no caller came to the new version; some did not follow the name; a page
-                          wrote nothing to the disk */
-    bool has_hurt;     /* a request failed or was slow at a target; only of joined faults */
-    bool has_failback; /* a target of its own is in the `failback` of its disturbance */
-    const char *twin;  /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *failure;                      /* why it failed; NULL: it did not */
+    bool was_shunned; /* no caller came to the new version; some did not follow the name or order; a
+                         page wrote nothing to the disk */
+    bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
+    bool has_failback;   /* a target of its own is in the `failback` of its disturbance */
+    const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
+    const char *failure; /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */
     const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */
@@ -292,6 +292,8 @@ struct measurement {
     bool is_closed_at_end;     /* ... and so it was when traffic ended */
     nanos stream_unnumbered;   /* for so long the events of one had lost their numbers */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
+    uint64_t sourceless_events;                     /* that no log of a stub explains ... */
+    nanos first_sourceless_event;                   /* ... from then on */
     bool stream_is_blind;        /* the events of one went on, but their numbers had stopped */
     bool stream_is_only_greeted; /* again and again one event came of an opening, and no more */
     bool verify_is_unanswered;   /* of some write no node could tell */

@@ -12,6 +12,7 @@
        answers/damage.c     did callers take for good what a fault had changed?
      streams.c            when was a stream silent for too long?
      stream_numbers.c     were its events lost, or told twice?
+     stream_sources.c     can they have come from a node?
      dark.c               when could no node have answered, whatever a client did?
      totals.c             how many, how often and how fast, over the whole run?
      answers/compare.c    are answers of another kind than before the first fault?
@@ -342,6 +343,8 @@ void measure_streams_fill(struct measure_state *m);
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
 /* stream_numbers.c */
 void measure_stream_numbers_fill(struct measure_state *m);
+/* stream_sources.c */
+void measure_stream_sources_fill(struct measure_state *m);
 /* How many events reached callers in [from, to)? */
 size_t measure_streams_events(const struct measure_state *m, nanos from, nanos to);
 

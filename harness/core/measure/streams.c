@@ -414,6 +414,9 @@ static bool is_only_greeted(const struct measure_state *m, uint32_t index)
 void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
+    if (scenario_client_is_external(&m->scenario->client)) {
+        measure_stream_sources_fill(m);
+    }
     for (uint32_t i = 0; i < m->caller_count; i++) {
         find_lag(m, i);
         m->ret->stream_is_only_greeted |= is_only_greeted(m, i);

@@ -188,7 +188,7 @@ const char *verdict_backlog_text(const struct review *review, nanos at);
 void verdict_doubt_checks(const struct review *review, const struct journal *journal);
 void verdict_doubt_faults(const struct review *review);
 /* Returns true if the client began to make answers up after the first fault. */
-bool verdict_doubt_answers(const struct review *review, const struct journal *journal);
+bool verdict_doubt_answers(const struct review *review);
 
 /* ---- proof/ ---- */
 

@@ -88,15 +88,15 @@ def stale_of_node(run: Run, truth: Truth, client: int, node: int,
 # ---- The active node ---------------------------------------------------------------------------
 
 
-def is_idle(node: str, successes: list[tuple[int, str]], at: int) -> bool:
+def is_idle(node: str, successes: list[tuple[int, list[str]]], at: int) -> bool:
     """Others served in the second before and the second after, and that node did not."""
     before = [served for time, served in successes if at - S < time <= at]
     after = [served for time, served in successes if at < time <= at + S]
-    return bool(before) and bool(after) and node not in before + after
+    return bool(before) and bool(after) and not any(node in served for served in before + after)
 
 
 def stale_of_active(run: Run, told: list[tuple[int, str | None]],
-                    successes: list[tuple[int, str]]) -> Iterable[int]:
+                    successes: list[tuple[int, list[str]]]) -> Iterable[int]:
     """told: (time, node or None) of each poll."""
     since = None
     for at, node in told:
@@ -116,7 +116,11 @@ def stale(run: Run, truth: Truth, requests: list[Request]) -> int | None:
     successes, of_node, of_active = defaultdict(list), defaultdict(list), defaultdict(list)
     for request in sorted(requests, key=lambda request: request.ended):
         if request.success and request.node != NOBODY:
-            successes[request.client].append((request.ended, run.nodes[request.node]))
+            successes[request.client].append((request.ended, [run.nodes[request.node]]))
+        elif request.success and not run.tells_servers:
+            able = [name for node, name in enumerate(run.nodes)
+                    if truth.stretch(node, request.ended)[2] != "unable"]
+            successes[request.client].append((request.ended, able))
     for at, client, told in answers:
         of_active[client].append((at, active(told)))
         for event in told:

@@ -108,28 +108,17 @@ TEST(statuses_that_prove_nothing)
 
 TEST(client_that_invents_events)
 {
-    static struct traffic_stream streams[] = {{.count = 3}};
-
     for (int i = 0; i < 3; i++) {
         fixture_init();
         invent(0, 0);
-        fixture.scenario.traffic.streams = streams;
-        fixture.scenario.traffic.stream_count = 1;
-        for (uint32_t k = 0; k < 4; k++) {
-            fixture_event((struct event){.at = (i == 1 ? 4 : 1) * S,
-                                         .kind = EVENT_STREAM_EVENT,
-                                         .stream = {.stream = k / 2, .number = k}});
-        }
-        if (i == 2) { /* a node knows of a stream */
-            fixture_event(
-                (struct event){.kind = EVENT_EXECUTED, .executed = {.request = REQUEST_NONE}});
-        }
+        fixture.run.measurement.sourceless_events = i == 2 ? 0 : 4;
+        fixture.run.measurement.first_sourceless_event = (i == 1 ? 4 : 1) * S;
         enum verdict verdict = fixture_judge();
         const char *text = fixture_reason(&fixture.run.reasons, "client_protocol");
         assert_int_equal(verdict, i == 0   ? VERDICT_INCONCLUSIVE
                                   : i == 1 ? VERDICT_FAIL
                                            : VERDICT_PASS);
-        assert_true(i == 2 ? text == NULL : strstr(text, "events of 2 streams") != NULL);
+        assert_true(i == 2 ? text == NULL : strstr(text, "4 events of streams") != NULL);
     }
 }
 

@@ -1,5 +1,7 @@
-/* An upgrade and the move of a name put something new before callers. Did they come? */
+/* An upgrade, an order and the move of a name put something new before callers. Did they come? */
 #include "core/measure/presence/presence.h"
+
+enum { STAYED_REQUESTS = 3 };
 
 static bool has_arrival(const struct event_list *arrivals, uint16_t node, nanos from, nanos to)
 {
@@ -143,6 +145,34 @@ static bool is_move_shunned(const struct measure_state *m, const struct fault_re
             has_somebody_stayed(m, host, fault->parameters.to, move->cleared));
 }
 
+/* The pool for writes, say, may not hear of an order. */
+static bool is_order_shunned(const struct measure_state *m, const struct fault_record *order)
+{
+    const struct fault *fault = &m->scenario->faults[order->fault];
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    size_t entries = m->scenario->traffic.request_count;
+    size_t *elsewhere = ARENA_ARRAY(m->scratch, size_t, entries + 1);
+    bool *has_come = ARENA_ARRAY(m->scratch, bool, entries + 1);
+
+    if (fault->node_count == 0 || !measure_presence_find_watched(m)[fault->nodes[0]]) {
+        return false;
+    }
+    for (size_t i = 0; i < arrivals.count; i++) {
+        const struct event *event = arrivals.events[i];
+        uint16_t mix = m->replies[measure_arrived_request(event)].mix;
+        if (event->at >= order->applied) {
+            has_come[mix] |= event->node == fault->nodes[0];
+            elsewhere[mix] += event->at - QUIET_NS >= order->applied;
+        }
+    }
+    for (size_t mix = 0; mix < entries; mix++) {
+        if (!has_come[mix] && elsewhere[mix] >= STAYED_REQUESTS) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void measure_presence_find_shunned(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
@@ -152,6 +182,9 @@ void measure_presence_find_shunned(struct measure_state *m)
             record->was_shunned = is_version_shunned(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             record->was_shunned = is_move_shunned(m, record);
+        } else if (fault->kind == FAULT_SWITCH_TO && i + 1 == m->ret->fault_count &&
+                   record->refusal == NULL && scenario_client_is_external(&m->scenario->client)) {
+            record->was_shunned = is_order_shunned(m, record);
         }
     }
 }

@@ -186,15 +186,17 @@ static uint16_t server_of(const struct measure_state *m, const struct event *end
     return is_measured ? m->ret->requests[m->record_of[request]].node : NODE_NONE;
 }
 
-/* The client of a request that a node served. */
+/* The client of a request that was served. */
 static size_t served_client(const struct measure_state *m, const struct event *end)
 {
-    bool is_served = server_of(m, end) != NODE_NONE && measure_answers_served(m, end);
+    bool is_served = (server_of(m, end) != NODE_NONE || !measure_arrivals_servers_known(m)) &&
+                     measure_answers_served(m, end);
 
     return is_served ? end->request_end.client : SIZE_MAX;
 }
 
-/* Was the client served between `from` and `to`, but never by that node? */
+/* Was the client served between `from` and `to`, but never by that node? Where nobody knows who
+   served, it may have been any that was able to. */
 static bool only_others(const struct measure_state *m, const struct event_list *served,
                         uint16_t node, nanos from, nanos to)
 {
@@ -202,7 +204,10 @@ static bool only_others(const struct measure_state *m, const struct event_list *
     size_t end = measure_events_before(served, (struct moment){to, UINT32_MAX});
 
     for (size_t i = first; i < end; i++) {
-        if (server_of(m, served->events[i]) == node) {
+        uint16_t server = server_of(m, served->events[i]);
+        size_t segment = measure_ability_index(m, node, served->events[i]->at);
+        if (server == node ||
+            (server == NODE_NONE && m->ret->nodes[node].states[segment].state != ABILITY_UNABLE)) {
             return false;
         }
     }

@@ -109,7 +109,7 @@ struct breakage verdict_find_doubts(const struct review *review, const struct jo
     verdict_doubt_checks(review, journal);
     bool client_gone = reason_list_has(review->reasons, REASON_CLIENT_DIED) ||
                        reason_list_has(review->reasons, REASON_CLIENT_PROTOCOL);
-    breakage.client |= verdict_doubt_answers(review, journal);
+    breakage.client |= verdict_doubt_answers(review);
     /* If the client died, it is plain why it did too little before. */
     if (!client_gone) {
         find_no_traffic(review);

@@ -47,36 +47,21 @@ static bool is_after_fault(const struct measurement *measurement, const struct i
     return invention->count == 0 || measurement->first_fault <= invention->first->ended;
 }
 
-/* Did the client tell events of streams although no node has seen a stream opened? A client may
-   share one stream between its callers, so that one opening explains them all. */
-static bool invented_events(const struct review *review, const struct journal *journal)
+static bool invented_events(const struct review *review)
 {
-    uint32_t callers = scenario_stream_callers(&review->scenario->traffic);
-    bool *told = ARENA_ARRAY(review->arena, bool, callers + 1);
-    uint32_t count = 0;
-    nanos first = NANOS_NEVER;
+    const struct measurement *measurement = review->measurement;
 
-    for (size_t i = 0; i < journal->count; i++) {
-        const struct event *event = journal_at(journal, i);
-        if (event->kind == EVENT_EXECUTED && event->executed.request == REQUEST_NONE) {
-            return false;
-        }
-        if (event->kind == EVENT_STREAM_EVENT && event->stream.stream < callers) {
-            first = nanos_min(first, event->at);
-            count += !told[event->stream.stream];
-            told[event->stream.stream] = true;
-        }
+    if (measurement->sourceless_events == 0) {
+        return false;
     }
-    if (count > 0) {
-        VERDICT_ADD_REASON(review, REASON_CLIENT_PROTOCOL,
-                           "the client told events of %u streams, and no node has seen "
-                           "one opened",
-                           count);
-    }
-    return count > 0 && review->measurement->first_fault <= first;
+    VERDICT_ADD_REASON(review, REASON_CLIENT_PROTOCOL,
+                       "the client told %llu events of streams while no living node had seen one "
+                       "opened",
+                       (unsigned long long)measurement->sourceless_events);
+    return measurement->first_fault <= measurement->first_sourceless_event;
 }
 
-bool verdict_doubt_answers(const struct review *review, const struct journal *journal)
+bool verdict_doubt_answers(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     struct invention unseen = {.count = 0};
@@ -110,8 +95,8 @@ bool verdict_doubt_answers(const struct review *review, const struct journal *jo
                            (unsigned long long)unexplained.count, unexplained.first->request,
                            unexplained.first->status);
     }
-    bool invents_events = review->scenario->process_count == review->scenario->node_count &&
-                          invented_events(review, journal);
+    bool invents_events =
+        review->scenario->process_count == review->scenario->node_count && invented_events(review);
     return invents_events ||
            (unseen.count + unexplained.count > 0 && is_after_fault(measurement, &unseen) &&
             is_after_fault(measurement, &unexplained));

@@ -134,16 +134,26 @@ static const char *refusal_text(const struct review *review)
                               review->scenario->faults[first->fault].id, first->refusal);
 }
 
-/* Was the client only told to move, and did it stay? Returns NULL if that is not so. */
+/* Was the client told to move, and did it stay? Returns NULL if that is not so. */
 static const char *unmoved_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
+    size_t count = measurement->fault_count;
 
-    return measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
-                   measurement->disturbance_count == 0 && measurement->request_count > 0 &&
-                   review->scenario->expectation_count > 0
-               ? "the client took the order 'switch_to', but that node served nobody afterwards; "
-                 "to judge that, add to expect: 'switch_time: < 1s'"
+    if (count == 0 || measurement->request_count == 0 || review->scenario->expectation_count == 0) {
+        return NULL;
+    }
+    if (measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
+        measurement->disturbance_count == 0) {
+        return "the client took the order 'switch_to', but that node served nobody afterwards; "
+               "to judge that, add to expect: 'switch_time: < 1s'";
+    }
+    const struct fault_record *last = &measurement->faults[count - 1];
+    return review->scenario->faults[last->fault].kind == FAULT_SWITCH_TO && last->was_shunned &&
+                   measurement->nodes[review->scenario->faults[last->fault].nodes[0]].state_count <=
+                       1
+               ? "the client took the order 'switch_to', but some or all kinds of requests never "
+                 "came to that node; let all of its connections follow"
                : NULL;
 }
 
