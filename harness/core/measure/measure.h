@@ -310,7 +310,7 @@ struct measurement {
     struct status_record *statuses; /* by time */
     size_t status_count;
     size_t statuses_left_out;  /* there were so many more */
-    nanos status_wrong_at_end; /* for so long a status had been wrong when the traffic ended */
+    nanos status_wrong_at_end; /* for so long, and it was never seen to be righted */
     nanos status_silence; /* the longest time for which a client that tells its status told none */
     struct register_measurement registers;
     struct page_measurement page; /* where the client is one */

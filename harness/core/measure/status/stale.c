@@ -18,15 +18,20 @@ struct watch {
     size_t segment;    /* of the node's states, at the last poll */
     nanos failed_at;   /* when the first attempt on it failed ... */
     size_t failed_in;  /* ... in this segment; SIZE_MAX: none did so far */
+    uint8_t belief;    /* at the last poll */
+    uint8_t given_up;  /* the beliefs that it has changed before, a bit each */
 };
 
 static void note_stale(struct polls *polls, nanos from, nanos to)
 {
     polls->stalest = nanos_max(polls->stalest, nanos_min(to, polls->m->ret->traffic_end) - from);
-    if (to >= polls->m->ret->traffic_end) {
-        nanos *cut = &polls->m->ret->status_wrong_at_end;
-        *cut = nanos_max(*cut, polls->m->ret->traffic_end - from);
-    }
+}
+
+static void note_unrighted(struct polls *polls, nanos since)
+{
+    struct measurement *ret = polls->m->ret;
+
+    ret->status_wrong_at_end = nanos_max(ret->status_wrong_at_end, ret->traffic_end - since);
 }
 
 /* ---- What is said of a node ---- */
@@ -113,6 +118,10 @@ static void hear_client(struct polls *polls, struct watch *watch, const struct e
     } else if (watch->wrong_since == NANOS_NEVER) {
         watch->wrong_since = watch->polled_at >= since ? said->at : since;
     }
+    if (watch->polled_at != INT64_MIN && said->status.belief != watch->belief) {
+        watch->given_up |= (uint8_t)(1U << watch->belief);
+    }
+    watch->belief = said->status.belief;
     watch->segment = segment;
     watch->polled_at = said->at;
 }
@@ -168,7 +177,13 @@ static void judge_nodes(struct polls *polls)
         }
     }
     for (size_t i = 0; i < polls->clients * nodes; i++) {
-        close_watch(polls, &watches[i], segment_end(m, (uint16_t)(i % nodes), watches[i].segment));
+        struct watch *watch = &watches[i];
+        nanos end = segment_end(m, (uint16_t)(i % nodes), watch->segment);
+        if (watch->wrong_since != NANOS_NEVER && end >= m->ret->traffic_end &&
+            (watch->given_up & 1U << watch->belief) == 0) {
+            note_unrighted(polls, watch->wrong_since);
+        }
+        close_watch(polls, watch, end);
     }
 }
 
@@ -244,6 +259,7 @@ static void judge_active(struct polls *polls)
     for (size_t client = 0; client < polls->clients; client++) {
         if (since[client] != NANOS_NEVER) {
             note_stale(polls, since[client], polls->m->ret->traffic_end);
+            note_unrighted(polls, since[client]);
         }
     }
 }
