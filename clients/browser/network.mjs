@@ -6,6 +6,7 @@ const LOOP = { count: 40, within: 3000 };
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
 const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
+const VALUE = /[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const TELL_EVERY = 250; // of the data that go on coming over one call
@@ -16,6 +17,7 @@ const KEPT = 500; // of each list
  * @typedef {object} Call
  * @property {string} name such as "POST /api/auth/login"
  * @property {string} pattern the name without its ids
+ * @property {string} question ... with its query and body, since one path may take all kinds, as with GraphQL
  * @property {boolean} isRelayed it does not go straight to a node
  * @property {string} place the node's name, else host and port
  * @property {string} [node]
@@ -68,9 +70,9 @@ export class Network {
     #eventful = new Set();
     /** @type {Map<string, { isNamed: boolean, type?: string, status?: number }>} The first good answer to each call. */
     #usual = new Map();
-    /** @type {Set<string>} The calls that have had a whole answer, in all loads. */
+    /** @type {Set<string>} The patterns and questions that have had a whole answer, in all loads. */
     #answered = new Set();
-    /** @type {Map<string, number>} Since when each of these has been asked for in vain. */
+    /** @type {Map<string, { since: number, pattern: string }>} Since when each of these has been asked for in vain. */
     #owed = new Map();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
@@ -108,13 +110,19 @@ export class Network {
     /** Tells of the calls that a page which looks well has done without for too long. Returns whether one that was
      * begun before that time may still get its answer. @param {number} before */
     tellUnanswered(before) {
-        for (const [pattern, since] of this.#owed) {
+        for (const [key, { since, pattern }] of this.#owed) {
             if (now() > since + this.options.allowed) {
-                this.#owed.delete(pattern);
+                this.#owed.delete(key);
                 this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern) });
             }
         }
-        return [...this.#owed.values()].some((since) => since < before);
+        return [...this.#owed.values()].some(({ since }) => since < before);
+    }
+
+    /** @param {Call} call */
+    #settle({ pattern, question }) {
+        this.#owed.delete(pattern);
+        this.#owed.delete(question);
     }
 
     /** @param {import('playwright-core').CDPSession} session */
@@ -153,9 +161,11 @@ export class Network {
         const isService = services.some((port) => placeOf(url) === `localhost:${port}`);
         const name = `${request.method} ${url.pathname}`;
         const isWanted = from ? url.pathname.startsWith(from) : CALLS.has(type) && !PROBE.test(url.pathname);
+        const pattern = name.replace(ID, '/*');
         const call = {
             name,
-            pattern: name.replace(ID, '/*'),
+            pattern,
+            question: `${pattern} ${`${url.search} ${request.postData ?? ''}`.slice(0, 300).replace(VALUE, '*')}`,
             isRelayed: node === undefined,
             node,
             place: node ?? url.host,
@@ -171,8 +181,9 @@ export class Network {
             this.#tellData(redirected, at, 0); // to a login page, say
         }
         this.open.set(id, call);
-        if (this.#answered.has(call.pattern) && !this.#owed.has(call.pattern)) {
-            this.#owed.set(call.pattern, at);
+        const known = [call.question, pattern].find((key) => this.#answered.has(key));
+        if (known !== undefined && !this.#owed.has(known)) {
+            this.#owed.set(known, { since: at, pattern });
         }
         if (call.isStray) {
             this.#strays.set(name, call.place);
@@ -207,7 +218,7 @@ export class Network {
         }
         call.isData &&= !fromDiskCache;
         if (fromDiskCache) {
-            this.#owed.delete(call.pattern);
+            this.#settle(call);
         }
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         if (status >= 400 && status < 500 && call.isData) {
@@ -266,9 +277,9 @@ export class Network {
     #tellData(call, at, bytes) {
         call.toldAt = at;
         const { node, pattern, begunAt, isRelayed } = call;
-        this.#owed.delete(pattern);
+        this.#settle(call);
         if (bytes !== undefined) {
-            this.#answered.add(pattern);
+            this.#answered.add(pattern).add(call.question);
         }
         this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
     }
@@ -283,8 +294,9 @@ export class Network {
         if (call.isData && !call.isStream && !call.failure && !failure) {
             this.#tellData(call, timestamp * 1000, call.bytes);
         }
-        if (failure === GIVEN_UP && timestamp * 1000 < (this.#owed.get(call.pattern) ?? -Infinity) + LEFT_WITHIN) {
-            this.#owed.delete(call.pattern); // the person has moved on
+        const owed = this.#owed.get(call.question) ?? this.#owed.get(call.pattern);
+        if (failure === GIVEN_UP && owed && timestamp * 1000 < owed.since + LEFT_WITHIN) {
+            this.#settle(call); // the person has moved on
         }
         const took = timestamp * 1000 - (call.answeredAt ?? -Infinity);
         if (call.mustEnd && (!failure || (failure === GIVEN_UP && took < LEFT_WITHIN))) {

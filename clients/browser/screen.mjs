@@ -75,14 +75,14 @@ export async function read(locator) {
          * @param {Element} element @returns {boolean} */
         const isSeen = (element) => {
             const { width, height } = element.getBoundingClientRect();
-            const { overflow, clip, display } = getComputedStyle(element);
+            const { overflow, clip } = getComputedStyle(element);
             const list = element instanceof HTMLOptionElement && element.selected && element.closest('select');
             if (list || (width > 1 && height > 1)) {
                 return list ? isSeen(list) : isDrawn(element);
             }
-            const inner = [...element.children, ...element.shadowRoot?.children ?? []];
+            const inner = [...element.childNodes, ...element.shadowRoot?.childNodes ?? []];
             return overflow === 'visible' && clip === 'auto' &&
-                (inner.some(isSeen) || (display === 'contents' && [...element.childNodes].some(isSeenText)));
+                inner.some((node) => (node instanceof Element ? isSeen(node) : isSeenText(node)));
         };
         /** A box that has collapsed hides what is in it, but for what is placed by a box further out.
          * @param {Element} element @returns {boolean} */

@@ -242,6 +242,10 @@ YAML
     sly component kill
 }
 
+@test "page: a text that flows out of a box without height is seen" {
+    sly flat kill
+}
+
 @test "page: what lies in a box that has collapsed is not seen" {
     sly folded kill
 }
@@ -289,6 +293,14 @@ is_doubted_for() { # is_doubted_for TEXT
     judge it.yaml
     skip_if_busy
     is_doubted_for 'GET /api/providers have been empty'
+}
+
+@test "page: a call that fails is not vouched for by another one to the same path" {
+    page "open: '/sly.html?sly=one-path', click: Load, see: Loaded, every: 100ms" \
+        < <(fed event=tick | sed 's/7s/10s/' && echo 'traffic: {slow: 1500ms}')
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /api/providers has failed or hung'
 }
 
 # relayed PATH FALLBACK: nginx serves the page, asks the primary for its list, and does that once this is dead.
