@@ -179,13 +179,12 @@ static bool knows_body(const struct review *review, uint16_t mix)
 }
 
 /* Callers were told of a success, but no request reached a node. It may have come from a cache, or
-   from a queue whose writes nobody will ever see. */
+   from a queue whose writes nobody will ever see. A program is told to ask the nodes, whatever
+   services stand beside them. */
 static const char *unreached_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    const struct scenario *scenario = review->scenario;
-    bool is_program_alone =
-        scenario->client.profile == PROFILE_EXEC && scenario->process_count == scenario->node_count;
+    bool is_program = review->scenario->client.profile == PROFILE_EXEC;
     uint64_t count = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -193,16 +192,16 @@ static const char *unreached_text(const struct review *review)
         bool is_unreached = record->disturbance != DISTURBANCE_NONE &&
                             measurement->disturbances[record->disturbance].unreached;
         count += record->success && (is_unreached || record->made_up) &&
-                 (is_program_alone || !knows_body(review, record->mix));
+                 (is_program || !knows_body(review, record->mix));
     }
     return count == 0 ? NULL
                       : arena_printf(review->arena,
                                      "%llu callers were told of a success while no request reached "
                                      "a node that could answer, or none said so; %s",
                                      (unsigned long long)count,
-                                     is_program_alone ? "the client has to tell what the nodes said"
-                                                      : "if that is right, say at the request what "
-                                                        "it holds: 'right: {has: \"TEXT\"}'");
+                                     is_program ? "the client has to tell what the nodes said"
+                                                : "if that is right, say at the request what "
+                                                  "it holds: 'right: {has: \"TEXT\"}'");
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.

@@ -170,16 +170,18 @@ static const char *slowness_text(const struct review *review)
 static const char *outside_text(const struct review *review)
 {
     struct slowness found = find_slowness(review->measurement, DISTURBANCE_NONE);
+    bool are_many = found.count >= QUIET_REQUESTS && found.percent >= slow_percent;
 
-    if (found.count < QUIET_REQUESTS || found.percent < slow_percent ||
-        verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true)) {
+    /* Fewer may be an accident of the machine. */
+    if (found.count < 3 || verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true)) {
         return NULL;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         bool is_count = bound->metric == METRIC_SLOW_REQUESTS;
         if ((is_count || bound->metric == METRIC_WORST_LATENCY) && bound->fault == FAULT_NONE &&
-            (is_count ? (int64_t)found.count : found.slowest) > bound->limit) {
+            (is_count ? are_many && (int64_t)found.count > bound->limit
+                      : found.slowest > bound->limit)) {
             const char *who = arena_printf(review->arena,
                                            "'%s' leaves out %zu slow callers outside of the "
                                            "disturbances that count; one waited",
