@@ -413,6 +413,12 @@ YAML
     report "$result" '.verdict == "inconclusive" and codes == ["page_unreached"]'
 }
 
+@test "page: a survey leaves the spare alone, which no page would meet" {
+    page "$signs_in" </dev/null
+    BASCULE_BROWSER=./none run bascule survey --quick --only kill -o out it.yaml
+    [[ $output == *"kill serving"* && $output != *"kill spare"* ]]
+}
+
 @test "page: without a browser the scenario is skipped, with the reason" {
     page "$signs_in" </dev/null
     BASCULE_BROWSER=./none bascule run -o out it.yaml || true

@@ -48,7 +48,8 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
     if (frame->leader.enabled) {
         roles[count++] = (struct role){"leader", .target = "leader"};
     }
-    if (frame->node_count > 1 && !spreads) {
+    /* A fault that meets no page is never a pass. */
+    if (frame->node_count > 1 && !spreads && !frame->client.page.given) {
         roles[count++] = (struct role){"spare", frame->nodes[1].name, .is_spare = true};
     }
     for (size_t i = frame->node_count; i < frame->process_count; i++) {
