@@ -99,6 +99,18 @@ YAML
     [[ $output == *"note: fault 'hang-2' met no stream"* && $output != *"'kill-1' met"* ]]
 }
 
+@test "lies: a pass tells that the node which was isolated was never asked" {
+    scenario spare <<'YAML'
+faults: [{at: 3s, for: 2s, isolate: backup-2}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 spare.yaml
+    [[ $output == *"note: fault 'isolate-1' met no caller"* ]]
+    sed -i 's/backup-2/primary/' spare.yaml
+    run -0 bascule simulate --seed 1 spare.yaml
+    [[ $output != *note:* ]]
+}
+
 @test "lies: a seed that hurt callers has not merely proved nothing, although its figure is pooled" {
     run -3 bascule simulate --seed 1 --seeds 3 "$situations/lying/pooled-figure-that-a-fault-lacks.yaml"
     [[ $output == *"all inconclusive"* ]]

@@ -56,6 +56,12 @@ static void note_fault(struct arena *arena, struct run_result *run,
     const struct fault *fault = &run->scenario->faults[record->fault];
     const char *what = NULL;
 
+    if (fault->kind == FAULT_ISOLATE && record->target_count == 1 && measurement->servers_known &&
+        measurement->nodes[record->targets[0]].requests == 0) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "fault",
+            arena_printf(arena, "fault '%s' met no caller: its node was never asked", fault->id));
+    }
     if (!record->opens || record->effective == NANOS_NEVER || fault->by_chance ||
         fault->kind == FAULT_FLAP || fault->kind == FAULT_UPGRADE) {
         return;
