@@ -145,7 +145,8 @@ static bool is_move_shunned(const struct measure_state *m, const struct fault_re
             has_somebody_stayed(m, host, fault->parameters.to, move->cleared));
 }
 
-/* The pool for writes, say, may not hear of an order. */
+/* The pool for writes, say, may not hear of an order. A node that a fault has hit may be shunned
+   with good reason. */
 static bool is_order_shunned(const struct measure_state *m, const struct fault_record *order)
 {
     const struct fault *fault = &m->scenario->faults[order->fault];
@@ -154,7 +155,8 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     size_t *elsewhere = ARENA_ARRAY(m->scratch, size_t, entries + 1);
     bool *has_come = ARENA_ARRAY(m->scratch, bool, entries + 1);
 
-    if (fault->node_count == 0 || !measure_presence_find_watched(m)[fault->nodes[0]]) {
+    if (fault->node_count == 0 || m->ret->nodes[fault->nodes[0]].state_count > 1 ||
+        !measure_presence_find_watched(m)[fault->nodes[0]]) {
         return false;
     }
     for (size_t i = 0; i < arrivals.count; i++) {

@@ -149,9 +149,7 @@ static const char *unmoved_text(const struct review *review)
                "to judge that, add to expect: 'switch_time: < 1s'";
     }
     const struct fault_record *last = &measurement->faults[count - 1];
-    return review->scenario->faults[last->fault].kind == FAULT_SWITCH_TO && last->was_shunned &&
-                   measurement->nodes[review->scenario->faults[last->fault].nodes[0]].state_count <=
-                       1
+    return review->scenario->faults[last->fault].kind == FAULT_SWITCH_TO && last->was_shunned
                ? "the client took the order 'switch_to', but some or all kinds of requests never "
                  "came to that node; let all of its connections follow"
                : NULL;
