@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -188,6 +189,32 @@ TEST(none_is_fine)
     guardian_add(NULL, 1);
     guardian_ended(NULL, 1);
     assert_null(guardian_free(NULL));
+}
+
+/* As a browser does, which is in no group of ours and saves its settings when it ends. */
+TEST(a_folder_that_is_made_anew_is_removed_again)
+{
+    char folder[] = "/tmp/guardian-XXXXXX";
+    int life[2];
+    char byte;
+    assert_non_null(mkdtemp(folder));
+    assert_int_equal(pipe2(life, O_CLOEXEC), 0);
+    if (fork() == 0) {
+        (void)alarm(60);
+        (void)dup2(life[1], STDOUT_FILENO);
+        (void)execl("/bin/sh", "sh", "-c", "echo; while [ -d $0 ]; do :; done; mkdir -p $0/profile",
+                    folder, NULL);
+        _exit(1);
+    }
+    close(life[1]);
+    assert_int_equal(read(life[0], &byte, 1), 1);
+    if (fork() == 0) {
+        struct error error = {.text = ""};
+        (void)guardian_new(1, folder, NULL, &error);
+        (void)raise(SIGKILL);
+    }
+    await_end(life[0]);
+    assert_int_equal(access(folder, F_OK), -1);
 }
 
 ALL_TESTS(become_reaper, NULL)
