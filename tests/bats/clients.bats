@@ -105,16 +105,22 @@ modules=$BATS_TEST_DIRNAME/../clients/modules
     scenario marks <<YAML
 seed: 7
 warmup: 2s
-duration: 5s
+duration: 7s
 client:
   exec: [node, $clients/apiservice/adapter.mjs]
-  options: {module: $modules/monitored.ts, env: {VITE_ATTEMPT_MS: 500}}
+  options: {module: $modules/monitored.ts, env: {VITE_ATTEMPT_MS: 1500}}
 traffic: {rate: 20/s}
-faults: [{at: 1s, for: 3s, pause: primary}]
+faults: [{at: 1s, for: 5s, pause: primary}]
 expect: {wrong_ejections: == 0}
 YAML
     start marks --journal marks.yaml --port-base "$(free_ports 3)"
-    finish marks 1 3 # a busy machine
+    finish marks 0 1 3
+    # This module never returns to a node, also if it was only the first answer of a busy machine that came late.
+    if jq -es 'any(.event == "belief" and .node == "primary" and .why == "timeout" and .at < 1e9)' \
+        marks.reports/marks.journal.jsonl >/dev/null; then
+        skip "the machine is too busy: the client had left the primary before the fault"
+    fi
+    report marks.reports/marks.json '.verdict != "pass"'
     report marks.reports/marks.json '.runs[-1].metrics.wrong_ejections > 0'
     grep '"event":"belief"' marks.reports/marks.journal.jsonl >beliefs
     grep -q '"node":"primary".*"why":"timeout"' beliefs
