@@ -1,12 +1,13 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
+import { createHash } from 'node:crypto';
 import { now, oneLine } from './tell.mjs';
 
 const LOOP = { count: 40, within: 3000 };
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
 const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
-const VALUE = /[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
+const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const TELL_EVERY = 250; // of the data that go on coming over one call
@@ -37,6 +38,9 @@ const KEPT = 500; // of each list
 
 /** @param {URL} url */
 const placeOf = (url) => url.host.replace(/^(127\.0\.0\.1|\[::1\])/, 'localhost');
+
+/** Two questions may differ only at the end of a long body. @param {string} text */
+const digestOf = (text) => createHash('sha256').update(text.replace(VALUE, '*')).digest('hex');
 
 /** @template T @param {T[]} list @param {T} item */
 function keep(list, item) {
@@ -165,7 +169,7 @@ export class Network {
         const call = {
             name,
             pattern,
-            question: `${pattern} ${`${url.search} ${request.postData ?? ''}`.slice(0, 300).replace(VALUE, '*')}`,
+            question: `${pattern} ${digestOf(`${url.search} ${request.postData ?? ''}`)}`,
             isRelayed: node === undefined,
             node,
             place: node ?? url.host,

@@ -57,8 +57,13 @@ export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.lo
  */
 export async function read(locator) {
     const { content, at } = await locator.evaluateAll((all) => {
+        /** A popover or dialog lies above the page, however transparent its parents are.
+         * @param {Element | null} element @returns {boolean} */
+        const liesOnTop = (element) => element !== null && getComputedStyle(element).opacity !== '0' &&
+            (element.matches(':popover-open, :modal') || liesOnTop(element.parentElement));
         /** @param {Element} element */
-        const isDrawn = (element) => element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: true });
+        const isDrawn = (element) =>
+            element.checkVisibility({ checkVisibilityCSS: true, checkOpacity: !liesOnTop(element) });
         /** @param {Element | Text} node @returns {Element | undefined} */
         const boxAround = (node) => {
             const around = node.assignedSlot ?? node.parentElement ?? Reflect.get(node.getRootNode(), 'host');
@@ -77,8 +82,8 @@ export async function read(locator) {
             const { width, height } = element.getBoundingClientRect();
             const { overflow, clip } = getComputedStyle(element);
             const list = element instanceof HTMLOptionElement && element.selected && element.closest('select');
-            if (list || (width > 1 && height > 1)) {
-                return list ? isSeen(list) : isDrawn(element);
+            if (list || (width > 1 && height > 1 && isDrawn(element))) {
+                return !list || isSeen(list);
             }
             const inner = [...element.childNodes, ...element.shadowRoot?.childNodes ?? []];
             return overflow === 'visible' && clip === 'auto' &&

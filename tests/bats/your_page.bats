@@ -238,20 +238,13 @@ YAML
     sly toast kill
 }
 
-@test "page: a web component is seen although it has no box" {
-    sly component kill
+@test "page: what people see is seen, and what is hidden from them is not" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/seen.mjs" "$tree/clients/page" "$(command -v chromium)"
 }
 
-@test "page: a text that flows out of a box without height is seen" {
-    sly flat kill
-}
-
-@test "page: what lies in a box that has collapsed is not seen" {
-    sly folded kill
-}
-
-@test "page: an error that is placed outside of its collapsed box is seen" {
-    sly placed kill
+@test "page: settings that were kept in a private file do not serve the next person" {
+    sly file kill
 }
 
 @test "page: what the page's own server answers in place of a stub is no data" {

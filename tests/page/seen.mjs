@@ -1,0 +1,60 @@
+// What people see has to be seen, and what is hidden from them must not be: seen.mjs FOLDER-WITH-PLAYWRIGHT CHROMIUM
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { findText, read } from '../../clients/browser/screen.mjs';
+
+const [folder, executablePath] = process.argv.slice(2);
+const { chromium } = createRequire(`${folder}/`)('playwright-core');
+
+const alert = (style = '') => `<div role="alert" style="${style}">No server</div>`;
+const box = (style, inner) => `<div style="${style}">${inner}</div>`;
+const frame = (style, inner) => `<div role="alert" style="${style}">${inner}</div>`;
+const shadow = (inner) => `<template shadowrootmode="open">${inner}</template>`;
+const popover = (style) => `<div role="alert" popover="manual" style="${style}">No server</div>
+    <script>document.querySelector('[popover]').showPopover()</script>`;
+const collapsed = 'height: 0; overflow: hidden';
+
+const seen = {
+    'in a frame without size': frame('', box('position: fixed', 'No server')),
+    'in a component without a box': frame('', `${shadow('<style>:host {display: contents}</style><slot></slot>')}No server`),
+    'in a shadow': box('', `${shadow(frame('', '<slot></slot>'))}No server`),
+    'fixed in a shadow': frame('', shadow(box('position: fixed', 'No server'))),
+    'flowing out of a box without height': alert('height: 0'),
+    'placed outside of a collapsed box': box(collapsed, alert('position: absolute; top: 0')),
+    'fixed outside of a collapsed box': box(collapsed, alert('position: fixed')),
+    'floating out of its line': `<span style="overflow: hidden">${alert('float: right')}</span>`,
+    'in a parent without a box': box('display: contents; overflow: hidden', alert()),
+    'behind a hidden twin': alert('display: none') + alert(),
+    'in an inert part': `<div inert>${alert()}</div>`,
+    'scrolled out of sight': box('height: 100px; overflow: auto', box('height: 300px', '') + alert()),
+    'far below': box('height: 3000px', '') + box('content-visibility: auto', alert()),
+    'as an icon': frame('', '<svg width="40" height="40"><circle r="20" cx="20" cy="20"/></svg>'),
+    'as a style': `<style>[role]::after {content: "No server"}</style>${frame('', '')}`,
+    'as the chosen option': '<select><option role="alert">No server</option></select>',
+    'visible in an invisible frame': frame('visibility: hidden', box('visibility: visible', 'No server')),
+    'as a popover of a transparent parent': box(`opacity: 0; ${collapsed}`, popover('')),
+};
+
+const hidden = {
+    'empty': frame('', ''),
+    'not displayed': alert('display: none'),
+    'invisible': alert('visibility: hidden'),
+    'in a collapsed box': box(collapsed, alert()),
+    'in a transparent box': box('opacity: 0', alert()),
+    'as a transparent popover': popover('opacity: 0'),
+    'for screen readers': alert('position: absolute; width: 1px; height: 1px; overflow: hidden'),
+    'as another option': '<select><option>Paris</option><option role="alert">No server</option></select>',
+};
+
+const browser = await chromium.launch({ executablePath });
+const page = await browser.newPage();
+const mistaken = [];
+for (const [name, html] of Object.entries({ ...seen, ...hidden })) {
+    await page.goto(`data:text/html,${encodeURIComponent(`<!doctype html><body>${html}`)}`);
+    const { content } = await read(findText(page, 'css=[role=alert]'));
+    if ((content !== undefined) !== (name in seen)) {
+        mistaken.push(name);
+    }
+}
+await browser.close();
+assert.deepEqual(mistaken, []);
