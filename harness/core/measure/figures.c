@@ -255,58 +255,6 @@ static void demand_first_success(const struct measure_state *m, struct disturban
     }
 }
 
-/* ---- Detection ---- */
-
-/* The time from that onset until the last client had given up one of these nodes. A client may give
-   up a node that drains before callers could notice anything: that counts as 0. */
-static struct figure time_to_give_up(const struct measure_state *m,
-                                     const struct disturbance *disturbance, const uint16_t *nodes,
-                                     size_t count, nanos onset)
-{
-    const struct event_list *beliefs = &m->events[EVENT_BELIEF];
-    bool *has_detected = ARENA_ARRAY(m->scratch, bool, UINT16_MAX + 1);
-    struct figure detection = {.state = FIGURE_ABSENT};
-    nanos begun = disturbance->onset;
-
-    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
-         i++) {
-        begun = nanos_min(begun, m->ret->faults[disturbance->faults[i]].applied);
-    }
-    for (size_t i = 0; i < beliefs->count && beliefs->events[i]->at < disturbance->end; i++) {
-        const struct event *event = beliefs->events[i];
-        if (event->at >= begun && event->belief.belief == BELIEF_FAILED &&
-            measure_is_among(nodes, count, event->node) && !has_detected[event->belief.client]) {
-            has_detected[event->belief.client] = true;
-            detection = figure_of(nanos_max(event->at - onset, 0));
-        }
-    }
-    return detection;
-}
-
-/* Of faults that joined, one that is noticed at once must not speak for one that is noticed late,
-   or never. */
-static struct figure detection_of(const struct measure_state *m,
-                                  const struct disturbance *disturbance)
-{
-    struct figure detection = time_to_give_up(m, disturbance, disturbance->targets,
-                                              disturbance->target_count, disturbance->onset);
-
-    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
-         i++) {
-        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        if (!fault->has_hurt) {
-            continue;
-        }
-        struct figure own =
-            time_to_give_up(m, disturbance, fault->targets, fault->target_count, fault->onset);
-        if (own.state == FIGURE_ABSENT) {
-            return own;
-        }
-        detection = measure_figures_worse(detection, own);
-    }
-    return detection;
-}
-
 /* ---- Outage ---- */
 
 /* The times of all right answers, and the beginning and the end of traffic. */
@@ -359,33 +307,6 @@ static struct figure outage_of(const struct measure_state *m, const struct distu
 
 /* ---- All figures ---- */
 
-/* Was a request of a caller tried at a target in vain, or slow there? */
-static bool has_hurt(const struct measure_state *m, const struct fault_record *fault)
-{
-    for (size_t i = 0; i < m->attempt_count; i++) {
-        const struct attempt *attempt = &m->attempts[i];
-        if (attempt->known && attempt->record != RECORD_NONE &&
-            attempt->purpose == PURPOSE_REQUEST && attempt->end >= fault->onset &&
-            attempt->start < fault->cleared &&
-            measure_is_among(fault->targets, fault->target_count, attempt->node) &&
-            (attempt->outcome != OUTCOME_ANSWER || attempt->status >= 500 ||
-             attempt->end - attempt->start > m->scenario->traffic.slow)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void find_who_hurt(const struct measure_state *m, const struct disturbance *disturbance)
-{
-    for (size_t i = 0; disturbance->fault_count > 1 && disturbance->target_count > 1 &&
-                       i < disturbance->fault_count;
-         i++) {
-        struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        fault->has_hurt = has_hurt(m, fault);
-    }
-}
-
 void measure_figures_fill(struct measure_state *m)
 {
     struct measurement *ret = m->ret;
@@ -400,10 +321,10 @@ void measure_figures_fill(struct measure_state *m)
         struct figure *figures = disturbance->figures;
 
         fill_served_by(m, disturbance, tally);
-        find_who_hurt(m, disturbance);
         if (disturbance->unreached) {
             continue;
         }
+        measure_detection_fill(m, disturbance);
         if (!spreads) {
             figures[METRIC_FIRST_SUCCESS] = first_success_of(m, disturbance, tally);
         }
@@ -413,7 +334,6 @@ void measure_figures_fill(struct measure_state *m)
         disturbance->untouched = !tally->any_met;
         figures[METRIC_FAILED_REQUESTS] = figure_of(tally->failed);
         figures[METRIC_SLOW_REQUESTS] = figure_of(tally->slow);
-        figures[METRIC_DETECTION] = detection_of(m, disturbance);
         if (ret->request_count > 0) { /* streams alone are given no answers */
             figures[METRIC_OUTAGE] = outage_of(m, disturbance, answers, answer_count);
             figures[METRIC_FAILBACK] = measure_failback_of(m, disturbance);

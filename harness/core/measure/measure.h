@@ -150,6 +150,7 @@ struct disturbance {
     bool untouched; /* no request came while it lasted: its figures tell only of the aftermath */
     bool recovered;
     const char *unrecovered_why; /* static text, NULL if recovered */
+    const char *kept_target;     /* a node that `detection` leaves out, by name; NULL */
     /* Of the metrics of disturbances, and of failed_requests. */
     struct figure figures[METRICS];
     nanos lateness_max; /* the largest delay of the harness in it: the error of its figures */

@@ -21,6 +21,7 @@
        quiet.c              had they recovered, and when?
        presence/            was anybody being served by the nodes that a fault struck?
      figures.c            what does each disturbance measure?
+       detection.c          how soon did the client give a node up?
        failback.c           how soon did a node serve again that had returned?
      client.c             what did the client do that it should not have done?
        client_silence.c     did it tell what it believes at all?
@@ -411,6 +412,7 @@ void measure_quiet_add_aftermaths(struct measure_state *m);
 /* ---- The figures ---- */
 
 void measure_figures_fill(struct measure_state *m);
+void measure_detection_fill(const struct measure_state *m, struct disturbance *disturbance);
 struct figure measure_failback_of(struct measure_state *m, const struct disturbance *disturbance);
 /* The larger of both. Unrecovered is larger than any value, absent is smaller. */
 struct figure measure_figures_worse(struct figure a, struct figure b);

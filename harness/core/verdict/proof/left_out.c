@@ -254,31 +254,21 @@ static const char *warmup_text(const struct review *review)
                         count);
 }
 
-/* `detection` ends with the first target that is given up. Where load is spread, callers meet all.
- */
 static const char *kept_target_text(const struct review *review, uint32_t index)
 {
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     int64_t disturbed = disturbance->figures[METRIC_FAILED_REQUESTS].value +
                         disturbance->figures[METRIC_SLOW_REQUESTS].value;
+    bool has_harmed = !disturbance->recovered && disturbed >= QUIET_REQUESTS;
 
-    if (!scenario_client_spreads(&review->scenario->client) || disturbance->recovered ||
-        disturbed < QUIET_REQUESTS || disturbance->kind != DISTURBANCE_FAULT ||
-        disturbance->figures[METRIC_DETECTION].state != FIGURE_VALUE ||
+    if (disturbance->kept_target == NULL || !has_harmed ||
         !verdict_is_bounded(review, METRIC_DETECTION, index)) {
         return NULL;
     }
-    for (size_t i = 0; i < disturbance->target_count; i++) {
-        uint16_t node = disturbance->targets[i];
-        if (node < review->scenario->node_count &&
-            review->measurement->nodes[node].ejections == 0) {
-            return arena_printf(review->arena,
-                                "the client never gave up '%s' and callers did not recover, which "
-                                "'detection' leaves out; hit that node by itself to judge it",
-                                review->scenario->nodes[node].name);
-        }
-    }
-    return NULL;
+    return arena_printf(review->arena,
+                        "the client never gave up '%s' and callers did not recover, which "
+                        "'detection' leaves out; hit that node by itself to judge it",
+                        disturbance->kept_target);
 }
 
 const char *verdict_left_out(const struct review *review)

@@ -1,0 +1,123 @@
+/* How soon did the client give up what a fault had struck, and did it keep a target?
+
+   docs/metrics.md, "Quiet, recovered, switchover", defines `detection`. */
+#include "core/measure/parts.h"
+
+/* The time from that onset until the last client had given up one of these nodes. A client may give
+   up a node that drains before callers could notice anything: that counts as 0. */
+static struct figure time_to_give_up(const struct measure_state *m,
+                                     const struct disturbance *disturbance, const uint16_t *nodes,
+                                     size_t count, nanos onset)
+{
+    const struct event_list *beliefs = &m->events[EVENT_BELIEF];
+    bool *has_detected = ARENA_ARRAY(m->scratch, bool, UINT16_MAX + 1);
+    struct figure detection = {.state = FIGURE_ABSENT};
+    nanos begun = disturbance->onset;
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        begun = nanos_min(begun, m->ret->faults[disturbance->faults[i]].applied);
+    }
+    for (size_t i = 0; i < beliefs->count && beliefs->events[i]->at < disturbance->end; i++) {
+        const struct event *event = beliefs->events[i];
+        if (event->at >= begun && event->belief.belief == BELIEF_FAILED &&
+            measure_is_among(nodes, count, event->node) && !has_detected[event->belief.client]) {
+            has_detected[event->belief.client] = true;
+            detection = figure_of(nanos_max(event->at - onset, 0));
+        }
+    }
+    return detection;
+}
+
+/* Of faults that joined, one that is noticed at once must not speak for one that is noticed late,
+   or never. */
+static struct figure detection_of(const struct measure_state *m,
+                                  const struct disturbance *disturbance)
+{
+    struct figure detection = time_to_give_up(m, disturbance, disturbance->targets,
+                                              disturbance->target_count, disturbance->onset);
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        if (!fault->has_hurt) {
+            continue;
+        }
+        struct figure own =
+            time_to_give_up(m, disturbance, fault->targets, fault->target_count, fault->onset);
+        if (own.state == FIGURE_ABSENT) {
+            return own;
+        }
+        detection = measure_figures_worse(detection, own);
+    }
+    return detection;
+}
+
+/* Was a request of a caller tried at a target in vain, or slow there? */
+static bool has_hurt(const struct measure_state *m, const struct fault_record *fault)
+{
+    for (size_t i = 0; i < m->attempt_count; i++) {
+        const struct attempt *attempt = &m->attempts[i];
+        if (attempt->known && attempt->record != RECORD_NONE &&
+            attempt->purpose == PURPOSE_REQUEST && attempt->end >= fault->onset &&
+            attempt->start < fault->cleared &&
+            measure_is_among(fault->targets, fault->target_count, attempt->node) &&
+            (attempt->outcome != OUTCOME_ANSWER || attempt->status >= 500 ||
+             attempt->end - attempt->start > m->scenario->traffic.slow)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_who_hurt(const struct measure_state *m, const struct disturbance *disturbance)
+{
+    for (size_t i = 0; disturbance->fault_count > 1 && disturbance->target_count > 1 &&
+                       i < disturbance->fault_count;
+         i++) {
+        struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        fault->has_hurt = has_hurt(m, fault);
+    }
+}
+
+/* Did a client believe that the node had failed, at any moment of the disturbance? */
+static bool was_given_up(const struct measure_state *m, const struct disturbance *disturbance,
+                         uint16_t node)
+{
+    const struct event_list *beliefs = &m->events[EVENT_BELIEF];
+    bool is_given_up = false;
+
+    for (size_t i = 0; i < beliefs->count && beliefs->events[i]->at < disturbance->end; i++) {
+        const struct event *event = beliefs->events[i];
+        if (event->node == node && (!is_given_up || event->at < disturbance->onset)) {
+            is_given_up = event->belief.belief == BELIEF_FAILED;
+        }
+    }
+    return is_given_up;
+}
+
+/* `detection` ends with the first target that is given up. Where load is spread callers meet all of
+   them, and go on suffering from one that is kept. */
+static const char *kept_target_of(const struct measure_state *m,
+                                  const struct disturbance *disturbance)
+{
+    if (disturbance->kind != DISTURBANCE_FAULT || !scenario_client_spreads(&m->scenario->client)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < disturbance->target_count; i++) {
+        uint16_t node = disturbance->targets[i];
+        if (node < m->scenario->node_count && !was_given_up(m, disturbance, node)) {
+            return m->scenario->nodes[node].name;
+        }
+    }
+    return NULL;
+}
+
+void measure_detection_fill(const struct measure_state *m, struct disturbance *disturbance)
+{
+    find_who_hurt(m, disturbance);
+    disturbance->figures[METRIC_DETECTION] = detection_of(m, disturbance);
+    if (disturbance->figures[METRIC_DETECTION].state == FIGURE_VALUE) {
+        disturbance->kept_target = kept_target_of(m, disturbance);
+    }
+}
