@@ -1,6 +1,6 @@
 /* Can the events that a client program told have come from a node? A stub logs each stream that is
-   opened, and can feed it until it ends or is frozen for good. One opening explains all events,
-   since a client may share a stream between its callers.
+   opened, and can feed it until it ends, but not while it is frozen. One opening explains all
+   events, since a client may share a stream between its callers.
 
      primary    opened ──────────┤ killed
      backup-1   no stream was opened
@@ -10,14 +10,15 @@
 
 /* So long a client may take to pass on what it has got. */
 static const nanos handed_on_within_ns = NANOS_PER_S;
+/* A node runs again a little before that is confirmed. */
+static const nanos thaws_within_ns = NANOS_PER_S / 2;
 
 static bool ends_streams(const struct measure_state *m, const struct fault_record *record)
 {
     enum fault_kind kind = scenario_fault_acts_as(&m->scenario->faults[record->fault]);
 
     return record->opens &&
-           (kind == FAULT_KILL || kind == FAULT_TERMINATE || kind == FAULT_RESTART ||
-            (kind == FAULT_PAUSE && record->cleared >= m->ret->traffic_end));
+           (kind == FAULT_KILL || kind == FAULT_TERMINATE || kind == FAULT_RESTART);
 }
 
 static nanos fed_until(const struct measure_state *m, const struct event *opening)
@@ -32,21 +33,50 @@ static nanos fed_until(const struct measure_state *m, const struct event *openin
     return NANOS_NEVER;
 }
 
+static bool is_frozen(const struct measure_state *m, uint16_t node, nanos at)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *record = &m->ret->faults[i];
+        if (scenario_fault_acts_as(&m->scenario->faults[record->fault]) == FAULT_PAUSE &&
+            at > nanos_add(record->effective, handed_on_within_ns) &&
+            at < record->cleared - thaws_within_ns &&
+            measure_is_among(record->targets, record->target_count, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_source(const struct measure_state *m, const nanos *fed, nanos at)
+{
+    for (uint16_t node = 0; node < m->scenario->node_count; node++) {
+        if (at <= fed[node] && !is_frozen(m, node, at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void measure_stream_sources_fill(struct measure_state *m)
 {
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
     const struct event_list *told = &m->events[EVENT_STREAM_EVENT];
-    nanos until = INT64_MIN;
+    nanos *fed = ARENA_ARRAY(m->scratch, nanos, m->scenario->node_count + 1); /* until when */
     size_t next = 0;
 
+    for (size_t node = 0; node < m->scenario->node_count; node++) {
+        fed[node] = INT64_MIN;
+    }
     for (size_t i = 0; i < told->count && told->events[i]->at < m->ret->traffic_end; i++) {
         nanos at = told->events[i]->at;
-        for (; until < at && next < executed->count && executed->events[next]->at <= at; next++) {
-            if (executed->events[next]->executed.request == REQUEST_NONE) {
-                until = nanos_max(until, fed_until(m, executed->events[next]));
+        for (; next < executed->count && executed->events[next]->at <= at; next++) {
+            const struct event *opening = executed->events[next];
+            if (opening->executed.request == REQUEST_NONE &&
+                opening->node < m->scenario->node_count) {
+                fed[opening->node] = nanos_max(fed[opening->node], fed_until(m, opening));
             }
         }
-        if (at > until && m->ret->sourceless_events++ == 0) {
+        if (!has_source(m, fed, at) && m->ret->sourceless_events++ == 0) {
             m->ret->first_sourceless_event = at;
         }
     }

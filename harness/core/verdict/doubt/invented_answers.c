@@ -55,7 +55,7 @@ static bool invented_events(const struct review *review)
         return false;
     }
     VERDICT_ADD_REASON(review, REASON_CLIENT_PROTOCOL,
-                       "the client told %llu events of streams while no living node had seen one "
+                       "the client told %llu events of streams while no running node had seen one "
                        "opened",
                        (unsigned long long)measurement->sourceless_events);
     return measurement->first_fault <= measurement->first_sourceless_event;
