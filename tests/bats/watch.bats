@@ -68,6 +68,11 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
 }
 
+@test "watch: newcomers who are turned away within the budget show that the operation reached the URL" {
+    watches 0 "$url" --expect 'downtime < 1m' -- sh -c 'echo bare >mood; sleep 2; rm mood'
+    report reports/watch.json '.runs[0].faults[0].operation.reached'
+}
+
 @test "watch: no budget is kept by a server that stays closed to newcomers" {
     misses_newcomers 'up to the end, no new' --settle 3s --within 6s --expect 'downtime < 1m' -- sh -c 'echo closed >mood'
 }

@@ -20,6 +20,25 @@ static bool breaks_habit(const struct habit *habit, const struct event *end, nan
            (last->attempt_end.reused && !end->attempt_end.reused && last->at <= start);
 }
 
+/* A question that failed is a sign only if that process had answered one rightly. */
+static bool has_refused_newcomer(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *asked = &m->events[EVENT_ASKED];
+    bool *was_open = ARENA_ARRAY(m->scratch, bool, m->scenario->process_count + 1);
+
+    for (size_t i = 0; i < asked->count && asked->events[i]->at < fault->cleared; i++) {
+        const struct event *question = asked->events[i];
+        if (question->node >= m->scenario->process_count) {
+            continue;
+        }
+        if (!question->asked.right && question->at >= fault->onset && was_open[question->node]) {
+            return true;
+        }
+        was_open[question->node] |= question->asked.right;
+    }
+    return false;
+}
+
 static bool was_reached(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *ends = &m->events[EVENT_ATTEMPT_END];
@@ -30,6 +49,9 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
         if (m->disturbed[i].ended >= fault->onset && m->disturbed[i].due < fault->cleared) {
             return true;
         }
+    }
+    if (has_refused_newcomer(m, fault)) {
+        return true;
     }
     for (size_t i = 0; i < ends->count && ends->events[i]->at < fault->cleared; i++) {
         const struct event *end = ends->events[i];
