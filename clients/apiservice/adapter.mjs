@@ -95,6 +95,33 @@ function featuresOf(finding) {
     return features;
 }
 
+/** The kinds of answers of which the module has handed something on. @type {Set<string>} */
+const fruitful = new Set();
+
+/** @param {Request} order @param {number} status */
+const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
+
+/**
+ * Which answer has the module taken apart? It may have kept an earlier one, or dropped the last.
+ * @param {any} returned
+ * @param {Request} order
+ * @param {Attempt[]} attempts
+ */
+function sourceOf(returned, order, attempts) {
+    const answered = attempts.filter(({ status }) => status > 0);
+    const source = answered.filter(({ status }) => status === returned?.status).at(-1) ?? answered.at(-1);
+    if (!source) {
+        throw new Error(`${options.request} returned something although no node had answered`);
+    }
+    const kind = kindOf(order, source.status);
+    if (returned !== undefined && returned !== null) {
+        fruitful.add(kind);
+    } else if (fruitful.has(kind) && !['', 'null'].includes(String(source.bytes).trim())) {
+        throw new Error(`${options.request} returned nothing although ${source.node} had answered`);
+    }
+    return source;
+}
+
 /** @param {Request} order */
 async function request(order) {
     const { method, path, headers, body } = order;
@@ -106,11 +133,13 @@ async function request(order) {
     const tell = (answer) => ({
         ...tellAnswer(answer, order), attempts: attempts.length, node: lastAnswered()?.node,
     });
+    let returned;
     try {
-        const answer = await fetches.serve(caller, () => service[options.request](path, { method, headers, body }));
-        if (answer instanceof Response && !answer.bodyUsed) {
-            const bytes = Buffer.from(await answer.arrayBuffer());
-            return tell({ status: answer.status, headers: answer.headers, bytes });
+        returned = await fetches.serve(caller, () => service[options.request](path, { method, headers, body }));
+        if (returned instanceof Response && !returned.bodyUsed) {
+            const bytes = Buffer.from(await returned.arrayBuffer());
+            fruitful.add(kindOf(order, returned.status));
+            return tell({ status: returned.status, headers: returned.headers, bytes });
         }
     } catch (error) {
         const last = attempts.at(-1);
@@ -119,11 +148,7 @@ async function request(order) {
         }
         throw error;
     }
-    const answered = lastAnswered(); // which it took apart
-    if (!answered) {
-        throw new Error(`${options.request} returned something although no node had answered`);
-    }
-    return tell(answered);
+    return tell(sourceOf(returned, order, attempts));
 }
 
 /** @type {Promise<Status> | undefined} */

@@ -475,3 +475,25 @@ YAML
     grep -q 'a page lives on at http://localhost:5173' mine.reports/mine.logs/client-1.log
     grep -q '"event":"client".*"features":\[\]' mine.reports/mine.journal.jsonl
 }
+
+@test "clients: a module that drops the answer of the second node has failed its callers" {
+    needs apiservice
+    local method
+    for method in returnsNothing returnsTheFirst; do
+        scenario "$method" <<YAML
+warmup: 1s
+duration: 2s
+client:
+  exec: [node, $clients/apiservice/adapter.mjs]
+  options: {module: $root/tests/clients/modules/forgetful.ts, request: $method}
+traffic: {rate: 20/s, slow: 2s}
+faults: [{at: 500ms, gray: primary}]
+expect: {failed_requests: 0}
+YAML
+        start "$method" "$method.yaml" --port-base "$(free_ports 3)"
+    done
+    for method in returnsNothing returnsTheFirst; do
+        finish "$method" 1 3 # a busy machine
+        report "$method.reports/$method.json" '.runs[-1].metrics | .failed_requests >= 10 and .successes > 0'
+    done
+}

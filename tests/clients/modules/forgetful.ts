@@ -1,0 +1,18 @@
+// Both methods ask the second node when the first has failed, and neither hands its answer on.
+const [FIRST, SECOND] = [import.meta.env.VITE_API_BASE_URL, ...import.meta.env.VITE_API_BACKUP_URLS.split(',')];
+
+export async function returnsNothing(path: string, options: RequestInit): Promise<Response | undefined> {
+    const answer = await fetch(FIRST + path, options);
+    if (answer.ok) {
+        return answer;
+    }
+    await fetch(SECOND + path, options);
+}
+
+export async function returnsTheFirst(path: string, options: RequestInit): Promise<object> {
+    const answer = await fetch(FIRST + path, options);
+    if (!answer.ok) {
+        await (await fetch(SECOND + path, options)).json();
+    }
+    return { status: answer.status, data: await answer.json() };
+}
