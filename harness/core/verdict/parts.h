@@ -49,6 +49,9 @@
    silence for a failure. */
 #define VERDICT_BLINK_NS (100 * NANOS_PER_MS)
 
+/* Harm to fewer callers may be an accident of the machine. */
+enum { VERDICT_CALLERS_MIN = 3 };
+
 #define VERDICT_VERIFY_FINDS_ANYTHING                                                              \
     "'verify' finds even a write that never was; its question has to tell one '$(request)' "       \
     "from another, and the store must hold none of an earlier run (or use 'register')"

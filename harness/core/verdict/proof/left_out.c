@@ -11,9 +11,6 @@
 #include "core/verdict/parts.h"
 #include "scenario/rate.h"
 
-/* Fewer may be an accident of the machine. */
-enum { CALLERS_MIN = 3 };
-
 /* Callers whom no figure of a disturbance counts. */
 struct uncounted {
     int64_t count;
@@ -24,8 +21,8 @@ struct uncounted {
 static const struct expectation *missed_bound(const struct review *review, uint32_t disturbance,
                                               struct uncounted callers)
 {
-    for (size_t i = 0; callers.count >= CALLERS_MIN && i < review->scenario->expectation_count;
-         i++) {
+    for (size_t i = 0;
+         callers.count >= VERDICT_CALLERS_MIN && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         bool is_missed =
             (bound->metric == METRIC_WORST_LATENCY && callers.longest > bound->limit) ||
@@ -245,7 +242,7 @@ static const char *warmup_text(const struct review *review)
 {
     unsigned long long count = review->measurement->warmup_harmed;
 
-    if (count < CALLERS_MIN) {
+    if (count < VERDICT_CALLERS_MIN) {
         return NULL;
     }
     return arena_printf(review->arena,

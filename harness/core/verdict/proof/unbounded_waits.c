@@ -172,8 +172,8 @@ static const char *outside_text(const struct review *review)
     struct slowness found = find_slowness(review->measurement, DISTURBANCE_NONE);
     bool are_many = found.count >= QUIET_REQUESTS && found.percent >= slow_percent;
 
-    /* Fewer may be an accident of the machine. */
-    if (found.count < 3 || verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true)) {
+    if (found.count < VERDICT_CALLERS_MIN ||
+        verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true)) {
         return NULL;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
