@@ -9,13 +9,14 @@ tags: [gate]
 asks: [latency.max]
 seed: 1
 warmup: 8s
-duration: 16s
+duration: 20s
 
 traffic:
   rate: 0.25/s
 
 faults:
-  - {at: 4300ms, for: 7s, pause: primary}     # just after a request; the next is due 3.7 s later
+  # Just after a request, and for three more, so that a client which takes turns with its nodes meets it, too.
+  - {at: 4300ms, for: 13s, pause: primary}
 
 expect:
   failed_requests: == 0
