@@ -48,14 +48,16 @@ unwrap() {
     scenario switch 'failed_requests: 0' 'faults: [{at: 500ms, switch_to: backup-1}]'
     sed -i 's/^nodes: 1/nodes: 2/' gate/switch.yaml
     scenario reset 'failed_requests: 0' 'faults: [{at: 500ms, reset_failed: true}]'
+    scenario cancel 'failed_requests: 0'
+    sed -i 's|rate: .*|rate: 20/s, cancel: {ratio: 20%, after: 1s}}|' gate/cancel.yaml
     scenario streams 'stream_lost: 0'
     sed -i 's/rate: .*/rate: 20\/s, streams: [{kind: sse, path: \/api\/metrics\/raft\/events\/stream, interval: 100ms}]}/' gate/streams.yaml
     run -0 bascule run --client "$client --bad=plain" gate
     unwrap
-    [[ $output == *$'\nnot shown\n  reset  '*"(feature 'reset')"*$'\n  streams  '*"(feature 'streams')"*$'\n  switch  '*"(feature 'switch')"* ]]
-    [[ $output == *$'\n1 kept, 3 not shown; reports in reports/' ]]
+    [[ $output == *$'\nnot shown\n  cancel  '*"(feature 'cancel')"*$'\n  reset  '*"(feature 'reset')"*$'\n  streams  '*"(feature 'streams')"*$'\n  switch  '*"(feature 'switch')"* ]]
+    [[ $output == *$'\n1 kept, 4 not shown; reports in reports/' ]]
     run -0 bascule run --client "$client" gate
-    [[ $output == *$'\n4 kept; reports in reports/' ]]
+    [[ $output == *$'\n5 kept; reports in reports/' ]]
 }
 
 @test "visitor: failures without a known cause get a line each" {
