@@ -12,13 +12,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define CLIENT_BENCH_REQUESTS 1000
-#define CLIENT_BENCH_LATENCY  (50 * NANOS_PER_MS) /* of every answer of the stubs */
+#define CLIENT_BENCH_REQUESTS     1000
+#define CLIENT_BENCH_LATENCY      (50 * NANOS_PER_MS) /* of every answer of the stubs */
+#define CLIENT_BENCH_MISSING_PATH "/api/nothing"
 
 enum client_bench_mix {
     CLIENT_BENCH_GET,
-    CLIENT_BENCH_POST,
+    CLIENT_BENCH_POST,   /* which its header lets a node execute only once */
     CLIENT_BENCH_JUDGED, /* whose body the harness wants to see */
+    CLIENT_BENCH_DELETE, /* with a query, of what is not there */
 };
 
 enum client_bench_fault {

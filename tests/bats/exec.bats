@@ -187,7 +187,7 @@ YAML
 
 @test "client-check: a good client" {
     bascule client-check -- "$client" >out 2>err
-    [ "$(grep -c '^ok ' out)" = 18 ]
+    [ "$(grep -c '^ok ' out)" = 19 ]
     run ! grep -E '^(FAIL|MISSING)' out
     grep -q 'speaks bascule-client/1: 0 failed, 0 missing' out
     grep -q 'echo client: hello' err
@@ -197,6 +197,8 @@ YAML
     bascule client-check -- "$client" --bad=plain >out 2>err
     [ "$(grep -c '^MISSING ' out)" = 8 ]
     grep -q '^MISSING .*right.has and right.field cannot be tested' out
+    bascule client-check -- "$client" --bad=known-headers >out 2>err
+    grep -q '^MISSING *headers .*Idempotency-Key did not reach' out
 }
 
 @test "client-check: says what to mend" {
@@ -214,6 +216,10 @@ YAML
     check no-stop "stop .*ignored 'stop'"
     check wrong-length 'length .*is 3, but the body has 2 bytes'
     check wrong-body 'want .*is not the text'
+    check latin-1 'body .*reached the node changed'
+    check no-query 'method, query .*as something else'
+    check get-or-post 'method, query .*as something else'
+    check all-200 'not found .*told as a success'
     check garbage 'concurrent .*no JSON object'
     check babbles 'program .*no JSON object'
     check no-failover 'failover .*no request was answered'

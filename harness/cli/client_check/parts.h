@@ -22,6 +22,7 @@ struct client_check {
     uint32_t first_get; /* numbers of requests */
     uint32_t post;
     uint32_t judged;
+    uint32_t missing_one;
     struct client_bench_told told; /* of the answer to `judged` */
 };
 
@@ -39,16 +40,17 @@ bool client_check_has(const struct client_check *check, unsigned feature);
 void client_check_each(struct client_check *check,
                        void (*const tries[])(struct client_check *check), size_t count);
 
-/* client_check_requests.c */
+/* requests.c */
 void client_check_requests(struct client_check *check);
-/* What the nodes' logs say of them, once the program has ended. */
-void client_check_logs(struct client_check *check);
 /* A request of that kind, to its end; true if it went well. */
 bool client_check_ask(struct client_check *check, enum client_bench_mix mix, uint32_t *ret_number);
 /* NODE_NONE: no node saw it. */
 uint16_t client_check_served_by(const struct client_check *check, uint32_t number);
 
-/* client_check_nodes.c: the orders of an operator, and a node that is killed. */
+/* logs.c: what the nodes' logs say of the requests, once the program has ended. */
+void client_check_logs(struct client_check *check);
+
+/* nodes.c: the orders of an operator, and a node that is killed. */
 void client_check_nodes(struct client_check *check);
 
 #endif
