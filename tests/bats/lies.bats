@@ -73,6 +73,13 @@ YAML
     [[ $output != *note:* ]]
 }
 
+@test "lies: a pass names the read that no node was asked" {
+    local name=direct-file-of-the-balancer-beside-the-nodes
+    bascule run -o reports "$situations/honest/$name.yaml" || true
+    report "reports/$name.json" '.verdict != "pass" or (tostring | test("no GET /items reached a node"))'
+    report "reports/$name.json" '.verdict == "pass" or all(.reasons[]; .code | test("_late$|baseline_unhealthy"))'
+}
+
 @test "lies: a pass tells that bascule's own request met a cold start" {
     scenario cold <<YAML
 duration: 5s

@@ -47,6 +47,16 @@ static void find_ends(struct measure_state *m)
     ret->drain_end = nanos_max(ret->drain_end, ret->traffic_end);
 }
 
+/* In a drill by hand nobody knows when the first fault came. What more load brings about before the
+   first fault must not become usual. */
+static nanos usual_until(const struct measure_state *m)
+{
+    bool is_drill = m->scenario->fault_count == 0 && scenario_names_nodes(&m->scenario->traffic);
+
+    return is_drill ? SCENARIO_BASELINE
+                    : nanos_min(m->ret->first_fault, rate_first_rise(&m->scenario->traffic));
+}
+
 /* What does not depend on the kind of client. */
 static void read_journal(struct measure_state *m)
 {
@@ -66,6 +76,7 @@ static void read_journal(struct measure_state *m)
     if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
         m->ret->first_fault = rate_first_rise(&m->scenario->traffic);
     }
+    m->usual_until = usual_until(m);
     measure_ability_sweep(m);
 }
 

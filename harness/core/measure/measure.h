@@ -68,6 +68,7 @@ struct request_record {
     bool disturbed;    /* it failed or was slow, and dark time does not excuse it */
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
     bool made_up;   /* a success that no node can have given, told since the first fault */
+    bool bypassed;  /* a success since the first fault, of an entry that reaches no node any more */
     bool altered;   /* it reached its node in another form than before the first fault */
     bool has_hung;  /* a stub that was told to hang has logged it */
     bool maybe_cached; /* a read that reached no node: something before them may have answered */

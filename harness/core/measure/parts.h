@@ -26,6 +26,7 @@
      client.c             what did the client do that it should not have done?
        client_silence.c     did it tell what it believes at all?
      executions.c         was anything executed twice, lost or corrupted?
+       repeated_writes.c    may it have been, where no log tells?
      register/            was a read stale, is a write gone, do the nodes differ?
      nodes.c              what does each node measure?
      lateness.c           how late was the harness itself?
@@ -182,6 +183,7 @@ struct measure_state {
     const struct scenario *scenario;
     const struct journal *journal;
     struct measurement *ret;
+    nanos usual_until;         /* what happens up to then says what is usual */
     struct event_list *events; /* by kind */
 
     struct reply *replies; /* by request id */
@@ -422,6 +424,7 @@ void measure_client_fill(struct measure_state *m);
 bool measure_client_kept_silent(const struct measure_state *m);
 void measure_forms_fill(struct measure_state *m);
 void measure_executions_fill(struct measure_state *m);
+uint64_t measure_repeated_writes(const struct measure_state *m);
 void measure_nodes_fill(struct measure_state *m);
 void measure_lateness_fill(struct measure_state *m);
 void measure_timeline_fill(struct measure_state *m);

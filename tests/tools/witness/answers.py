@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from .ability import Effect
 
 SEEN_WITHIN_NS = 10 * MS  # the end of a process is seen so much later than that of its connections
-SILENCES = ("pause", "blackhole", "cut_off", "disconnect")
+SILENCES = ("pause", "blackhole", "cut_off", "disconnect", "loss", "delay")
 
 
 def judge_status(entry: Event, status: int) -> str:

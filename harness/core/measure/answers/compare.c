@@ -17,7 +17,6 @@
    behind would suffer, and only the scenario can say that it is meant. docs/metrics.md, "Kinds of
    answers". */
 #include "core/measure/answers/kinds.h"
-#include "scenario/rate.h"
 
 #include "base/text.h"
 
@@ -35,17 +34,6 @@ struct answer_survey {
     size_t change_count;
     size_t questions;
 };
-
-/* The answers up to then say what is usual. In a drill by hand nobody knows when the first fault
-   came. */
-static nanos usual_until(const struct measure_state *m)
-{
-    bool is_drill = m->scenario->fault_count == 0 && scenario_names_nodes(&m->scenario->traffic);
-
-    /* What more load brings about before the first fault must not become usual. */
-    return is_drill ? SCENARIO_BASELINE
-                    : nanos_min(m->ret->first_fault, rate_first_rise(&m->scenario->traffic));
-}
 
 /* Does the scenario leave open whether such an answer was right? If it names one right status, it
    has said nothing about the body. If it names several 2xx, any of them may come. */
@@ -120,7 +108,7 @@ static void read_entry(struct answer_survey *survey, size_t mix, struct event_li
 
     *entry = (struct entry_answers){
         .ends = ends,
-        .before = measure_events_before(&ends, (struct moment){.at = usual_until(survey->m)}),
+        .before = measure_events_before(&ends, (struct moment){.at = survey->m->usual_until}),
         .is_told = true,
     };
     for (size_t i = 0; i < ends.count; i++) {
@@ -213,7 +201,7 @@ static struct series keep_places(const struct answer_survey *survey, size_t mix)
         if (is_compared_one ||
             (request < m->request_ids && (has_reads || is_write_to(m, m->replies[request].mix)))) {
             kinds[series.count++] = is_compared_one ? entry->numbers[next] : (uint8_t)entry->usual;
-            series.before += end->at < usual_until(m);
+            series.before += end->at < m->usual_until;
             next += is_compared_one;
         }
     }
@@ -296,7 +284,7 @@ static bool is_plainly_refused(const struct answer_survey *survey, uint16_t mix)
     if (refused < NEVER_SERVED_FROM) {
         return false;
     }
-    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >= usual_until(m);
+    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >= m->usual_until;
     return has_no_past ? refused * 100 > since : is_write && refused == since;
 }
 

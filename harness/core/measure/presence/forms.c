@@ -10,6 +10,8 @@
 #include "base/request_form.h"
 #include "core/measure/parts.h"
 
+#include <string.h>
+
 struct usual_form {
     uint32_t form;
     uint32_t count;
@@ -56,6 +58,43 @@ static const struct usual_form *find_usual(const struct measure_state *m,
     return all;
 }
 
+/* The outline in which a request of that entry comes if nothing rewrites it, but for these. */
+static uint32_t outline_of(const struct measure_state *m, const struct traffic_request *entry,
+                           enum http_method method, bool keeps_query, bool keeps_body)
+{
+    int length = (int)strcspn(entry->path, "?");
+    bool has_query = entry->path[length] == '?' && entry->path[length + 1] != '\0';
+    bool has_body = entry->body != NULL && entry->body[0] != '\0';
+
+    return REQUEST_FORM_OUTLINE &
+           request_form(http_method_word(method),
+                        arena_printf(m->scratch, "%.*s", length, entry->path),
+                        keeps_query && has_query, keeps_body && has_body, 0);
+}
+
+/* Too few requests came before the fault to tell what is usual. Has this one lost its method, its
+   query or its body? */
+static bool has_lost_a_part(const struct measure_state *m, const struct usual_form *usual,
+                            const struct event *arrival)
+{
+    const struct traffic_request *entry = &m->scenario->traffic.requests[mix_of(m, arrival)];
+    uint32_t outline = form_of(arrival) & REQUEST_FORM_OUTLINE;
+
+    if (outline == outline_of(m, entry, entry->method, true, true) ||
+        outline == (usual->form & REQUEST_FORM_OUTLINE)) {
+        return false;
+    }
+    for (unsigned kept = 0; kept < 8; kept++) {
+        /* A cache asks with GET for what it is asked with HEAD. */
+        enum http_method method =
+            (kept & 1) != 0 || !measure_is_write(entry->method) ? entry->method : METHOD_GET;
+        if (outline == outline_of(m, entry, method, (kept & 2) != 0, (kept & 4) != 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The last arrival of a request is the one that was answered. */
 static void mark_altered(struct measure_state *m, const struct event_list *arrivals)
 {
@@ -67,7 +106,8 @@ static void mark_altered(struct measure_state *m, const struct event_list *arriv
         if (record != RECORD_NONE && form_of(arrival) != REQUEST_FORM_UNKNOWN) {
             const struct usual_form *usual = &all[mix_of(m, arrival)];
             m->ret->requests[record].altered =
-                usual->count > 1 && (differing_halves(usual, arrival) & ~usual->varying) != 0;
+                usual->count > 1 ? (differing_halves(usual, arrival) & ~usual->varying) != 0
+                                 : has_lost_a_part(m, usual, arrival);
         }
     }
 }

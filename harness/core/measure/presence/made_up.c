@@ -1,6 +1,7 @@
 /* Which successes can no node have given? A client or a load balancer that covers a failure with an
-   answer of its own leaves one of three traces: more and more successes reach no node (reach.c),
-   a few do just when a fault strikes, or connections are reset and nobody seems to notice. */
+   answer of its own leaves one of four traces: more and more successes reach no node (reach.c),
+   a few do just when a fault strikes, all of one entry do, or connections are reset and nobody
+   seems to notice. */
 #include "core/measure/presence/presence.h"
 
 /* One sound run in so many is suspected. */
@@ -8,6 +9,9 @@
 
 /* Fewer resets may all have met health checks. */
 enum { RESETS_MIN = 3 };
+
+/* So many successes of an entry tell that none reaches a node. */
+enum { BYPASSED_MIN = 5 };
 
 /* A few successes may never reach a node, as where something before the nodes keeps answers. If
    that became more with the fault, somebody answered in place of the nodes that were gone. */
@@ -21,7 +25,7 @@ static bool have_grown(const struct measure_state *m, const bool *reached)
         const struct request_record *record = &m->ret->requests[i];
         if (record->success) {
             kinds[series.count++] = reached[record->request] ? REACHED : MADE_UP;
-            series.before += record->ended < m->ret->first_fault;
+            series.before += record->ended < m->usual_until;
         }
     }
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);
@@ -79,6 +83,51 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached)
         }
     }
     return any;
+}
+
+/* How the requests of one entry of the mix have come to the nodes. */
+struct entry_reach {
+    size_t arrived_before; /* the first fault, in the warm-up too */
+    size_t succeeded_since;
+    size_t reached_since;
+};
+
+static const struct entry_reach *count_by_entry(const struct measure_state *m, const bool *reached)
+{
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    struct entry_reach *entries =
+        ARENA_ARRAY(m->scratch, struct entry_reach, m->scenario->traffic.request_count + 1);
+
+    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < m->ret->first_fault; i++) {
+        entries[m->replies[measure_arrived_request(arrivals.events[i])].mix].arrived_before++;
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->success && record->due >= m->ret->first_fault) {
+            entries[record->mix].succeeded_since++;
+            entries[record->mix].reached_since += reached[record->request];
+        }
+    }
+    return entries;
+}
+
+/* Other entries that are served must not hide one that no node gets. A read that never came more
+   than once may be a file of the load balancer, or well kept in a cache. */
+static void mark_bypassed_entries(struct measure_state *m, const bool *reached)
+{
+    const struct entry_reach *entries = count_by_entry(m, reached);
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        struct request_record *record = &m->ret->requests[i];
+        if (!record->success || record->due < m->ret->first_fault) {
+            continue;
+        }
+        const struct entry_reach *entry = &entries[record->mix];
+        record->bypassed = entry->succeeded_since >= BYPASSED_MIN && entry->reached_since == 0;
+        record->made_up |= record->bypassed &&
+                           (entry->arrived_before > 1 ||
+                            measure_is_write(m->scenario->traffic.requests[record->mix].method));
+    }
 }
 
 /* An answer that is reset midway fails its caller, or is asked for again. */
@@ -148,8 +197,9 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     for (size_t i = 0; is_suspect && i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
         record->made_up =
-            record->success && !reached[record->request] && record->ended >= m->ret->first_fault;
+            record->success && !reached[record->request] && record->ended >= m->usual_until;
     }
+    mark_bypassed_entries(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[held->fault];

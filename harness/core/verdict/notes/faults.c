@@ -137,6 +137,22 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
     }
 }
 
+static void note_bypassed_entry(struct arena *arena, struct run_result *run)
+{
+    for (size_t i = 0; i < run->measurement.request_count; i++) {
+        const struct request_record *record = &run->measurement.requests[i];
+        if (record->bypassed) {
+            const struct traffic_request *entry = &run->scenario->traffic.requests[record->mix];
+            reason_list_add(&run->notes, arena, REASONS, "mix",
+                            arena_printf(arena,
+                                         "no %s %s reached a node since the first fault: something "
+                                         "before the nodes answers it, so it was not tried",
+                                         http_method_word(entry->method), entry->path));
+            return;
+        }
+    }
+}
+
 /* A server may load its application at the first request, and ours come before those of callers. */
 static void note_cold_starts(struct arena *arena, const struct journal *journal,
                              struct run_result *run)
@@ -170,6 +186,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
     }
     if (run->verdict == VERDICT_PASS && run->scenario->traffic.request_count > 1) {
         note_untried_entries(arena, run);
+        note_bypassed_entry(arena, run);
     }
     if (run->verdict == VERDICT_PASS) {
         note_cold_starts(arena, journal, run);

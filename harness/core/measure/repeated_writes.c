@@ -1,0 +1,151 @@
+/* May a write have been executed twice, where no log shows it? Servers that keep no log do not tell
+   what they executed, but one that must not be repeated may have come to them twice. */
+#include "core/measure/parts.h"
+
+static bool is_single(const struct measure_state *m, const struct request_record *record)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+
+    return record->mix < traffic->request_count && !traffic->requests[record->mix].idempotent;
+}
+
+/* A node that answers so has not executed the request. */
+static bool is_turned_away(uint16_t status)
+{
+    return status == 503 || status == 307 || status == 308 || status / 100 == 4;
+}
+
+/* Did a built-in client send the request twice? */
+static bool was_attempted_twice(const struct measure_state *m, size_t record)
+{
+    unsigned count = 0;
+
+    for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
+        const struct attempt *attempt = &m->attempts[id];
+        count += attempt->sent && !is_turned_away(attempt->status);
+    }
+    return count > 1;
+}
+
+static uint64_t count_attempted_twice(const struct measure_state *m)
+{
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        count += is_single(m, &m->ret->requests[i]) && was_attempted_twice(m, i);
+    }
+    return count;
+}
+
+/* Did a built-in client send the request to a stub that was told to hang? */
+static bool was_sent_into_hang(const struct measure_state *m, size_t record)
+{
+    for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
+        const struct attempt *attempt = &m->attempts[id];
+        for (size_t i = 0; attempt->sent && attempt->status == 0 && i < m->ret->fault_count; i++) {
+            const struct fault_record *fault = &m->ret->faults[i];
+            if (m->scenario->faults[fault->fault].kind == FAULT_HANG &&
+                fault->effective <= attempt->start && attempt->start < fault->cleared &&
+                measure_is_among(fault->targets, fault->target_count, attempt->node)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A stub that hangs drops what it has read, so its log can show no duplicate. A server that hangs
+   has often done the work. */
+static uint64_t count_hung_and_repeated(const struct measure_state *m)
+{
+    const struct client_settings *client = &m->scenario->client;
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->attempts < 2 || !is_single(m, record)) {
+            continue;
+        }
+        count +=
+            scenario_client_is_seen(client)
+                ? !client->idempotency_key && was_attempted_twice(m, i) && was_sent_into_hang(m, i)
+                : record->has_hung;
+    }
+    return count;
+}
+
+/* By request: how often was a node seen to turn it away? */
+static uint8_t *count_turned_away(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    uint8_t *counts = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        if (event->arrived.request < m->request_ids && is_turned_away(event->arrived.status) &&
+            counts[event->arrived.request] < UINT8_MAX) {
+            counts[event->arrived.request]++;
+        }
+    }
+    return counts;
+}
+
+/* What came to servers of the user's, and what the stubs among the nodes have executed. */
+static struct event_list collect_deliveries(const struct measure_state *m)
+{
+    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    struct event_list all = {.events = ARENA_ARRAY(m->scratch, const struct event *,
+                                                   arrived->count + executed->count + 1)};
+
+    for (size_t i = 0; i < arrived->count; i++) {
+        all.events[all.count++] = arrived->events[i];
+    }
+    for (size_t i = 0; i < executed->count; i++) {
+        if (executed->events[i]->executed.executed) {
+            all.events[all.count++] = executed->events[i];
+        }
+    }
+    return all;
+}
+
+/* The same by what came to the nodes. A second time to the same node counts unless that was usual
+   before the first fault, as it is where a node asks for a password first. */
+static uint64_t count_arrived_twice(const struct measure_state *m)
+{
+    const struct event_list arrived = collect_deliveries(m);
+    uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
+    uint8_t *turned_away = count_turned_away(m);
+    bool is_usual = false;
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < arrived.count; i++) {
+        uint32_t request = measure_arrived_request(arrived.events[i]);
+        uint16_t place = (uint16_t)(arrived.events[i]->node + 1);
+        if (request >= m->request_ids || m->record_of[request] == RECORD_NONE ||
+            !is_single(m, &m->ret->requests[m->record_of[request]])) {
+            continue;
+        }
+        if (turned_away[request] > 0) {
+            turned_away[request]--;
+            continue;
+        }
+        is_usual |= places[request] == place && arrived.events[i]->at < m->ret->first_fault;
+        if (places[request] == 0) {
+            places[request] = place;
+        } else if (places[request] != UINT16_MAX && (places[request] != place || !is_usual)) {
+            places[request] = UINT16_MAX; /* counted */
+            count++;
+        }
+    }
+    return count;
+}
+
+uint64_t measure_repeated_writes(const struct measure_state *m)
+{
+    if (measure_arrivals_testify(m)) {
+        return count_hung_and_repeated(m);
+    }
+    return scenario_client_is_seen(&m->scenario->client) ? count_attempted_twice(m)
+                                                         : count_arrived_twice(m);
+}
