@@ -118,6 +118,22 @@ YAML
     [[ $output != *note:* ]]
 }
 
+@test "lies: each summary of a pass tells that no fault met a caller" {
+    scenario spare <<'YAML'
+faults: [{at: 3s, kill: backup-2}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 --seeds 3 spare.yaml
+    [[ $output == *"all passed; in 3 no fault met a caller"* ]]
+    run -0 bascule simulate --seed 1 --seeds 3 --set 'faults=[{at: 3s, kill: primary}]' spare.yaml
+    [[ $output != *"met a caller"* ]]
+    bascule simulate --seed 1 --report -o reports spare.yaml
+    bascule render --format markdown reports | grep -c 'no fault met a caller'
+    bascule render --format junit reports | grep -c 'no fault met a caller'
+    bascule render --format html reports
+    grep -c 'no fault met a caller' reports/index.html
+}
+
 @test "lies: a seed that hurt callers has not merely proved nothing, although its figure is pooled" {
     run -3 bascule simulate --seed 1 --seeds 3 "$situations/lying/pooled-figure-that-a-fault-lacks.yaml"
     [[ $output == *"all inconclusive"* ]]

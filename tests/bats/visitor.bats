@@ -35,12 +35,23 @@ unwrap() {
     run -0 bascule run --client "$client" gate
     unwrap
     [[ $output == *$'\nnot shown\n  open  it asks for '\''known_bad'\'', for which the client would have to tell each attempt'* ]]
-    [[ $output == *$'\nset aside, since this client does not tell them: known_bad (1)\n'* ]]
+    [[ $output == *$'\nset aside, since they were not measured with this client: known_bad (1)\n'* ]]
     [[ $output == *$'\n1 kept, 1 not shown; reports in reports/' ]]
     [ "$(jq -r '.verdict, .reasons[0].code' reports/open.json)" = $'skipped\nnot_shown' ]
     [ "$(jq -c '[.expectations[].verdict]' reports/kept.json)" = '["pass","skipped"]' ]
     run -3 bascule run --strict --client "$client" gate
     run -0 bascule run --strict --client "$client" gate/kept.yaml
+}
+
+@test "visitor: a fault that met none of its callers has shown nothing, unless a spare was meant" {
+    rm gate/*
+    scenario gate 'failed_requests: 0' $'asks: [failed_requests]\nfaults: [{at: 500ms, kill: backup-1}]'
+    scenario spare 'failed_requests: 0' 'faults: [{at: 500ms, kill: backup-1}]'
+    sed -i 's/^nodes: 1/nodes: 2/' gate/*
+    run -3 bascule run --strict --client "$client" gate
+    unwrap
+    [[ $output == *$'\nnot shown\n  gate  no fault met a caller of this client'* ]]
+    [[ $output == *$'\nkept, with a note\n  spare  no fault met a caller'* ]]
 }
 
 @test "visitor: a scenario that needs what the client cannot do has shown nothing of it" {

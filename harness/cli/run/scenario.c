@@ -308,7 +308,7 @@ static const char *details_of(struct scenario_run *run, const struct story *stor
     return kept;
 }
 
-/* What was missed, or why it has shown nothing. */
+/* What was missed, why it has shown nothing, or what its pass does not show. */
 static const char *brief_of(struct arena *arena, const struct story *story)
 {
     const char *text = "";
@@ -318,6 +318,13 @@ static const char *brief_of(struct arena *arena, const struct story *story)
     }
     for (size_t i = 0; i < story->reason_count && text[0] == '\0'; i++) {
         text = story->reasons[i].text;
+    }
+    if (text[0] == '\0' && story->remark != NULL) {
+        text = story->remark;
+    }
+    for (size_t i = 0; story->told == TOLD_PASSED && i < story->notes.count; i++) {
+        text =
+            arena_printf(arena, "%s%s%s", text, text[0] == '\0' ? "" : "; ", story->notes.items[i]);
     }
     return utf8_printable(arena, text);
 }

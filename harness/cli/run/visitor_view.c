@@ -33,7 +33,8 @@ static void print_all(struct arena *arena, const struct ending_list *endings,
 {
     for (size_t i = 0; i < endings->count; i++) {
         const struct scenario_ending *ending = &endings->items[i];
-        if (ending->headline.told == told && (endings->count == 1 || !is_explained(ending))) {
+        if (ending->headline.told == told && (told != TOLD_PASSED || ending->brief[0] != '\0') &&
+            (endings->count == 1 || !is_explained(ending))) {
             (void)fputs(title, stdout);
             report_text_wrapped(
                 stdout, arena, arena_printf(arena, "%s  %s", ending->headline.name, ending->brief));
@@ -44,7 +45,7 @@ static void print_all(struct arena *arena, const struct ending_list *endings,
 
 static void print_set_aside(const struct ending_list *endings)
 {
-    const char *separator = "\nset aside, since this client does not tell them: ";
+    const char *separator = "\nset aside, since they were not measured with this client: ";
     bool any = false;
 
     for (unsigned metric = 0; metric < METRICS; metric++) {
@@ -72,6 +73,7 @@ void visitor_view_print(const struct ending_list *endings)
     print_all(&arena, endings, TOLD_INCONCLUSIVE, "\nin doubt\n");
     print_all(&arena, endings, TOLD_NOT_SHOWN, "\nnot shown\n");
     print_all(&arena, endings, TOLD_SKIPPED, "\nskipped\n");
+    print_all(&arena, endings, TOLD_PASSED, "\nkept, with a note\n");
     print_set_aside(endings);
     visitor_view_findings(endings);
     arena_done(&arena);

@@ -26,6 +26,7 @@ void seed_tally_add(struct seed_tally *tally, const struct seed_outcome *outcome
     }
     tally->counts[ending]++;
     tally->done++;
+    tally->met_nobody += outcome->met_nobody;
     tally->virtual_ns += outcome->virtual_ns;
     for (unsigned i = 0; i < SEED_FIGURES; i++) {
         if (outcome->figures[i] != SEED_FIGURE_ABSENT) {
@@ -86,6 +87,9 @@ void seed_tally_line(FILE *out, struct arena *arena, const struct seed_tally *ta
     }
     (void)fprintf(out, "%" PRIu64 " seed%s", tally->planned, tally->planned == 1 ? "" : "s");
     print_endings(out, tally);
+    if (tally->met_nobody > 0) {
+        (void)fprintf(out, "; in %" PRIu64 " no fault met a caller", tally->met_nobody);
+    }
     if (tally->done > 0 && wall > 0) {
         (void)fprintf(out, " (%s runs/s, %s x real time)",
                       speed_ratio(arena, (double)tally->done * NANOS_PER_S, (double)wall),

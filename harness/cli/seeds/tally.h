@@ -17,6 +17,7 @@ struct seed_tally {
     uint64_t done;
     uint64_t counts[SEED_ENDINGS];
     uint64_t first[SEED_ENDINGS]; /* seed; where counts is above 0 */
+    uint64_t met_nobody;          /* of those that passed */
     nanos virtual_ns;
     int64_t *figures[SEED_FIGURES];
     size_t figure_counts[SEED_FIGURES];

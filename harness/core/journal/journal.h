@@ -131,6 +131,7 @@ enum {
     ANSWER_ENCODED = 1 << 3,    /* compressed: its bytes need not be those of the node */
     ANSWER_LEADS_ON = 1 << 4,   /* a redirect to the node `leads_to` */
     ANSWER_LEADS_AWAY = 1 << 5, /* a redirect to an address that the scenario does not have */
+    ANSWER_LEADS_BACK = 1 << 6, /* a redirect to the one URL of the client */
 };
 
 /* Does the body hold what `right` of its entry asks for? */

@@ -92,9 +92,19 @@ static void measure_page(struct measure_state *m)
     measure_timeline_fill(m);
 }
 
+static void find_places(const struct measure_state *m)
+{
+    const uint16_t *servers = measure_answers_servers(m);
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        m->ret->requests[i].place = servers[m->ret->requests[i].request];
+    }
+}
+
 void measure_up_to_figures(struct measure_state *m)
 {
     read_journal(m);
+    find_places(m);
     measure_answers_judge(m);
     measure_streams_read(m);
     measure_dark_find(m);

@@ -54,7 +54,8 @@ struct request_record {
     uint32_t disturbance; /* the one that it belongs to, DISTURBANCE_NONE */
     uint16_t client;
     uint16_t mix;
-    uint16_t node; /* the one that served it, NODE_NONE */
+    uint16_t node;  /* the one that served it, NODE_NONE */
+    uint16_t place; /* that one, else the server of the user's where it arrived last, NODE_NONE */
     uint16_t status;
     uint16_t attempts;
     uint8_t outcome;
@@ -282,6 +283,7 @@ struct measurement {
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right ... */
     uint16_t unjudged_mix;      /* ... the first of them to this entry */
     const struct traffic_request *led_away; /* since the fault, out of the scenario; or NULL */
+    const struct traffic_request *led_back; /* likewise, to the URL that callers had asked */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */

@@ -49,6 +49,9 @@ static void put_decided_by(const struct page *page, const struct document *docum
         html_put(page, "<code>%s</code>: ", html_text(page, story.reasons[0].code));
         html_put_prose(page, story.reasons[0].text);
     }
+    if (story.remark != NULL) {
+        html_put(page, "<br><small>%s</small>", html_text(page, story.remark));
+    }
 }
 
 static void put_row(const struct page *page, const struct document *document)

@@ -90,9 +90,8 @@ static bool is_last_of_code(const struct story *story, size_t index)
 static void put_reasons(const struct page *page)
 {
     struct story story = story_of(page->arena, page->document);
-    const char *remark = story.told == TOLD_MEASURED ? NULL : story.remark;
 
-    if (story.known_why == NULL && remark == NULL &&
+    if (story.known_why == NULL && story.remark == NULL &&
         story.reason_count + story.missed_count + story.notes.count == 0) {
         return;
     }
@@ -113,8 +112,8 @@ static void put_reasons(const struct page *page)
     for (size_t i = 0; i < story.notes.count; i++) {
         html_put(page, "<li><b>note</b>: %s</li>\n", html_text(page, story.notes.items[i]));
     }
-    if (remark != NULL) {
-        html_put(page, "<li>%s</li>\n", html_text(page, remark));
+    if (story.remark != NULL) {
+        html_put(page, "<li>%s</li>\n", html_text(page, story.remark));
     }
     html_put(page, "</ul>\n");
 }

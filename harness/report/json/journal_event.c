@@ -512,6 +512,10 @@ void journal_event_add(struct text *line, const struct scenario *scenario,
         (event->request_end.answer.flags & ANSWER_LEADS_AWAY) != 0) {
         add_bool(line, "leads_away", true);
     }
+    if (event->kind == EVENT_REQUEST_END &&
+        (event->request_end.answer.flags & ANSWER_LEADS_BACK) != 0) {
+        add_bool(line, "leads_back", true);
+    }
     text_add_bytes(line, "}\n", 2);
 }
 

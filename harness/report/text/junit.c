@@ -279,8 +279,10 @@ static void put_case(FILE *out, const struct suite *suite, const struct test_cas
                   attribute_text(arena, test_case->name), attribute_text(arena, document->name),
                   suite->time_s / (double)suite->case_count);
     if (test_case->ending == ENDING_PASSED) {
-        (void)fprintf(out, ">\n      <system-out>%s</system-out>\n    </testcase>\n",
-                      markup_text(arena, test_case->message));
+        const char *remark = story_of(arena, document).remark;
+        (void)fprintf(out, ">\n      <system-out>%s%s%s</system-out>\n    </testcase>\n",
+                      markup_text(arena, test_case->message), remark == NULL ? "" : "\n",
+                      remark == NULL ? "" : markup_text(arena, remark));
         return;
     }
     (void)fprintf(out, ">\n      <%s message=\"%s\"", element,

@@ -214,6 +214,12 @@ static void put_reasons(FILE *out, struct arena *arena, const struct story *stor
 
 static void put_notes(FILE *out, struct arena *arena, const struct document *document)
 {
+    const char *remark = story_of(arena, document).remark;
+
+    if (remark != NULL) {
+        (void)fprintf(out, "\n<code>%s</code>: %s\n", markdown_text(arena, document->name),
+                      markdown_text(arena, remark));
+    }
     for (size_t i = 0; i < document->notes.count && i < MARKDOWN_REASONS_MAX; i++) {
         (void)fprintf(out, "\n<code>%s</code>: %s\n", markdown_text(arena, document->name),
                       markdown_text(arena, document->notes.items[i]));

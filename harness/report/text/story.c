@@ -168,19 +168,16 @@ static const char *caveats_of(struct arena *arena, const struct document *docume
 static const char *remark_of(struct arena *arena, const struct document *document,
                              const struct story *story, const struct story_tally *tally)
 {
-    if (story->told == TOLD_MEASURED) {
-        return arena_printf(arena, TEXT_MEASURED_ONLY, story->name);
-    }
     if (story->told != TOLD_PASSED) {
         return NULL;
     }
     if (tally->idle == 0) {
         const char *why = set_aside_for(arena, document);
-        return why == NULL ? NULL : arena_printf(arena, TEXT_AT_SECOND_TRY, story->name, why);
+        return why == NULL ? NULL : arena_printf(arena, TEXT_AT_SECOND_TRY, why);
     }
-    return tally->idle == tally->counted ? arena_printf(arena, TEXT_MET_NO_CALLER, story->name)
-                                         : arena_printf(arena, TEXT_MET_NO_CALLER_IN, story->name,
-                                                        tally->idle, tally->counted);
+    return tally->idle == tally->counted
+               ? TEXT_MET_NO_CALLER
+               : arena_printf(arena, TEXT_MET_NO_CALLER_IN, tally->idle, tally->counted);
 }
 
 /* ---- What to type next ---- */

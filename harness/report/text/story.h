@@ -40,8 +40,8 @@ struct story {
     size_t missed_count;
     const struct document_reason *reasons; /* where it was interrupted, that one alone */
     size_t reason_count;
-    const char *remark;  /* of a pass that proves little: nothing was expected, or nobody was hit;
-                            NULL */
+    const char
+        *remark; /* of a pass that proves little: nobody was hit, or it took two tries; NULL */
     const char *caveats; /* what the figures of its operations do not show; NULL: it has none */
     struct document_texts notes;
     struct story_again again[3];

@@ -249,8 +249,11 @@ static void print_notes(FILE *out, struct arena *arena, const struct story *stor
 void report_text_story(FILE *out, struct arena *arena, const struct story *story, bool colour)
 {
     if (story->verdict == VERDICT_PASS) {
-        if (story->remark != NULL) {
-            (void)fprintf(out, "\n%s\n", utf8_printable(arena, story->remark));
+        if (story->told == TOLD_MEASURED) {
+            (void)fprintf(out, "\n" TEXT_MEASURED_ONLY "\n", utf8_printable(arena, story->name));
+        } else if (story->remark != NULL) {
+            (void)fprintf(out, "\n%s: %s\n", utf8_printable(arena, story->name),
+                          utf8_printable(arena, story->remark));
         }
         if (story->caveats != NULL) {
             (void)fputs("\n", out);

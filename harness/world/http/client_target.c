@@ -119,7 +119,9 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     if (node < targets->node_count) {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
-    } else if (node == NODE_NONE && (direct->authority == NULL || !is_at(direct, host, port))) {
+    } else if (direct->authority != NULL && is_at(direct, host, port)) {
+        facts->flags |= ANSWER_LEADS_BACK;
+    } else if (node == NODE_NONE) {
         facts->flags |= ANSWER_LEADS_AWAY;
     }
 }

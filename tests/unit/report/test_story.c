@@ -75,7 +75,7 @@ TEST_WITH(a_pass_that_proves_little, fixture_setup, fixture_teardown)
     fixture->result.run_count = 2;
     assert_non_null(strstr(told(fixture).remark, "in 1 of 2 runs no fault met a caller"));
     fixture->result.result_count = 0;
-    assert_non_null(strstr(told(fixture).remark, "was measured, not judged"));
+    assert_null(told(fixture).remark);
     fixture->result.verdict = VERDICT_SKIPPED;
     assert_null(told(fixture).remark);
 }

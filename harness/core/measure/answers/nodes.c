@@ -24,7 +24,7 @@ static uint16_t server_of(const struct measure_state *m, const struct event *end
 {
     uint32_t record = m->record_of[end->request_end.request];
 
-    return record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].node;
+    return record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].place;
 }
 
 static bool is_odd(const struct hand *node, const struct hand *all, double level)

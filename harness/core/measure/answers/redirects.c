@@ -152,9 +152,10 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
     }
 }
 
-/* Nobody sees what callers find at an address that the scenario does not have. That is no news
+/* Nobody sees what callers find at an address that the scenario does not have, or back at the load
+   balancer, which may send them to the same node again. That is no news
    where all were sent there before the fault, or nearly as many in a row. */
-static bool has_begun_to_lead_away(const struct measure_state *m, uint16_t mix)
+static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8_t where)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     size_t row = 0;
@@ -168,7 +169,7 @@ static bool has_begun_to_lead_away(const struct measure_state *m, uint16_t mix)
             !measure_answers_served(m, end)) {
             continue;
         }
-        row = (end->request_end.answer.flags & ANSWER_LEADS_AWAY) != 0 ? row + 1 : 0;
+        row = (end->request_end.answer.flags & where) != 0 ? row + 1 : 0;
         if (end->at < m->ret->first_fault) {
             longest_before = row > longest_before ? row : longest_before;
             were_some_kept |= row == 0;
@@ -193,8 +194,11 @@ void measure_answers_judge_redirects(struct measure_state *m)
             answers = collect_answers(m, &count);
         }
         judge_entry(m, answers, count, (uint16_t)mix);
-        if (has_begun_to_lead_away(m, (uint16_t)mix)) {
+        if (has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_AWAY)) {
             m->ret->led_away = &traffic->requests[mix];
+        }
+        if (has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_BACK)) {
+            m->ret->led_back = &traffic->requests[mix];
         }
     }
 }

@@ -146,6 +146,15 @@ bool verdict_find_wrong_answers(const struct review *review)
                 : "they tell no length or are too short, and connections were cut meanwhile");
         return true;
     }
+    if (measurement->led_back != NULL) {
+        VERDICT_ADD_REASON(
+            review, REASON_NOT_MEASURED,
+            "since the first fault callers of '%s %s' are redirected to the address that they have "
+            "asked, perhaps in a circle; to count that as a failure, take the status out of "
+            "'right'",
+            http_method_word(measurement->led_back->method), measurement->led_back->path);
+        return true;
+    }
     if (measurement->led_away != NULL) {
         VERDICT_ADD_REASON(
             review, REASON_NOT_MEASURED,

@@ -23,7 +23,8 @@ static nanos growth_at(const struct measurement *measurement, uint16_t node)
          i--) {
         const struct request_record *record = &measurement->requests[i - 1];
         nanos second = (record->due - from) / NANOS_PER_S;
-        if (record->success && record->node == node && second < SECONDS) {
+        if (record->success && (record->node == node || record->place == node) &&
+            second < SECONDS) {
             nanos wait = record->ended - record->started;
             quickest[second] = answers[second]++ == 0 ? wait : nanos_min(quickest[second], wait);
         }
