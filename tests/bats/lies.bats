@@ -118,6 +118,12 @@ YAML
     [[ $output != *note:* ]]
 }
 
+@test "lies: a scenario that expects nothing is told to be no judgement" {
+    scenario open <<<'faults: [{at: 3s, kill: all}]'
+    run -0 bascule simulate --seed 1 open.yaml
+    [[ $output == *"open was measured, not judged"* ]]
+}
+
 @test "lies: each summary of a pass tells that no fault met a caller" {
     scenario spare <<'YAML'
 faults: [{at: 3s, kill: backup-2}]

@@ -15,7 +15,7 @@ enum { BYPASSED_MIN = 5 };
 
 /* A few successes may never reach a node, as where something before the nodes keeps answers. If
    that became more with the fault, somebody answered in place of the nodes that were gone. */
-static bool have_grown(const struct measure_state *m, const bool *reached)
+static bool have_grown(const struct measure_state *m, const bool *reached, const bool *is_meant)
 {
     enum { REACHED, MADE_UP };
     uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, m->ret->request_count + 1);
@@ -23,7 +23,7 @@ static bool have_grown(const struct measure_state *m, const bool *reached)
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (record->success) {
+        if (record->success && is_meant[record->mix]) {
             kinds[series.count++] = reached[record->request] ? REACHED : MADE_UP;
             series.before += record->ended < m->usual_until;
         }
@@ -58,7 +58,8 @@ static const bool *find_unanswered(const struct measure_state *m)
 /* Did every success reach a node but for some in the first second of a fault? One that was due
    before the fault was seen to hold may have come from the dying node, unless that was seen not to
    answer it. */
-static bool come_with_faults(const struct measure_state *m, const bool *reached)
+static bool come_with_faults(const struct measure_state *m, const bool *reached,
+                             const bool *is_meant)
 {
     const bool *unanswered = find_unanswered(m);
     bool any = false;
@@ -66,7 +67,7 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached)
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         bool is_near = false;
-        if (!record->success || reached[record->request]) {
+        if (!record->success || reached[record->request] || !is_meant[record->mix]) {
             continue;
         }
         for (size_t k = 0; k < m->ret->fault_count; k++) {
@@ -83,6 +84,32 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached)
         }
     }
     return any;
+}
+
+/* Entries of which something before the nodes had answered some, such as files, are looked at apart
+   from the others, or they would excuse those. */
+static void mark_suspects(struct measure_state *m, const bool *reached, bool of_answered_before)
+{
+    size_t entries = m->scenario->traffic.request_count;
+    bool *is_meant = ARENA_ARRAY(m->scratch, bool, entries + 1);
+
+    for (size_t mix = 0; mix < entries; mix++) {
+        is_meant[mix] = !of_answered_before;
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->success && !reached[record->request] && record->ended < m->usual_until) {
+            is_meant[record->mix] = of_answered_before;
+        }
+    }
+    if (!have_grown(m, reached, is_meant) && !come_with_faults(m, reached, is_meant)) {
+        return;
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        struct request_record *record = &m->ret->requests[i];
+        record->made_up |= record->success && is_meant[record->mix] && !reached[record->request] &&
+                           record->ended >= m->usual_until;
+    }
 }
 
 /* How the requests of one entry of the mix have come to the nodes. */
@@ -192,13 +219,8 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
         mark_answers_of_nobody(m);
         return;
     }
-    bool is_suspect = have_grown(m, reached) || come_with_faults(m, reached);
-
-    for (size_t i = 0; is_suspect && i < m->ret->request_count; i++) {
-        struct request_record *record = &m->ret->requests[i];
-        record->made_up =
-            record->success && !reached[record->request] && record->ended >= m->usual_until;
-    }
+    mark_suspects(m, reached, false);
+    mark_suspects(m, reached, true);
     mark_bypassed_entries(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
