@@ -124,6 +124,20 @@ YAML
     [[ $output == *"open was measured, not judged"* ]]
 }
 
+@test "lies: a pass names the fault whose node had no turn" {
+    scenario turns <<'YAML'
+duration: 8s
+client: {order: round-robin, health_check: none}
+traffic: {rate: 1/s}
+faults: [{at: 2100ms, for: 2500ms, kill: primary}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 turns.yaml
+    [[ $output == *"note: fault 'kill-1' met no caller"* ]]
+    run -0 bascule simulate --seed 1 --set traffic.rate=10/s turns.yaml
+    [[ $output != *note:* ]]
+}
+
 @test "lies: each summary of a pass tells that no fault met a caller" {
     scenario spare <<'YAML'
 faults: [{at: 3s, kill: backup-2}]

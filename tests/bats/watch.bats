@@ -11,6 +11,7 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     [ "$(head -n 1 watch.out)" = 'Nothing shows that the operation reached the URL.' ]
     report reports/watch.json '.runs[0].faults[0] | .operation.until_true_before and .cleared_ms >= .operation.done_ms + 1000'
     bascule render --format html reports/watch.json | grep -c 'was true before the start'
+    bascule render --format markdown reports/watch.json | grep -c 'was true before the start'
     witness_agrees watch
     bascule history reports
     run bascule compare reports/watch.json reports/watch.json

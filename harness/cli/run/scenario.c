@@ -322,6 +322,9 @@ static const char *brief_of(struct arena *arena, const struct story *story)
     if (text[0] == '\0' && story->remark != NULL) {
         text = story->remark;
     }
+    if (text[0] == '\0' && story->told == TOLD_PASSED && story->caveats != NULL) {
+        text = story->caveats;
+    }
     for (size_t i = 0; story->told == TOLD_PASSED && i < story->notes.count; i++) {
         text =
             arena_printf(arena, "%s%s%s", text, text[0] == '\0' ? "" : "; ", story->notes.items[i]);

@@ -76,7 +76,7 @@ static void read_journal(struct measure_state *m)
     if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
         m->ret->first_fault = rate_first_rise(&m->scenario->traffic);
     }
-    m->usual_until = usual_until(m);
+    m->ret->usual_until = usual_until(m);
     measure_ability_sweep(m);
 }
 

@@ -303,6 +303,7 @@ struct measurement {
     bool verify_is_unanswered;   /* of some write no node could tell */
     bool verify_finds_anything;  /* `verify` found even a write that never was */
     bool overload_before_fault;  /* a request could not be sent before the first fault */
+    nanos usual_until;           /* what happens up to then says what is usual */
     nanos first_fault;           /* when it was applied; NANOS_NEVER: there was none */
     struct timeline_bucket *timeline;
     uint32_t **timeline_by_node; /* [node][bucket]: successes by due time */

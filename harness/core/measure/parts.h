@@ -183,7 +183,6 @@ struct measure_state {
     const struct scenario *scenario;
     const struct journal *journal;
     struct measurement *ret;
-    nanos usual_until;         /* what happens up to then says what is usual */
     struct event_list *events; /* by kind */
 
     struct reply *replies; /* by request id */

@@ -207,6 +207,8 @@ struct requests_met {
 struct requests_met verdict_requests_met(const struct scenario *scenario,
                                          const struct measurement *measurement, nanos from,
                                          nanos to);
+bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
+                         const struct fault_record *record);
 /* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
 /* Returns which fault left untried what it is there to try, or NULL. */

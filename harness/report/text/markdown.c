@@ -214,11 +214,14 @@ static void put_reasons(FILE *out, struct arena *arena, const struct story *stor
 
 static void put_notes(FILE *out, struct arena *arena, const struct document *document)
 {
-    const char *remark = story_of(arena, document).remark;
+    const struct story story = story_of(arena, document);
 
-    if (remark != NULL) {
+    if (story.caveats != NULL) {
+        (void)fprintf(out, "\n%s\n", markdown_text(arena, story.caveats));
+    }
+    if (story.remark != NULL) {
         (void)fprintf(out, "\n<code>%s</code>: %s\n", markdown_text(arena, document->name),
-                      markdown_text(arena, remark));
+                      markdown_text(arena, story.remark));
     }
     for (size_t i = 0; i < document->notes.count && i < MARKDOWN_REASONS_MAX; i++) {
         (void)fprintf(out, "\n<code>%s</code>: %s\n", markdown_text(arena, document->name),

@@ -108,7 +108,7 @@ static void read_entry(struct answer_survey *survey, size_t mix, struct event_li
 
     *entry = (struct entry_answers){
         .ends = ends,
-        .before = measure_events_before(&ends, (struct moment){.at = survey->m->usual_until}),
+        .before = measure_events_before(&ends, (struct moment){.at = survey->m->ret->usual_until}),
         .is_told = true,
     };
     for (size_t i = 0; i < ends.count; i++) {
@@ -201,7 +201,7 @@ static struct series keep_places(const struct answer_survey *survey, size_t mix)
         if (is_compared_one ||
             (request < m->request_ids && (has_reads || is_write_to(m, m->replies[request].mix)))) {
             kinds[series.count++] = is_compared_one ? entry->numbers[next] : (uint8_t)entry->usual;
-            series.before += end->at < m->usual_until;
+            series.before += end->at < m->ret->usual_until;
             next += is_compared_one;
         }
     }
@@ -284,7 +284,7 @@ static bool is_plainly_refused(const struct answer_survey *survey, uint16_t mix)
     if (refused < NEVER_SERVED_FROM) {
         return false;
     }
-    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >= m->usual_until;
+    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >= m->ret->usual_until;
     return has_no_past ? refused * 100 > since : is_write && refused == since;
 }
 

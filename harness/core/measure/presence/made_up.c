@@ -25,7 +25,7 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
         const struct request_record *record = &m->ret->requests[i];
         if (record->success && is_meant[record->mix]) {
             kinds[series.count++] = reached[record->request] ? REACHED : MADE_UP;
-            series.before += record->ended < m->usual_until;
+            series.before += record->ended < m->ret->usual_until;
         }
     }
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);
@@ -98,7 +98,7 @@ static void mark_suspects(struct measure_state *m, const bool *reached, bool of_
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (record->success && !reached[record->request] && record->ended < m->usual_until) {
+        if (record->success && !reached[record->request] && record->ended < m->ret->usual_until) {
             is_meant[record->mix] = of_answered_before;
         }
     }
@@ -108,7 +108,7 @@ static void mark_suspects(struct measure_state *m, const bool *reached, bool of_
     for (size_t i = 0; i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
         record->made_up |= record->success && is_meant[record->mix] && !reached[record->request] &&
-                           record->ended >= m->usual_until;
+                           record->ended >= m->ret->usual_until;
     }
 }
 

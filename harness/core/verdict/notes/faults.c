@@ -94,6 +94,9 @@ static void note_fault(struct arena *arena, struct run_result *run,
                !verdict_requests_met(run->scenario, measurement, record->applied, record->cleared)
                     .any) {
         what = "came and went between two requests: only kept connections can have felt it";
+    } else if (run->verdict == VERDICT_PASS &&
+               verdict_had_no_turn(run->scenario, measurement, record)) {
+        what = "met no caller: no request went to its node while it held";
     }
     if (what != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "fault",

@@ -128,7 +128,7 @@ static bool has_given_up(const struct measurement *measurement, const struct req
 {
     bool is_in_disturbance = verdict_judged_in(measurement, record) != DISTURBANCE_NONE;
 
-    return record->cancelled && record->ended >= measurement->first_fault &&
+    return record->cancelled && record->ended >= measurement->usual_until &&
            (record->disturbed || is_in_disturbance);
 }
 
@@ -141,8 +141,8 @@ static uint64_t count_if_risen(const struct measurement *measurement)
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        requests[record->ended >= measurement->first_fault]++;
-        cancelled[record->ended >= measurement->first_fault] += record->cancelled;
+        requests[record->ended >= measurement->usual_until]++;
+        cancelled[record->ended >= measurement->usual_until] += record->cancelled;
     }
     bool has_risen = cancelled[1] * requests[0] > 3 * (cancelled[0] + 3) * requests[1];
     return has_risen && cancelled[1] >= QUIET_REQUESTS ? cancelled[1] : 0;

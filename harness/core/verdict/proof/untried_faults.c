@@ -124,6 +124,24 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
            met_by(review, record).longest < VERDICT_BLINK_NS;
 }
 
+/* Where load is spread, each node in rotation counts as serving. But its turn may not come while
+   the fault holds, and a slow one may have none. A client that gave it up in time was tried. */
+bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
+                         const struct fault_record *record)
+{
+    if (!scenario_client_is_seen(&scenario->client) ||
+        !scenario_client_spreads(&scenario->client) || !record->was_active || record->was_met ||
+        record->disturbance == DISTURBANCE_NONE || record->target_count != 1 ||
+        record->targets[0] >= scenario->node_count ||
+        scenario_fault_deposes(scenario, &scenario->faults[record->fault])) {
+        return false;
+    }
+    const struct figure *figures = measurement->disturbances[record->disturbance].figures;
+    return figures[METRIC_FAILED_REQUESTS].value + figures[METRIC_SLOW_REQUESTS].value == 0 &&
+           (figures[METRIC_DETECTION].state == FIGURE_ABSENT ||
+            measurement->nodes[record->targets[0]].requests == 0);
+}
+
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
 {
     if (fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) {
@@ -283,6 +301,11 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     }
     if (has_silenced_no_caller(review, record)) {
         return "no caller had to wait, so it may have hit only health checks; raise 'of'";
+    }
+    if (verdict_had_no_turn(review->scenario, review->measurement, record) &&
+        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) {
+        return "no request went to its node while it held; hold it longer, raise the rate, or hit "
+               "a node that the client asks";
     }
     if (record->twin != NULL &&
         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
