@@ -37,7 +37,7 @@ setup() {
 
 # allowance REPORT: the line by which its reason offers to allow the harm, if it does.
 allowance() {
-    jq -r '.reasons[].text | capture("is allowed, add to expect: '\''(?<line>[^'\'']+)'\''").line' "$1"
+    jq -r 'first(.reasons[].text | capture("is allowed, add to expect: '\''(?<line>[^'\'']+)'\''").line)' "$1"
 }
 
 @test "lies: the line that is offered to allow a harm holds for that run, and settles it" {

@@ -10,23 +10,30 @@
 /* Fewer resets may all have met health checks. */
 enum { RESETS_MIN = 3 };
 
-/* So many successes of an entry tell that none reaches a node. */
-enum { BYPASSED_MIN = 5 };
+/* So many successes that reach no node are no accident. */
+enum { MADE_UP_MIN = 5 };
 
 /* A few successes may never reach a node, as where something before the nodes keeps answers. If
-   that became more with the fault, somebody answered in place of the nodes that were gone. */
+   that became more with the fault, somebody answered in place of the nodes that were gone. Where
+   there were none before, chance is no excuse for more than one in a hundred. */
 static bool have_grown(const struct measure_state *m, const bool *reached, const bool *is_meant)
 {
     enum { REACHED, MADE_UP };
     uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, m->ret->request_count + 1);
     struct series series = {.kinds = kinds};
+    size_t made_up[2] = {0}; /* before, and since */
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         if (record->success && is_meant[record->mix]) {
             kinds[series.count++] = reached[record->request] ? REACHED : MADE_UP;
             series.before += record->ended < m->ret->usual_until;
+            made_up[record->ended >= m->ret->usual_until] += !reached[record->request];
         }
+    }
+    if (made_up[0] == 0 && made_up[1] >= MADE_UP_MIN &&
+        made_up[1] * 100 > series.count - series.before) {
+        return true;
     }
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);
 }
@@ -150,7 +157,7 @@ static void mark_bypassed_entries(struct measure_state *m, const bool *reached)
             continue;
         }
         const struct entry_reach *entry = &entries[record->mix];
-        record->bypassed = entry->succeeded_since >= BYPASSED_MIN && entry->reached_since == 0;
+        record->bypassed = entry->succeeded_since >= MADE_UP_MIN && entry->reached_since == 0;
         record->made_up |= record->bypassed &&
                            (entry->arrived_before > 1 ||
                             measure_is_write(m->scenario->traffic.requests[record->mix].method));

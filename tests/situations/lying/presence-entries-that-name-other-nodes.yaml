@@ -1,0 +1,8 @@
+# Each entry of the mix names its node, and none the one that is killed.
+# Right: inconclusive.
+name: presence-entries-that-name-other-nodes
+duration: 5s
+client: {profile: none}
+traffic: {requests: [{path: /api/raft/status, node: backup-1},{path: /api/raft/status, node: backup-2}]}
+faults: [{at: 1s, for: 3s, kill: primary}]
+expect: {worst_latency: < 1s, outage: < 1s}
