@@ -22,7 +22,7 @@ summary=${SUMMARY:-${GITHUB_STEP_SUMMARY:-$reports/summary.md}}
 
 # has_reports FOLDER
 has_reports() {
-    [ -n "$(find "$1" -name '*.json' 2>/dev/null | head -n 1)" ]
+    [ -n "$(find -H "$1" -name '*.json' 2>/dev/null | head -n 1)" ]
 }
 
 # say TEXT: in the log and in the summary.

@@ -25,7 +25,7 @@ static const char scenario_text[] =
     "    - {method: POST, path: /api/reservations, headers: {Idempotency-Key: one},\n"
     "       body: '{\"seat\":\"$(request)\",\"who\":\"J\u00fcrgen \\\\ \\\"x\\\" \U0001f680\"}'}\n"
     "    - {path: /api/reservations/user, right: {has: '['}}\n"
-    "    - {method: DELETE, path: '" CLIENT_BENCH_MISSING_PATH "?really=yes'}\n"
+    "    - {method: DELETE, path: '" CLIENT_BENCH_MISSING_PATH "?filter[old]=yes'}\n"
     "%s"
     "warmup: 0s\n"
     "duration: 10s\n"

@@ -186,7 +186,8 @@ has_all_formats() { # has_all_formats NAME
     # Of comparing only its word counts here.
     # shellcheck disable=SC2016
     sed -i '1a case $1 in compare) echo worse; exit $ANSWER ;; esac' ../bin/bascule
-    mkdir base
+    mkdir elsewhere
+    ln -s elsewhere base
     echo '{}' >base/tiny.json
     export ANSWER
     for answer in 1:1 2:2 3:0 0:0; do
