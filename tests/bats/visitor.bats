@@ -54,6 +54,22 @@ unwrap() {
     [[ $output == *$'\nkept, with a note\n  spare  no fault met a caller'* ]]
 }
 
+@test "visitor: a bound on the switchover is not set aside while callers were hurt for longer" {
+    cat >hurt.yaml <<YAML
+name: hurt
+duration: 7s
+asks: [failed_requests]
+nodes:
+  - {name: blue, port: 8080, command: &server [$python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
+  - {name: green, port: 8081, command: *server}
+traffic: {rate: 10/s, requests: [{path: /items}]}
+faults: [{at: 550ms, restart: blue}]
+expect: {failed_requests: 0, switchover: < 1500ms}
+YAML
+    run bascule run --port-base "$(free_ports 2)" --client "$client --bad=stalls" hurt.yaml
+    [[ $status == [13] ]]
+}
+
 @test "visitor: a scenario that needs what the client cannot do has shown nothing of it" {
     rm gate/open.yaml
     scenario switch 'failed_requests: 0' 'faults: [{at: 500ms, switch_to: backup-1}]'

@@ -50,11 +50,19 @@ bool verdict_is_visitor(const struct scenario *scenario)
     return scenario_client_is_external(&scenario->client) && scenario->client.exec_here;
 }
 
-const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario,
+/* Any client shows how long callers were hurt. Such a bound must not vanish while they may have
+   been hurt for longer. */
+static bool may_be_missed(nanos downtime, const struct expectation *bound)
+{
+    return bound->metric == METRIC_SWITCHOVER && verdict_is_upper_bound(bound) &&
+           downtime > bound->limit;
+}
+
+const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario, nanos downtime,
                               struct expectation_result *result)
 {
     if (!verdict_is_visitor(scenario) || result->verdict != VERDICT_INCONCLUSIVE ||
-        result->reason != REASON_NOT_MEASURED) {
+        result->reason != REASON_NOT_MEASURED || may_be_missed(downtime, result->expectation)) {
         return NULL;
     }
     if (result->expectation->metric == METRIC_LOST && scenario->verify.enabled) {

@@ -286,7 +286,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
 bool verdict_is_visitor(const struct scenario *scenario);
 /* Sets a result aside if such a client gave no figure for it. If that was what the scenario asks
    for, the scenario has shown nothing: returns why, else NULL. */
-const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario,
+const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario, nanos downtime,
                               struct expectation_result *result);
 /* The client lacks what the scenario needs, so that there was no run to judge. */
 void verdict_set_all_aside(struct run_result *run);

@@ -333,7 +333,9 @@ static struct reason_list set_aside(const struct review *review, struct run_resu
     struct reason_list not_shown = {.count = 0};
 
     for (size_t i = 0; i < run->result_count; i++) {
-        const char *why = verdict_set_aside(review->arena, review->scenario, &run->results[i]);
+        const char *why =
+            verdict_set_aside(review->arena, review->scenario,
+                              run->measurement.metrics[METRIC_DOWNTIME].value, &run->results[i]);
         if (why != NULL) {
             reason_list_add(&not_shown, review->arena, REASON_NOT_SHOWN,
                             reason_code(REASON_NOT_SHOWN), why);

@@ -172,6 +172,18 @@ static struct expectation_result judge_pooled(struct arena *arena,
     return pooled;
 }
 
+static nanos worst_downtime(const struct scenario_result *result)
+{
+    nanos worst = 0;
+
+    for (size_t i = 0; i < result->run_count; i++) {
+        if (verdict_run_counts(&result->runs[i])) {
+            worst = nanos_max(worst, result->runs[i].measurement.metrics[METRIC_DOWNTIME].value);
+        }
+    }
+    return worst;
+}
+
 static void judge_expectations(struct arena *arena, struct scenario_result *result)
 {
     const struct scenario *scenario = result->scenario;
@@ -185,7 +197,8 @@ static void judge_expectations(struct arena *arena, struct scenario_result *resu
             continue;
         }
         result->results[i] = judge_pooled(arena, result, expectation);
-        const char *not_shown = verdict_set_aside(arena, scenario, &result->results[i]);
+        const char *not_shown =
+            verdict_set_aside(arena, scenario, worst_downtime(result), &result->results[i]);
         if (not_shown != NULL) {
             reason_list_add(&result->reasons, arena, REASON_NOT_SHOWN,
                             reason_code(REASON_NOT_SHOWN), not_shown);
