@@ -23,7 +23,7 @@ all_passed() {
             echo "$name: of $seeds seeds $how"
             wrong=1
         fi
-    done < <(sed -nE "s/^([a-z0-9-]+): $seeds seeds, (.*) \(.*/\1 \2/p" <<<"$output")
+    done < <(sed -nE "s/^([a-z0-9-]+): $seeds seeds, ([^;]*).* \(.*/\1 \2/p" <<<"$output")
     return "$wrong"
 }
 

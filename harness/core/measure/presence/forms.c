@@ -12,11 +12,16 @@
 
 #include <string.h>
 
+/* A proxy may ask each node under a prefix of its own. With more outlines it has no habit. */
+enum { OUTLINES_MAX = 8 };
+
 struct usual_form {
-    uint32_t form;
+    uint32_t form; /* the first */
     uint32_t count;
     uint32_t varying; /* the halves that differed even then, and in which nothing is unusual */
     uint8_t seen_as;  /* the kind of event: a log shows more of the wording than a packet does */
+    uint16_t outlines[OUTLINES_MAX];
+    size_t outline_count;
 };
 
 static uint32_t form_of(const struct event *arrival)
@@ -31,11 +36,28 @@ static uint16_t mix_of(const struct measure_state *m, const struct event *arriva
 
 static uint32_t differing_halves(const struct usual_form *usual, const struct event *arrival)
 {
-    uint32_t bits = usual->form ^ form_of(arrival);
-    bool is_reworded = usual->seen_as == arrival->kind && bits > REQUEST_FORM_OUTLINE;
+    bool is_reworded =
+        usual->seen_as == arrival->kind && (usual->form ^ form_of(arrival)) > REQUEST_FORM_OUTLINE;
+    bool is_known = false;
 
-    return ((bits & REQUEST_FORM_OUTLINE) != 0 ? REQUEST_FORM_OUTLINE : 0) |
-           (is_reworded ? ~REQUEST_FORM_OUTLINE : 0);
+    for (size_t i = 0; i < usual->outline_count; i++) {
+        is_known |= usual->outlines[i] == (form_of(arrival) & REQUEST_FORM_OUTLINE);
+    }
+    return (is_known ? 0 : REQUEST_FORM_OUTLINE) | (is_reworded ? ~REQUEST_FORM_OUTLINE : 0);
+}
+
+static void learn(struct usual_form *usual, const struct event *arrival)
+{
+    if (usual->count++ == 0) {
+        usual->form = form_of(arrival);
+        usual->seen_as = arrival->kind;
+    }
+    uint32_t halves = differing_halves(usual, arrival);
+    if ((halves & REQUEST_FORM_OUTLINE) != 0 && usual->outline_count < OUTLINES_MAX) {
+        usual->outlines[usual->outline_count++] = (uint16_t)form_of(arrival);
+        halves &= ~REQUEST_FORM_OUTLINE;
+    }
+    usual->varying |= halves;
 }
 
 static const struct usual_form *find_usual(const struct measure_state *m,
@@ -45,15 +67,12 @@ static const struct usual_form *find_usual(const struct measure_state *m,
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
     for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->first_fault; i++) {
-        uint32_t form = form_of(arrivals->events[i]);
-        if (form != REQUEST_FORM_UNKNOWN) {
-            struct usual_form *usual = &all[mix_of(m, arrivals->events[i])];
-            if (usual->count++ == 0) {
-                usual->form = form;
-                usual->seen_as = arrivals->events[i]->kind;
-            }
-            usual->varying |= differing_halves(usual, arrivals->events[i]);
+        if (form_of(arrivals->events[i]) != REQUEST_FORM_UNKNOWN) {
+            learn(&all[mix_of(m, arrivals->events[i])], arrivals->events[i]);
         }
+    }
+    for (size_t mix = 0; mix < count; mix++) { /* Only an outline that came again is a habit. */
+        all[mix].varying |= all[mix].count < 2 * all[mix].outline_count ? REQUEST_FORM_OUTLINE : 0;
     }
     return all;
 }

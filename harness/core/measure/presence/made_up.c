@@ -121,7 +121,8 @@ static void mark_suspects(struct measure_state *m, const bool *reached, bool of_
 
 /* How the requests of one entry of the mix have come to the nodes. */
 struct entry_reach {
-    size_t arrived_before; /* the first fault, in the warm-up too */
+    const struct reply *first; /* of those that came before the first fault, in the warm-up too */
+    bool came_again;           /* well after that: those at once may all have missed a cache */
     size_t succeeded_since;
     size_t reached_since;
 };
@@ -133,7 +134,10 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
         ARENA_ARRAY(m->scratch, struct entry_reach, m->scenario->traffic.request_count + 1);
 
     for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < m->ret->first_fault; i++) {
-        entries[m->replies[measure_arrived_request(arrivals.events[i])].mix].arrived_before++;
+        const struct reply *reply = &m->replies[measure_arrived_request(arrivals.events[i])];
+        struct entry_reach *entry = &entries[reply->mix];
+        entry->first = entry->first != NULL ? entry->first : reply;
+        entry->came_again |= arrivals.events[i]->at > nanos_add(entry->first->ended, QUIET_NS / 2);
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
@@ -145,8 +149,8 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
     return entries;
 }
 
-/* Other entries that are served must not hide one that no node gets. A read that never came more
-   than once may be a file of the load balancer, or well kept in a cache. */
+/* Other entries that are served must not hide one that no node gets. A read that never came
+   again may be a file of the load balancer, or well kept in a cache. */
 static void mark_bypassed_entries(struct measure_state *m, const bool *reached)
 {
     const struct entry_reach *entries = count_by_entry(m, reached);
@@ -159,7 +163,7 @@ static void mark_bypassed_entries(struct measure_state *m, const bool *reached)
         const struct entry_reach *entry = &entries[record->mix];
         record->bypassed = entry->succeeded_since >= MADE_UP_MIN && entry->reached_since == 0;
         record->made_up |= record->bypassed &&
-                           (entry->arrived_before > 1 ||
+                           (entry->came_again ||
                             measure_is_write(m->scenario->traffic.requests[record->mix].method));
     }
 }
