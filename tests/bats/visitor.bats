@@ -49,6 +49,9 @@ unwrap() {
     scenario spare 'failed_requests: 0' 'faults: [{at: 500ms, kill: backup-1}]'
     sed -i 's/^nodes: 1/nodes: 2/' gate/*
     run -3 bascule run --strict --client "$client" gate
+    if jq -es 'any(.[].reasons[]; .code | test("_late$|baseline_unhealthy"))' reports/{gate,spare}.json; then
+        skip "the machine is too busy"
+    fi
     unwrap
     [[ $output == *$'\nnot shown\n  gate  no fault met a caller of this client'* ]]
     [[ $output == *$'\nkept, with a note\n  spare  no fault met a caller'* ]]

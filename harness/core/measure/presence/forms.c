@@ -66,7 +66,7 @@ static const struct usual_form *find_usual(const struct measure_state *m,
     size_t count = m->scenario->traffic.request_count;
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
-    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->first_fault; i++) {
+    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->usual_until; i++) {
         if (form_of(arrivals->events[i]) != REQUEST_FORM_UNKNOWN) {
             learn(&all[mix_of(m, arrivals->events[i])], arrivals->events[i]);
         }
