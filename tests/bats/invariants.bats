@@ -295,8 +295,8 @@ setup_file() {
 @test "invariant 32: the clock on the wall is asked for nothing that has a length" {
     case ${MODE:-} in asan | tsan) skip "nothing can be loaded before a sanitizer" ;; esac
     # It steps by two hours, eight times while the node is out.
-    [ "$(LD_PRELOAD=$stepped_clock date +%s)" -gt $((EPOCHSECONDS + 3000)) ] ||
-        [ "$(LD_PRELOAD=$stepped_clock date +%s)" -lt $((EPOCHSECONDS - 3000)) ]
+    local off=$(($(LD_PRELOAD=$stepped_clock date +%s) - EPOCHSECONDS))
+    [ "${off#-}" -gt 3000 ]
     under=(env LD_PRELOAD="$stepped_clock")
     holds_for_real stepped 32-clock
     is_so 32-clock '.[0].t0_realtime / 1e9 - now | . > 3000 or . < -3000'

@@ -93,20 +93,20 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
     return any;
 }
 
-/* Entries of which something before the nodes had answered some, such as files, are looked at apart
-   from the others, or they would excuse those. */
-static void mark_suspects(struct measure_state *m, const bool *reached, bool of_answered_before)
+/* Entries of which something before the nodes had answered some, such as files, would excuse the
+   others. So these are also looked at without them. */
+static void mark_suspects(struct measure_state *m, const bool *reached, bool with_files)
 {
     size_t entries = m->scenario->traffic.request_count;
     bool *is_meant = ARENA_ARRAY(m->scratch, bool, entries + 1);
 
     for (size_t mix = 0; mix < entries; mix++) {
-        is_meant[mix] = !of_answered_before;
+        is_meant[mix] = true;
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         if (record->success && !reached[record->request] && record->ended < m->ret->usual_until) {
-            is_meant[record->mix] = of_answered_before;
+            is_meant[record->mix] = with_files;
         }
     }
     if (!have_grown(m, reached, is_meant) && !come_with_faults(m, reached, is_meant)) {
