@@ -96,10 +96,25 @@ function featuresOf(finding) {
 }
 
 /** The kinds of answers of which the module has handed something on. @type {Set<string>} */
-const fruitful = new Set();
+const handedOn = new Set();
 
 /** @param {Request} order @param {number} status */
 const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
+
+/**
+ * A status of 200 may be the module's own word, so an earlier success has to show by its body.
+ * @param {any} returned
+ * @param {Attempt} attempt
+ */
+function isMadeOf(returned, { status, bytes }) {
+    if (status !== returned?.status) {
+        return false;
+    }
+    const text = String(bytes).replace(/\s/g, '');
+    const isBody = (/** @type {unknown} */ member) =>
+        (typeof member === 'string' ? member : JSON.stringify(member) ?? '').replace(/\s/g, '') === text;
+    return status >= 400 || [returned.data, returned.body].some(isBody);
+}
 
 /**
  * Which answer has the module taken apart? It may have kept an earlier one, or dropped the last.
@@ -109,14 +124,14 @@ const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '
  */
 function sourceOf(returned, order, attempts) {
     const answered = attempts.filter(({ status }) => status > 0);
-    const source = answered.filter(({ status }) => status === returned?.status).at(-1) ?? answered.at(-1);
+    const source = answered.filter((attempt) => isMadeOf(returned, attempt)).at(-1) ?? answered.at(-1);
     if (!source) {
         throw new Error(`${options.request} returned something although no node had answered`);
     }
     const kind = kindOf(order, source.status);
     if (returned !== undefined && returned !== null) {
-        fruitful.add(kind);
-    } else if (fruitful.has(kind) && !['', 'null'].includes(String(source.bytes).trim())) {
+        handedOn.add(kind);
+    } else if (handedOn.has(kind) && !['', 'null'].includes(String(source.bytes).trim())) {
         throw new Error(`${options.request} returned nothing although ${source.node} had answered`);
     }
     return source;
@@ -138,7 +153,7 @@ async function request(order) {
         returned = await fetches.serve(caller, () => service[options.request](path, { method, headers, body }));
         if (returned instanceof Response && !returned.bodyUsed) {
             const bytes = Buffer.from(await returned.arrayBuffer());
-            fruitful.add(kindOf(order, returned.status));
+            handedOn.add(kindOf(order, returned.status));
             return tell({ status: returned.status, headers: returned.headers, bytes });
         }
     } catch (error) {

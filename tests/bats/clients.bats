@@ -479,7 +479,7 @@ YAML
 @test "clients: a module that drops the answer of the second node has failed its callers" {
     needs apiservice
     local method
-    for method in returnsNothing returnsTheFirst; do
+    for method in returnsNothing returnsTheFirst callsAllWell; do
         scenario "$method" <<YAML
 warmup: 1s
 duration: 2s
@@ -492,7 +492,7 @@ expect: {failed_requests: 0}
 YAML
         start "$method" "$method.yaml" --port-base "$(free_ports 3)"
     done
-    for method in returnsNothing returnsTheFirst; do
+    for method in returnsNothing returnsTheFirst callsAllWell; do
         finish "$method" 1 3 # a busy machine
         report "$method.reports/$method.json" '.runs[-1].metrics | .failed_requests >= 10 and .successes > 0'
     done

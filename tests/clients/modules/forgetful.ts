@@ -1,4 +1,4 @@
-// Both methods ask the second node when the first has failed, and neither hands its answer on.
+// Each method asks both nodes, and hands the wrong answer on or none.
 const [FIRST, SECOND] = [import.meta.env.VITE_API_BASE_URL, ...import.meta.env.VITE_API_BACKUP_URLS.split(',')];
 
 export async function returnsNothing(path: string, options: RequestInit): Promise<Response | undefined> {
@@ -15,4 +15,9 @@ export async function returnsTheFirst(path: string, options: RequestInit): Promi
         await (await fetch(SECOND + path, options)).json();
     }
     return { status: answer.status, data: await answer.json() };
+}
+
+export async function callsAllWell(path: string, options: RequestInit): Promise<object> {
+    await (await fetch(SECOND + path, options)).json();
+    return { status: 200, data: await (await fetch(FIRST + path, options)).json() };
 }
