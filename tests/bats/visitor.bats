@@ -90,6 +90,12 @@ YAML
     [[ $output == *$'\n5 kept; reports in reports/' ]]
 }
 
+@test "visitor: a client that cannot hear of callers who give up still has to keep the other bounds" {
+    scenario cancel 'answered_4xx: ">= 1"'
+    sed -i 's|rate: .*|rate: 20/s, cancel: {ratio: 20%, after: 1s}}|' gate/cancel.yaml
+    run -1 bascule run --client "$client --bad=plain" gate/cancel.yaml
+}
+
 @test "visitor: failures without a known cause get a line each" {
     scenario a 'answered_4xx: ">= 1"'
     scenario b 'answered_4xx: ">= 2"'

@@ -82,6 +82,35 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
                               expectation->name, word);
 }
 
+static bool hears_of_cancels(const struct journal *journal)
+{
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->kind == EVENT_CLIENT) {
+            return (event->program.features & CLIENT_FEATURE_CANCEL) != 0;
+        }
+    }
+    return false;
+}
+
+const char *verdict_why_visitor_is_untried(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+
+    if (!verdict_is_visitor(scenario)) {
+        return NULL;
+    }
+    if (scenario->traffic.cancel_ppm > 0 && scenario->fault_count == 0 &&
+        !hears_of_cancels(review->journal)) {
+        return "its callers give up, which the client would have to hear of (feature 'cancel')";
+    }
+    /* A scenario of the gate aims at where the built-in client is. This one may be elsewhere. */
+    return scenario->ask_count > 0 && review->measurement->met_nobody
+               ? "no fault met a caller of this client, which would have to begin with the first "
+                 "node, or to take turns"
+               : NULL;
+}
+
 void verdict_set_all_aside(struct run_result *run)
 {
     for (size_t i = 0; i < run->result_count; i++) {

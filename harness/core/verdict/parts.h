@@ -16,6 +16,7 @@
          unserved.c            ... while callers were still unserved?
          growing_queue.c       was a queue still growing then?
          untried_faults.c      did a fault leave untried what it is there to try?
+         untried_upgrades.c    ... or an upgrade?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
@@ -28,6 +29,7 @@
        notes/notes.c         what has a reader to know, whatever the verdict?
          faults.c              which fault tried less than it was meant to?
          disks.c               what did a node with a bad disk say of itself?
+       met.c                 whom did a fault meet?
        not_shown.c           what cannot be asked of a client from the command line?
      scenario.c            what do all runs of a scenario say together?
        pool.c                which figure stands for several runs?
@@ -198,21 +200,10 @@ bool verdict_doubt_answers(const struct review *review);
 /* Adds the reason for which a pass of this run would prove nothing. Returns false if there is
    none. */
 bool verdict_find_hollow(const struct review *review, struct run_result *run);
-/* Which requests were under way at any moment of from..to? */
-struct requests_met {
-    bool any, disturbed, write, register_write, register_read;
-    nanos longest; /* that one of them took */
-};
-
-struct requests_met verdict_requests_met(const struct scenario *scenario,
-                                         const struct measurement *measurement, nanos from,
-                                         nanos to);
-bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
-                         const struct fault_record *record);
-/* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
-nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
+const char *verdict_why_upgrade_is_unfelt(const struct review *review,
+                                          const struct fault_record *record);
 /* Did all random faults miss the callers, so that figures are missing and nothing else went
    wrong? */
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run);
@@ -280,6 +271,22 @@ bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbanc
 void verdict_note_faults(struct arena *arena, const struct journal *journal,
                          struct run_result *run);
 
+/* ---- met.c ---- */
+
+/* Which requests were under way at any moment of from..to? */
+struct requests_met {
+    bool any, disturbed, write, register_write, register_read;
+    nanos longest; /* that one of them took */
+};
+
+struct requests_met verdict_requests_met(const struct scenario *scenario,
+                                         const struct measurement *measurement, nanos from,
+                                         nanos to);
+bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
+                         const struct fault_record *record);
+/* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
+nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
+
 /* ---- not_shown.c ---- */
 
 /* Did the client come from the command line? Then the scenario was not written for it. */
@@ -288,6 +295,8 @@ bool verdict_is_visitor(const struct scenario *scenario);
    for, the scenario has shown nothing: returns why, else NULL. */
 const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario, nanos downtime,
                               struct expectation_result *result);
+/* Returns why a run that kept its bounds has not tried such a client, or NULL. */
+const char *verdict_why_visitor_is_untried(const struct review *review);
 /* The client lacks what the scenario needs, so that there was no run to judge. */
 void verdict_set_all_aside(struct run_result *run);
 

@@ -341,12 +341,10 @@ static struct reason_list set_aside(const struct review *review, struct run_resu
                             reason_code(REASON_NOT_SHOWN), why);
         }
     }
-    /* A scenario of the gate aims at where the built-in client is. This one may be elsewhere. */
-    if (not_shown.count == 0 && verdict_is_visitor(review->scenario) &&
-        review->scenario->ask_count > 0 && review->measurement->met_nobody) {
+    const char *untried = not_shown.count == 0 ? verdict_why_visitor_is_untried(review) : NULL;
+    if (untried != NULL) {
         reason_list_add(&not_shown, review->arena, REASON_NOT_SHOWN, reason_code(REASON_NOT_SHOWN),
-                        "no fault met a caller of this client, which would have to begin with the "
-                        "first node, or to take turns");
+                        untried);
     }
     return not_shown;
 }

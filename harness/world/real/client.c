@@ -80,8 +80,6 @@ static const char *why_not_shown(const struct real *real)
     } needs[] = {
         {scenario->traffic.stream_count > 0, CLIENT_FEATURE_STREAMS,
          "it has streams, whose events the client would have to tell (feature 'streams')"},
-        {scenario->traffic.cancel_ppm > 0 && scenario->fault_count == 0, CLIENT_FEATURE_CANCEL,
-         "its callers give up, which the client would have to hear of (feature 'cancel')"},
         {scenario_has_fault(scenario, FAULT_SWITCH_TO), CLIENT_FEATURE_SWITCH,
          "it has the operator switch, which the client would have to obey (feature 'switch')"},
         {scenario_has_fault(scenario, FAULT_RESET_FAILED), CLIENT_FEATURE_RESET,

@@ -3,30 +3,6 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
-struct requests_met verdict_requests_met(const struct scenario *scenario,
-                                         const struct measurement *measurement, nanos from,
-                                         nanos to)
-{
-    struct requests_met met = {.any = false};
-
-    for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < to; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->ended < from) {
-            continue;
-        }
-        met.any = true;
-        met.longest = nanos_max(met.longest, request->ended - request->due);
-        met.disturbed |= request->disturbed;
-        if (request->mix < scenario->traffic.request_count) {
-            const struct traffic_request *entry = &scenario->traffic.requests[request->mix];
-            met.write |= measure_is_write(entry->method);
-            met.register_write |= entry->role == REGISTER_CREATES || entry->role == REGISTER_WRITES;
-            met.register_read |= entry->role == REGISTER_READS;
-        }
-    }
-    return met;
-}
-
 static struct requests_met met_by(const struct review *review, const struct fault_record *record)
 {
     return verdict_requests_met(review->scenario, review->measurement, record->applied,
@@ -46,40 +22,6 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
     return text_equal(dark->unrecovered_why, "dark") &&
            record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
            !verdict_requests_met(review->scenario, measurement, record->onset, record->cleared).any;
-}
-
-static bool are_all_turns_shunned(const struct measurement *measurement, uint32_t fault)
-{
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        if (measurement->faults[i].fault == fault && !measurement->faults[i].was_shunned) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* Is this the turn that took the last old node, just when the first new one was ready? Who ends
-   all nodes before has asked for a switch in which the versions never meet. */
-static bool kept_versions_apart(const struct review *review, const struct fault_record *turn)
-{
-    size_t nodes = review->scenario->node_count;
-    const struct fault_record *first = NULL;
-    size_t turns = 0;
-
-    for (const struct fault_record *record = review->measurement->faults; record <= turn;
-         record++) {
-        if (record->fault != turn->fault && record->target_count >= nodes &&
-            record->cleared > turn->applied) {
-            return false;
-        }
-        if (record->fault == turn->fault && record->target_count > 0 &&
-            record->targets[0] < nodes) {
-            first = first != NULL ? first : record;
-            turns++;
-        }
-    }
-    return nodes > 1 && turns == nodes && turn->targets[0] < nodes &&
-           turn->applied < nanos_add(first->cleared, VERDICT_BLINK_NS);
 }
 
 /* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
@@ -122,32 +64,6 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
            !scenario_client_is_seen(&review->scenario->client) &&
            review->scenario->traffic.stream_count == 0 && !met_by(review, record).disturbed &&
            met_by(review, record).longest < VERDICT_BLINK_NS;
-}
-
-/* Where load is spread, each node in rotation counts as serving. But its turn may not come while
-   the fault holds, and a slow one may have none. A client that gave it up in time was tried. */
-bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
-                         const struct fault_record *record)
-{
-    if (!scenario_client_is_seen(&scenario->client) ||
-        !scenario_client_spreads(&scenario->client) || !record->was_active || record->was_met ||
-        record->disturbance == DISTURBANCE_NONE || record->target_count != 1 ||
-        record->targets[0] >= scenario->node_count ||
-        scenario_fault_deposes(scenario, &scenario->faults[record->fault])) {
-        return false;
-    }
-    const struct figure *figures = measurement->disturbances[record->disturbance].figures;
-    return figures[METRIC_FAILED_REQUESTS].value + figures[METRIC_SLOW_REQUESTS].value == 0 &&
-           (figures[METRIC_DETECTION].state == FIGURE_ABSENT ||
-            measurement->nodes[record->targets[0]].requests == 0);
-}
-
-nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
-{
-    if (fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) {
-        return nanos_add(record->applied, fault->hold);
-    }
-    return scenario_fault_acts_as(fault) == FAULT_RESTART ? record->applied : NANOS_NEVER;
 }
 
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
@@ -222,25 +138,6 @@ static bool has_failed_health_checks(const struct review *review, const struct f
            !scenario->leader.enabled;
 }
 
-static const char *why_upgrade_is_unfelt(const struct review *review,
-                                         const struct fault_record *record)
-{
-    if (record->cleared >= review->measurement->traffic_end) {
-        return "a node did not answer right in its new version before traffic ended; see its log, "
-               "or lengthen 'duration'";
-    }
-    if (are_all_turns_shunned(review->measurement, record->fault)) {
-        return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
-               "all nodes, lengthen 'each' and "
-               "'duration', or spread the load ('order: round-robin')";
-    }
-    if (record->target_count > 0 && kept_versions_apart(review, record)) {
-        return "the versions never served side by side, as a node takes as long to start as "
-               "'each'; raise that";
-    }
-    return NULL;
-}
-
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
@@ -264,7 +161,7 @@ static const char *why_kind_is_unfelt(const struct review *review,
                "see whether they can follow";
     }
     if (fault->kind == FAULT_UPGRADE) {
-        return why_upgrade_is_unfelt(review, record);
+        return verdict_why_upgrade_is_unfelt(review, record);
     }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
     if (fault->kind == FAULT_DISK && !met_by(review, record).disturbed) {

@@ -1,0 +1,52 @@
+/* Whom did a fault meet, and for how long did it last? Proofs and notes both ask that. */
+#include "core/verdict/parts.h"
+
+struct requests_met verdict_requests_met(const struct scenario *scenario,
+                                         const struct measurement *measurement, nanos from,
+                                         nanos to)
+{
+    struct requests_met met = {.any = false};
+
+    for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < to; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->ended < from) {
+            continue;
+        }
+        met.any = true;
+        met.longest = nanos_max(met.longest, request->ended - request->due);
+        met.disturbed |= request->disturbed;
+        if (request->mix < scenario->traffic.request_count) {
+            const struct traffic_request *entry = &scenario->traffic.requests[request->mix];
+            met.write |= measure_is_write(entry->method);
+            met.register_write |= entry->role == REGISTER_CREATES || entry->role == REGISTER_WRITES;
+            met.register_read |= entry->role == REGISTER_READS;
+        }
+    }
+    return met;
+}
+
+/* Where load is spread, each node in rotation counts as serving. But its turn may not come while
+   the fault holds, and a slow one may have none. A client that gave it up in time was tried. */
+bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
+                         const struct fault_record *record)
+{
+    if (!scenario_client_is_seen(&scenario->client) ||
+        !scenario_client_spreads(&scenario->client) || !record->was_active || record->was_met ||
+        record->disturbance == DISTURBANCE_NONE || record->target_count != 1 ||
+        record->targets[0] >= scenario->node_count ||
+        scenario_fault_deposes(scenario, &scenario->faults[record->fault])) {
+        return false;
+    }
+    const struct figure *figures = measurement->disturbances[record->disturbance].figures;
+    return figures[METRIC_FAILED_REQUESTS].value + figures[METRIC_SLOW_REQUESTS].value == 0 &&
+           (figures[METRIC_DETECTION].state == FIGURE_ABSENT ||
+            measurement->nodes[record->targets[0]].requests == 0);
+}
+
+nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
+{
+    if (fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) {
+        return nanos_add(record->applied, fault->hold);
+    }
+    return scenario_fault_acts_as(fault) == FAULT_RESTART ? record->applied : NANOS_NEVER;
+}

@@ -1,0 +1,55 @@
+/* An upgrade is there to try the new version, and the two versions side by side. */
+#include "core/verdict/parts.h"
+
+static bool are_all_turns_shunned(const struct measurement *measurement, uint32_t fault)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        if (measurement->faults[i].fault == fault && !measurement->faults[i].was_shunned) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Is this the turn that took the last old node, just when the first new one was ready? Who ends
+   all nodes before has asked for a switch in which the versions never meet. */
+static bool kept_versions_apart(const struct review *review, const struct fault_record *turn)
+{
+    size_t nodes = review->scenario->node_count;
+    const struct fault_record *first = NULL;
+    size_t turns = 0;
+
+    for (const struct fault_record *record = review->measurement->faults; record <= turn;
+         record++) {
+        if (record->fault != turn->fault && record->target_count >= nodes &&
+            record->cleared > turn->applied) {
+            return false;
+        }
+        if (record->fault == turn->fault && record->target_count > 0 &&
+            record->targets[0] < nodes) {
+            first = first != NULL ? first : record;
+            turns++;
+        }
+    }
+    return nodes > 1 && turns == nodes && turn->targets[0] < nodes &&
+           turn->applied < nanos_add(first->cleared, VERDICT_BLINK_NS);
+}
+
+const char *verdict_why_upgrade_is_unfelt(const struct review *review,
+                                          const struct fault_record *record)
+{
+    if (record->cleared >= review->measurement->traffic_end) {
+        return "a node did not answer right in its new version before traffic ended; see its log, "
+               "or lengthen 'duration'";
+    }
+    if (are_all_turns_shunned(review->measurement, record->fault)) {
+        return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
+               "all nodes, lengthen 'each' and "
+               "'duration', or spread the load ('order: round-robin')";
+    }
+    if (record->target_count > 0 && kept_versions_apart(review, record)) {
+        return "the versions never served side by side, as a node takes as long to start as "
+               "'each'; raise that";
+    }
+    return NULL;
+}
