@@ -69,10 +69,10 @@ static void look_at_headers(struct client_check *check)
 
 static void look_at_form(struct client_check *check)
 {
-    const struct event *event = executed(check->bench, check->missing_one);
+    const struct event *event = executed(check->bench, check->request_for_404);
     uint32_t ordered = request_form("DELETE", CLIENT_BENCH_MISSING_PATH, true, false, 0);
 
-    if (check->missing_one == check->first_get || event == NULL) {
+    if (check->request_for_404 == check->first_get || event == NULL) {
         return; /* said already */
     }
     if (((event->executed.form ^ ordered) & REQUEST_FORM_OUTLINE) == 0) {

@@ -22,7 +22,7 @@ struct client_check {
     uint32_t first_get; /* numbers of requests */
     uint32_t post;
     uint32_t judged;
-    uint32_t missing_one;
+    uint32_t request_for_404;
     struct client_bench_told told; /* of the answer to `judged` */
 };
 

@@ -103,7 +103,7 @@ static void try_judged(struct client_check *check)
 /* An error instead of the answer is a failure of that caller, and so hides nothing. */
 static void try_missing(struct client_check *check)
 {
-    if (client_check_ask(check, CLIENT_BENCH_DELETE, &check->missing_one)) {
+    if (client_check_ask(check, CLIENT_BENCH_DELETE, &check->request_for_404)) {
         client_check_bad(check, "not found",
                          "a request that the node answers with 404 was told as a success: tell the "
                          "node's status");

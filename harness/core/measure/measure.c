@@ -92,19 +92,30 @@ static void measure_page(struct measure_state *m)
     measure_timeline_fill(m);
 }
 
-static void find_places(const struct measure_state *m)
+static void find_servers(struct measure_state *m)
 {
-    const uint16_t *servers = measure_answers_servers(m);
+    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
 
+    m->servers = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
+    for (size_t i = 0; i < m->request_ids; i++) {
+        uint32_t record = m->record_of[i];
+        uint16_t served = record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].node;
+        m->servers[i] = m->scenario->node_count == 1 ? 0 : served;
+    }
+    for (size_t i = 0; i < arrived->count; i++) {
+        if (arrived->events[i]->arrived.request < m->request_ids) {
+            m->servers[arrived->events[i]->arrived.request] = arrived->events[i]->node;
+        }
+    }
     for (size_t i = 0; i < m->ret->request_count; i++) {
-        m->ret->requests[i].place = servers[m->ret->requests[i].request];
+        m->ret->requests[i].place = m->servers[m->ret->requests[i].request];
     }
 }
 
 void measure_up_to_figures(struct measure_state *m)
 {
     read_journal(m);
-    find_places(m);
+    find_servers(m);
     measure_answers_judge(m);
     measure_streams_read(m);
     measure_dark_find(m);

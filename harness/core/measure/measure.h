@@ -69,7 +69,6 @@ struct request_record {
     bool disturbed;    /* it failed or was slow, and dark time does not excuse it */
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
     bool made_up;   /* a success that no node can have given, told since the first fault */
-    bool bypassed;  /* a success since the first fault, of an entry that reaches no node any more */
     bool altered;   /* it reached its node in another form than before the first fault */
     bool has_hung;  /* a stub that was told to hang has logged it */
     bool maybe_cached; /* a read that reached no node: something before them may have answered */
@@ -282,8 +281,11 @@ struct measurement {
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right ... */
     uint16_t unjudged_mix;      /* ... the first of them to this entry */
-    const struct traffic_request *led_away; /* since the fault, out of the scenario; or NULL */
-    const struct traffic_request *led_back; /* likewise, to the URL that callers had asked */
+    /* Entries of the mix, or NULL. Since the first fault the one reaches no node, and the other is
+       redirected to where nobody sees it: out of the scenario, or back to the URL that was asked.
+     */
+    const struct traffic_request *bypassed, *led_astray;
+    bool is_led_back;
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */

@@ -187,6 +187,7 @@ struct measure_state {
 
     struct reply *replies; /* by request id */
     uint32_t *record_of;   /* by request id */
+    uint16_t *servers;     /* by request id: the node that it came to last, or NODE_NONE */
     size_t request_ids;
     uint32_t *first_attempt;  /* by record, ATTEMPT_NONE */
     uint32_t *answer_attempt; /* by record: whose answer the caller got, ATTEMPT_NONE */
@@ -315,8 +316,6 @@ enum service measure_answers_judge_status(const struct traffic_request *entry, u
    cut off. */
 void measure_answers_judge_redirects(struct measure_state *m);
 void measure_answers_judge_cut(struct measure_state *m);
-/* By request: the node that it came to last; NODE_NONE if nobody knows. */
-const uint16_t *measure_answers_servers(const struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);
 /* Compares answers with those before the first fault, where the scenario does not say what is

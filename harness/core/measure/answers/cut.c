@@ -143,31 +143,12 @@ static nanos start_of(const struct measure_state *m, const struct event *end)
     return record == RECORD_NONE ? end->at : m->ret->requests[record].started;
 }
 
-const uint16_t *measure_answers_servers(const struct measure_state *m)
-{
-    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
-    uint16_t *servers = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
-
-    for (size_t i = 0; i < m->request_ids; i++) {
-        uint32_t record = m->record_of[i];
-        uint16_t served = record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].node;
-        servers[i] = m->scenario->node_count == 1 ? 0 : served;
-    }
-    for (size_t i = 0; i < arrived->count; i++) {
-        if (arrived->events[i]->arrived.request < m->request_ids) {
-            servers[arrived->events[i]->arrived.request] = arrived->events[i]->node;
-        }
-    }
-    return servers;
-}
-
 /* A walk through the run, from answer to answer. */
 struct search {
     const struct measure_state *m;
     struct cuts cuts;
     size_t next;
     nanos *until[CUT_KINDS]; /* by node or service: the end of the latest cut that has begun */
-    const uint16_t *servers;
 };
 
 static struct search search_new(const struct measure_state *m)
@@ -175,7 +156,6 @@ static struct search search_new(const struct measure_state *m)
     struct search search = {
         .m = m,
         .cuts = collect_cuts(m),
-        .servers = measure_answers_servers(m),
     };
 
     for (size_t kind = 0; kind < CUT_KINDS; kind++) {
@@ -203,7 +183,7 @@ static enum service judge_ending(struct search *search, const struct event *end,
 {
     const struct measure_state *m = search->m;
     size_t nodes = m->scenario->node_count;
-    uint16_t server = search->servers[end->request_end.request];
+    uint16_t server = search->m->servers[end->request_end.request];
     nanos start = start_of(m, end);
 
     for (; search->next < search->cuts.count && search->cuts.items[search->next].from <= end->at;

@@ -34,7 +34,6 @@ void measure_answers_count_unproven(struct measure_state *m)
     if (!scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
         return;
     }
-    const uint16_t *servers = measure_answers_servers(m);
     bool *is_exposed = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     int64_t *whole = ARENA_ARRAY(m->scratch, int64_t, m->request_ids + 1);
     size_t count = 0;
@@ -48,7 +47,7 @@ void measure_answers_count_unproven(struct measure_state *m)
     for (uint32_t request = 0; request < m->request_ids; request++) {
         uint32_t record = m->record_of[request];
         is_exposed[request] =
-            record != RECORD_NONE && was_exposed(m, &m->ret->requests[record], servers[request]);
+            record != RECORD_NONE && was_exposed(m, &m->ret->requests[record], m->servers[request]);
         bool is_witness = m->replies[request].ended < first ||
                           (!is_exposed[request] && scenario_client_is_seen(&m->scenario->client));
         if (is_witness && m->replies[request].has_body_hash) {

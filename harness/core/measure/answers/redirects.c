@@ -153,8 +153,8 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
 }
 
 /* Nobody sees what callers find at an address that the scenario does not have, or back at the load
-   balancer, which may send them to the same node again. That is no news
-   where all were sent there before the fault, or nearly as many in a row. */
+   balancer, which may send them to the same node again. That is no news where all were sent there
+   before the fault, or nearly as many in a row. */
 static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8_t where)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -194,11 +194,10 @@ void measure_answers_judge_redirects(struct measure_state *m)
             answers = collect_answers(m, &count);
         }
         judge_entry(m, answers, count, (uint16_t)mix);
-        if (has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_AWAY)) {
-            m->ret->led_away = &traffic->requests[mix];
-        }
-        if (has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_BACK)) {
-            m->ret->led_back = &traffic->requests[mix];
+        bool is_led_back = has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_BACK);
+        if (is_led_back || has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_AWAY)) {
+            m->ret->led_astray = &traffic->requests[mix];
+            m->ret->is_led_back = is_led_back;
         }
     }
 }

@@ -61,12 +61,12 @@ static void learn(struct usual_form *usual, const struct event *arrival)
 }
 
 static const struct usual_form *find_usual(const struct measure_state *m,
-                                           const struct event_list *arrivals)
+                                           const struct event_list *arrivals, nanos until)
 {
     size_t count = m->scenario->traffic.request_count;
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
-    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->usual_until; i++) {
+    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < until; i++) {
         if (form_of(arrivals->events[i]) != REQUEST_FORM_UNKNOWN) {
             learn(&all[mix_of(m, arrivals->events[i])], arrivals->events[i]);
         }
@@ -77,56 +77,63 @@ static const struct usual_form *find_usual(const struct measure_state *m,
     return all;
 }
 
-/* The outline in which a request of that entry comes if nothing rewrites it, but for these. */
-static uint32_t outline_of(const struct measure_state *m, const struct traffic_request *entry,
-                           enum http_method method, bool keeps_query, bool keeps_body)
+/* Is that the outline of a request of the entry with this method, whole or without query or body?
+ */
+static bool is_outline_with(const struct measure_state *m, const struct traffic_request *entry,
+                            enum http_method method, bool is_whole, uint32_t outline)
 {
     int length = (int)strcspn(entry->path, "?");
-    bool has_query = entry->path[length] == '?' && entry->path[length + 1] != '\0';
-    bool has_body = entry->body != NULL && entry->body[0] != '\0';
+    const char *path = arena_printf(m->scratch, "%.*s", length, entry->path);
+    int has_query = entry->path[length] == '?' && entry->path[length + 1] != '\0';
+    int has_body = entry->body != NULL && entry->body[0] != '\0';
 
-    return REQUEST_FORM_OUTLINE &
-           request_form(http_method_word(method),
-                        arena_printf(m->scratch, "%.*s", length, entry->path),
-                        keeps_query && has_query, keeps_body && has_body, 0);
+    for (int query = is_whole ? has_query : 0; query <= has_query; query++) {
+        for (int body = is_whole ? has_body : 0; body <= has_body; body++) {
+            uint32_t form = request_form(http_method_word(method), path, query, body, 0);
+            if (outline == (form & REQUEST_FORM_OUTLINE)) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 /* Too few requests came before the fault to tell what is usual. Has this one lost its method, its
-   query or its body? */
+   query or its body? A cache asks with GET for what it is asked with HEAD. */
 static bool has_lost_a_part(const struct measure_state *m, const struct usual_form *usual,
                             const struct event *arrival)
 {
     const struct traffic_request *entry = &m->scenario->traffic.requests[mix_of(m, arrival)];
     uint32_t outline = form_of(arrival) & REQUEST_FORM_OUTLINE;
 
-    if (outline == outline_of(m, entry, entry->method, true, true) ||
-        outline == (usual->form & REQUEST_FORM_OUTLINE)) {
-        return false;
-    }
-    for (unsigned kept = 0; kept < 8; kept++) {
-        /* A cache asks with GET for what it is asked with HEAD. */
-        enum http_method method =
-            (kept & 1) != 0 || !measure_is_write(entry->method) ? entry->method : METHOD_GET;
-        if (outline == outline_of(m, entry, method, (kept & 2) != 0, (kept & 4) != 0)) {
-            return true;
-        }
-    }
-    return false;
+    return outline != (usual->form & REQUEST_FORM_OUTLINE) &&
+           !is_outline_with(m, entry, entry->method, true, outline) &&
+           (is_outline_with(m, entry, entry->method, false, outline) ||
+            (measure_is_write(entry->method) &&
+             is_outline_with(m, entry, METHOD_GET, false, outline)));
 }
 
-/* The last arrival of a request is the one that was answered. */
+static bool is_unusual(const struct usual_form *usual, const struct event *arrival)
+{
+    return usual->count > 1 && (differing_halves(usual, arrival) & ~usual->varying) != 0;
+}
+
+/* The last arrival of a request is the one that was answered. If the rate rose before anything was
+   usual, the time up to the fault is the next best witness. */
 static void mark_altered(struct measure_state *m, const struct event_list *arrivals)
 {
-    const struct usual_form *all = find_usual(m, arrivals);
+    const struct usual_form *calm = find_usual(m, arrivals, m->ret->usual_until);
+    const struct usual_form *whole = find_usual(m, arrivals, m->ret->first_fault);
 
     for (size_t i = 0; i < arrivals->count; i++) {
         const struct event *arrival = arrivals->events[i];
         uint32_t record = m->record_of[measure_arrived_request(arrival)];
         if (record != RECORD_NONE && form_of(arrival) != REQUEST_FORM_UNKNOWN) {
-            const struct usual_form *usual = &all[mix_of(m, arrival)];
+            uint16_t mix = mix_of(m, arrival);
             m->ret->requests[record].altered =
-                usual->count > 1 ? (differing_halves(usual, arrival) & ~usual->varying) != 0
-                                 : has_lost_a_part(m, usual, arrival);
+                calm[mix].count > 1
+                    ? is_unusual(&calm[mix], arrival)
+                    : has_lost_a_part(m, &calm[mix], arrival) || is_unusual(&whole[mix], arrival);
         }
     }
 }

@@ -1,7 +1,7 @@
 /* Which successes can no node have given? A client or a load balancer that covers a failure with an
    answer of its own leaves one of four traces: more and more successes reach no node (reach.c),
-   a few do just when a fault strikes, all of one entry do, or connections are reset and nobody
-   seems to notice. */
+   a few do just when a fault strikes, all of one entry do (bypassed.c), or connections are reset
+   and nobody seems to notice. */
 #include "core/measure/presence/presence.h"
 
 /* One sound run in so many is suspected. */
@@ -9,9 +9,6 @@
 
 /* Fewer resets may all have met health checks. */
 enum { RESETS_MIN = 3 };
-
-/* So many successes that reach no node are no accident. */
-enum { MADE_UP_MIN = 5 };
 
 /* A few successes may never reach a node, as where something before the nodes keeps answers. If
    that became more with the fault, somebody answered in place of the nodes that were gone. Where
@@ -119,55 +116,6 @@ static void mark_suspects(struct measure_state *m, const bool *reached, bool wit
     }
 }
 
-/* How the requests of one entry of the mix have come to the nodes. */
-struct entry_reach {
-    const struct reply *first; /* of those that came before the first fault, in the warm-up too */
-    bool came_again;           /* well after that: those at once may all have missed a cache */
-    size_t succeeded_since;
-    size_t reached_since;
-};
-
-static const struct entry_reach *count_by_entry(const struct measure_state *m, const bool *reached)
-{
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
-    struct entry_reach *entries =
-        ARENA_ARRAY(m->scratch, struct entry_reach, m->scenario->traffic.request_count + 1);
-
-    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < m->ret->first_fault; i++) {
-        const struct reply *reply = &m->replies[measure_arrived_request(arrivals.events[i])];
-        struct entry_reach *entry = &entries[reply->mix];
-        entry->first = entry->first != NULL ? entry->first : reply;
-        entry->came_again |= arrivals.events[i]->at > nanos_add(entry->first->ended, QUIET_NS / 2);
-    }
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        if (record->success && record->due >= m->ret->first_fault) {
-            entries[record->mix].succeeded_since++;
-            entries[record->mix].reached_since += reached[record->request];
-        }
-    }
-    return entries;
-}
-
-/* Other entries that are served must not hide one that no node gets. A read that never came
-   again may be a file of the load balancer, or well kept in a cache. */
-static void mark_bypassed_entries(struct measure_state *m, const bool *reached)
-{
-    const struct entry_reach *entries = count_by_entry(m, reached);
-
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        struct request_record *record = &m->ret->requests[i];
-        if (!record->success || record->due < m->ret->first_fault) {
-            continue;
-        }
-        const struct entry_reach *entry = &entries[record->mix];
-        record->bypassed = entry->succeeded_since >= MADE_UP_MIN && entry->reached_since == 0;
-        record->made_up |= record->bypassed &&
-                           (entry->came_again ||
-                            measure_is_write(m->scenario->traffic.requests[record->mix].method));
-    }
-}
-
 /* An answer that is reset midway fails its caller, or is asked for again. */
 static void mark_unnoticed_resets(struct measure_state *m, const struct fault_record *fault)
 {
@@ -232,7 +180,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     }
     mark_suspects(m, reached, false);
     mark_suspects(m, reached, true);
-    mark_bypassed_entries(m, reached);
+    measure_presence_mark_bypassed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[held->fault];

@@ -3,11 +3,17 @@
      client.c    where the built-in clients send their requests
      arrivals.c  where the requests of any other client arrive
      reach.c     whether they arrive at all
+     made_up.c   which successes no node can have given
+     bypassed.c  which entry of the mix no node gets
+     forms.c     whether they arrive as they were sent
      shunned.c   whether they come to a new version, or follow a name */
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 #define BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 
 #include "core/measure/parts.h"
+
+/* So many successes that reach no node are no accident. */
+enum { MADE_UP_MIN = 5 };
 
 bool measure_presence_targets(const struct fault_record *fault, uint16_t node);
 
@@ -54,6 +60,7 @@ bool measure_presence_is_unreached(const struct measure_state *m, const bool *re
 /* Which successes were told since the first fault although no node can have given them?
    `reached` may be NULL. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
+void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached);
 
 /* streams.c: was a stream open on a target at any moment of from..to? Is one without an
    opening then, so that it will look for a node? */

@@ -142,17 +142,16 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
 
 static void note_bypassed_entry(struct arena *arena, struct run_result *run)
 {
-    for (size_t i = 0; i < run->measurement.request_count; i++) {
-        const struct request_record *record = &run->measurement.requests[i];
-        if (record->bypassed) {
-            const struct traffic_request *entry = &run->scenario->traffic.requests[record->mix];
-            reason_list_add(&run->notes, arena, REASONS, "mix",
-                            arena_printf(arena,
-                                         "no %s %s reached a node since the first fault: something "
-                                         "before the nodes answers it, so it was not tried",
-                                         http_method_word(entry->method), entry->path));
-            return;
-        }
+    const struct traffic_request *entry = run->measurement.bypassed;
+
+    if (entry != NULL) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "mix",
+            arena_printf(arena,
+                         "no %s %s reached a node%s: something before the nodes answers it, so it "
+                         "was not tried",
+                         http_method_word(entry->method), entry->path,
+                         run->measurement.fault_count > 0 ? " since the first fault" : ""));
     }
 }
 

@@ -75,7 +75,7 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
         add(arena, run,
             arena_printf(
                 arena,
-                "%llu answers with a good status count as cut off: they had no length, or were far "
+                "%llu answers with a good status count as failed: they had no length, or were far "
                 "too short, just when their node was hit (docs/metrics.md, \"Right answers\")",
                 (unsigned long long)run->measurement.cut_answers));
     }

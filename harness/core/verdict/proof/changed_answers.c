@@ -146,22 +146,17 @@ bool verdict_find_wrong_answers(const struct review *review)
                 : "they tell no length or are too short, and connections were cut meanwhile");
         return true;
     }
-    if (measurement->led_back != NULL) {
+    if (measurement->led_astray != NULL) {
         VERDICT_ADD_REASON(
             review, REASON_NOT_MEASURED,
-            "since the first fault callers of '%s %s' are redirected to the address that they have "
-            "asked, perhaps in a circle; to count that as a failure, take the status out of "
-            "'right'",
-            http_method_word(measurement->led_back->method), measurement->led_back->path);
-        return true;
-    }
-    if (measurement->led_away != NULL) {
-        VERDICT_ADD_REASON(
-            review, REASON_NOT_MEASURED,
-            "since the first fault callers of '%s %s' are redirected to an address that is no "
-            "node's or service's, and nobody knows whether it answers; let the servers name the "
-            "address that the scenario has, or list that one as an 'external' service",
-            http_method_word(measurement->led_away->method), measurement->led_away->path);
+            "since the first fault callers of '%s %s' are redirected to %s",
+            http_method_word(measurement->led_astray->method), measurement->led_astray->path,
+            measurement->is_led_back
+                ? "the address that they have asked, perhaps in a circle; to count that as a "
+                  "failure, take the status out of 'right'"
+                : "an address that is no node's or service's, and nobody knows whether it "
+                  "answers; let the servers name the address that the scenario has, or list that "
+                  "one as an 'external' service");
         return true;
     }
     for (size_t i = 0; i < measurement->answer_change_count; i++) {

@@ -230,7 +230,8 @@ static const char *sent_twice_text(const struct review *review)
                                      "%llu writes reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
                                      "'idempotent: true'; a node that passes writes on has to drop "
-                                     "X-Request-Id and Bascule-Request-Id",
+                                     "X-Request-Id and Bascule-Request-Id, and so has a client "
+                                     "that follows a redirect",
                                      count);
 }
 
