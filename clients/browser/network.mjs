@@ -1,10 +1,12 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { createHash } from 'node:crypto';
+import { Owed } from './owed.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const LOOP = { count: 40, within: 3000 };
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
+const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script']);
 const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
@@ -26,6 +28,7 @@ const KEPT = 500; // of each list
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
+ * @property {boolean} isPart a picture, style or script from a node or service
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
  * @property {number} [toldAt] when its data were last told of
@@ -74,10 +77,6 @@ export class Network {
     #eventful = new Set();
     /** @type {Map<string, { isNamed: boolean, type?: string, status?: number }>} The first good answer to each call. */
     #usual = new Map();
-    /** @type {Set<string>} The patterns and questions that have had a whole answer, in all loads. */
-    #answered = new Set();
-    /** @type {Map<string, { since: number, pattern: string }>} Since when each of these has been asked for in vain. */
-    #owed = new Map();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
 
@@ -85,12 +84,13 @@ export class Network {
     constructor(options, note) {
         this.options = options;
         this.note = note;
+        this.owed = new Owed(options.allowed, note);
     }
 
     /** The page is left: what becomes of its requests now is nobody's fault. */
     forget() {
         this.open.clear();
-        this.#owed.clear();
+        this.owed.forget();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
     }
 
@@ -109,24 +109,6 @@ export class Network {
     /** A request for data that has no whole answer yet. */
     get awaited() {
         return [...this.open.values()].find((call) => call.isData && !call.failure && !(call.isStream && call.status));
-    }
-
-    /** Tells of the calls that a page which looks well has done without for too long. Returns whether one that was
-     * begun before that time may still get its answer. @param {number} before */
-    tellUnanswered(before) {
-        for (const [key, { since, pattern }] of this.#owed) {
-            if (now() > since + this.options.allowed) {
-                this.#owed.delete(key);
-                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern) });
-            }
-        }
-        return [...this.#owed.values()].some(({ since }) => since < before);
-    }
-
-    /** @param {Call} call */
-    #settle({ pattern, question }) {
-        this.#owed.delete(pattern);
-        this.#owed.delete(question);
     }
 
     /** @param {import('playwright-core').CDPSession} session */
@@ -178,6 +160,7 @@ export class Network {
             isStray: CALLS.has(type) && node === undefined && !isService,
             begunAt: at,
             bytes: 0,
+            isPart: PARTS.has(type) && from === undefined && (node !== undefined || isService),
             isStream: type === 'EventSource' || type === 'WebSocket',
         };
         const redirected = this.open.get(id);
@@ -185,10 +168,7 @@ export class Network {
             this.#tellData(redirected, at, 0); // to a login page, say
         }
         this.open.set(id, call);
-        const known = [call.question, pattern].find((key) => this.#answered.has(key));
-        if (known !== undefined && !this.#owed.has(known)) {
-            this.#owed.set(known, { since: at, pattern });
-        }
+        this.owed.miss(call, at);
         if (call.isStray) {
             this.#strays.set(name, call.place);
         } else if (node !== undefined) {
@@ -222,7 +202,7 @@ export class Network {
         }
         call.isData &&= !fromDiskCache;
         if (fromDiskCache) {
-            this.#settle(call);
+            this.owed.settle(call);
         }
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         if (status >= 400 && status < 500 && call.isData) {
@@ -232,6 +212,9 @@ export class Network {
             this.#fail(call, event.timestamp, `status ${status}`);
         } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), type: mimeType })) {
             this.#fail(call, event.timestamp, `a ${status} that is no node's`);
+        }
+        if (call.isStream && !call.failure) {
+            this.owed.settle(call); // its next event may be far off
         }
         this.#receive(call, event.timestamp, false);
     }
@@ -281,9 +264,9 @@ export class Network {
     #tellData(call, at, bytes) {
         call.toldAt = at;
         const { node, pattern, begunAt, isRelayed } = call;
-        this.#settle(call);
-        if (bytes !== undefined) {
-            this.#answered.add(pattern).add(call.question);
+        this.owed.settle(call);
+        if (bytes !== undefined || call.isStream) {
+            this.owed.learn(call);
         }
         this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
     }
@@ -298,9 +281,14 @@ export class Network {
         if (call.isData && !call.isStream && !call.failure && !failure) {
             this.#tellData(call, timestamp * 1000, call.bytes);
         }
-        const owed = this.#owed.get(call.question) ?? this.#owed.get(call.pattern);
-        if (failure === GIVEN_UP && owed && timestamp * 1000 < owed.since + LEFT_WITHIN) {
-            this.#settle(call); // the person has moved on
+        if (call.isPart && !call.failure && !failure) {
+            this.owed.learn(call);
+            this.owed.settle(call);
+        } else if (failure === GIVEN_UP) {
+            this.owed.giveUp(call, timestamp * 1000);
+        }
+        if (call.isStream && this.#isMissed(call, failure)) {
+            this.owed.miss(call, timestamp * 1000);
         }
         const took = timestamp * 1000 - (call.answeredAt ?? -Infinity);
         if (call.mustEnd && (!failure || (failure === GIVEN_UP && took < LEFT_WITHIN))) {
@@ -312,6 +300,13 @@ export class Network {
         if (failure || call.isStream) {
             this.#fail(call, timestamp, failure ?? 'closed');
         }
+    }
+
+    /** A task may be done with its stream, and another one may have taken its place.
+     * @param {Call} stream @param {string} [failure] */
+    #isMissed(stream, failure) {
+        return (this.options.changes !== undefined || (failure !== undefined && failure !== GIVEN_UP)) &&
+            ![...this.open.values()].some((call) => call.pattern === stream.pattern && call.status && !call.failure);
     }
 
     /** @param {Call} call @param {number} seconds @param {string} failure */

@@ -267,7 +267,7 @@ export class Person {
     /** Who leaves the page at once never learns what becomes of the calls that it still has to make good. */
     async #linger() {
         const since = now();
-        while (!this.#isStopped && this.tab.network.tellUnanswered(since)) {
+        while (!this.#isStopped && this.tab.network.owed.tell(since)) {
             await sleep(GLANCE);
         }
         this.#tellMisconduct();
@@ -330,7 +330,7 @@ export class Person {
         while (!this.#isStopped) {
             this.#repetition = this.#awaitChange(changes);
             await this.#repetition;
-            this.tab.network.tellUnanswered(now());
+            this.tab.network.owed.tell(now());
         }
     }
 

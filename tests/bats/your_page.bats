@@ -296,6 +296,30 @@ is_doubted_for() { # is_doubted_for TEXT
     is_doubted_for 'GET /api/providers has failed or hung'
 }
 
+beside() { # beside WHAT
+    page "open: '/beside.html?beside=$1', changes: '#figure', every: 300ms" \
+        < <(fed event=tick | sed 's/7s/8s/' && echo 'traffic: {slow: 1500ms}')
+    judge it.yaml
+    skip_if_busy
+}
+
+@test "page: a picture that only the dead node is asked for is no pass, although the data fail over" {
+    beside picture
+    is_doubted_for 'GET /pictures/* has failed or hung'
+}
+
+@test "page: nor is a stream that is not opened again" {
+    beside stream
+    is_doubted_for 'GET /events has failed or hung'
+}
+
+@test "page: pictures and streams that follow the data pass" {
+    beside 'picture&follows'
+    report "$result" '.verdict == "pass"'
+    beside 'stream&follows'
+    report "$result" '.verdict == "pass"'
+}
+
 # relayed PATH FALLBACK: nginx serves the page, asks the primary for its list, and does that once this is dead.
 relayed() {
     command -v nginx >/dev/null || skip "nginx is not installed"

@@ -1,0 +1,67 @@
+// Keeps account of what a page has had before and now has to do without: an answer, a picture, an open stream.
+// A page that looks well meanwhile is not.
+import { now, oneLine } from './tell.mjs';
+
+const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on
+
+/** @typedef {import('./network.mjs').Call} Call */
+
+export class Owed {
+    /** @type {Set<string>} The patterns and questions that have been answered, in all loads. */
+    #answered = new Set();
+    /** @type {Map<string, { since: number, call: Call }>} Since when each of these has been missing. */
+    #missing = new Map();
+
+    /** @param {number} allowed @param {(sign: string, facts: object) => void} note */
+    constructor(allowed, note) {
+        this.allowed = allowed;
+        this.note = note;
+    }
+
+    forget() {
+        this.#missing.clear();
+    }
+
+    /** From now on an answer to that call is owed. @param {Call} call */
+    learn({ pattern, question }) {
+        this.#answered.add(pattern).add(question);
+    }
+
+    /** @param {Call} call @param {number} since */
+    miss(call, since) {
+        const known = [call.question, call.pattern].find((key) => this.#answered.has(key));
+        if (known !== undefined && !this.#missing.has(known)) {
+            this.#missing.set(known, { since, call });
+        }
+    }
+
+    /** @param {Call} call */
+    settle({ pattern, question }) {
+        this.#missing.delete(pattern);
+        this.#missing.delete(question);
+    }
+
+    /** @param {Call} call @param {number} at */
+    giveUp(call, at) {
+        const missing = this.#missing.get(call.question) ?? this.#missing.get(call.pattern);
+        if (missing && at < missing.since + LEFT_WITHIN) {
+            this.settle(call);
+        }
+    }
+
+    /** Tells of what the page has done without for too long; a stream is missed until it is open again. Returns
+     * whether something that was missing before that time may still come. @param {number} before */
+    tell(before) {
+        for (const [key, { since, call }] of this.#missing) {
+            if (now() > since + this.allowed) {
+                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern) });
+                if (call.isStream) {
+                    this.#missing.set(key, { since: now(), call });
+                } else {
+                    this.#missing.delete(key);
+                }
+            }
+        }
+        return [...this.#missing.values()].some(({ since }) => since < before);
+    }
+}
