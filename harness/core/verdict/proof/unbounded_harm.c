@@ -194,14 +194,18 @@ static const char *unreached_text(const struct review *review)
         count += record->success && (is_unreached || record->made_up) &&
                  (is_program || !knows_body(review, record->mix));
     }
-    return count == 0 ? NULL
-                      : arena_printf(review->arena,
-                                     "%llu callers were told of a success while no request reached "
-                                     "a node that could answer, or none said so; %s",
-                                     (unsigned long long)count,
-                                     is_program ? "the client has to tell what the nodes said"
-                                                : "if that is right, say at the request what "
-                                                  "it holds: 'right: {has: \"TEXT\"}'");
+    return count == 0
+               ? NULL
+               : arena_printf(review->arena,
+                              "%llu callers were told of a success while no request reached "
+                              "a node that could answer, or none said so%s; %s",
+                              (unsigned long long)count,
+                              scenario_holds_bytes_back(review->scenario)
+                                  ? " (or they went past the fault, to a port that a node has told)"
+                                  : "",
+                              is_program ? "the client has to tell what the nodes said"
+                                         : "if that is right, say at the request what "
+                                           "it holds: 'right: {has: \"TEXT\"}'");
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.
