@@ -28,7 +28,7 @@ const KEPT = 500; // of each list
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
- * @property {boolean} isPart a picture, style or script from a node or service
+ * @property {boolean} isPart no data, but the page needs it: a picture, style or script, or what a service answers
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
  * @property {number} [toldAt] when its data were last told of
@@ -148,6 +148,7 @@ export class Network {
         const name = `${request.method} ${url.pathname}`;
         const isWanted = from ? url.pathname.startsWith(from) : CALLS.has(type) && !PROBE.test(url.pathname);
         const pattern = name.replace(ID, '/*');
+        const isStream = type === 'EventSource' || type === 'WebSocket';
         const call = {
             name,
             pattern,
@@ -160,8 +161,9 @@ export class Network {
             isStray: CALLS.has(type) && node === undefined && !isService,
             begunAt: at,
             bytes: 0,
-            isPart: PARTS.has(type) && from === undefined && (node !== undefined || isService),
-            isStream: type === 'EventSource' || type === 'WebSocket',
+            isPart: from === undefined &&
+                (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
+            isStream,
         };
         const redirected = this.open.get(id);
         if (redirected?.isData && redirected.pattern !== call.pattern) {
@@ -211,22 +213,25 @@ export class Network {
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
         } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), type: mimeType })) {
-            this.#fail(call, event.timestamp, `a ${status} that is no node's`);
+            this.#fail(call, event.timestamp, `a ${status} ${call.node ? 'with a page for people' : "that is no node's"}`);
         }
-        if (call.isStream && !call.failure) {
-            this.owed.settle(call); // its next event may be far off
+        if (!call.failure && (call.isStream || (call.isPart && call.isWanted && !call.mustEnd))) {
+            this.owed.settle(call); // its next event may be far off, or the page may not read its body
         }
         this.#receive(call, event.timestamp, false);
     }
 
-    /** A web server that cannot reach a node may answer by itself, with its index.html as a rule.
+    /** A web server that cannot reach a node may answer by itself, with its index.html as a rule, and so may a
+     * node that lacks the route.
      * @param {Call} call @param {{ isNamed: boolean, type?: string }} answer */
     #isStandIn(call, answer) {
-        const usual = this.#usual.get(call.pattern) ?? this.#guessUsual(answer) ?? { ...answer, status: call.status };
+        const usual = this.#usual.get(call.pattern) ?? (call.node ? undefined : this.#guessUsual(answer)) ??
+            { ...answer, status: call.status };
         this.#usual.set(call.pattern, usual);
         // Another status may well come with another type, but a page for people is no answer to a script.
         const isOtherType = answer.type !== usual.type && (call.status === usual.status || answer.type === 'text/html');
-        return call.node === undefined && ((this.options.named && usual.isNamed && !answer.isNamed) || isOtherType);
+        return call.node ? isOtherType && answer.type === 'text/html'
+            : (this.options.named && usual.isNamed && !answer.isNamed) || isOtherType;
     }
 
     /** An id without digits makes each call a new one. It is judged by the others, if none of them is for people.
@@ -281,7 +286,7 @@ export class Network {
         if (call.isData && !call.isStream && !call.failure && !failure) {
             this.#tellData(call, timestamp * 1000, call.bytes);
         }
-        if (call.isPart && !call.failure && !failure) {
+        if (call.isPart && !call.isData && !call.failure && !failure) {
             this.owed.learn(call);
             this.owed.settle(call);
         } else if (failure === GIVEN_UP) {

@@ -3,6 +3,7 @@
 import { now, oneLine } from './tell.mjs';
 
 const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on
+const POLLED_FROM = 3; // so many answers in quick succession
 
 /** @typedef {import('./network.mjs').Call} Call */
 
@@ -11,6 +12,8 @@ export class Owed {
     #answered = new Set();
     /** @type {Map<string, { since: number, call: Call }>} Since when each of these has been missing. */
     #missing = new Map();
+    /** @type {Map<string, { at: number, count: number }>} The latest row of answers to each pattern. */
+    #rows = new Map();
 
     /** @param {number} allowed @param {(sign: string, facts: object) => void} note */
     constructor(allowed, note) {
@@ -20,11 +23,14 @@ export class Owed {
 
     forget() {
         this.#missing.clear();
+        this.#rows.clear();
     }
 
     /** From now on an answer to that call is owed. @param {Call} call */
     learn({ pattern, question }) {
         this.#answered.add(pattern).add(question);
+        const row = this.#rows.get(pattern);
+        this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
     }
 
     /** @param {Call} call @param {number} since */
@@ -49,13 +55,13 @@ export class Owed {
         }
     }
 
-    /** Tells of what the page has done without for too long; a stream is missed until it is open again. Returns
-     * whether something that was missing before that time may still come. @param {number} before */
+    /** Tells of what the page has done without for too long; a stream, or what it polls, is missed until it is
+     * back. Returns whether something that was missing before that time may still come. @param {number} before */
     tell(before) {
         for (const [key, { since, call }] of this.#missing) {
             if (now() > since + this.allowed) {
                 this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern) });
-                if (call.isStream) {
+                if (call.isStream || (this.#rows.get(call.pattern)?.count ?? 0) >= POLLED_FROM) {
                     this.#missing.set(key, { since: now(), call });
                 } else {
                     this.#missing.delete(key);

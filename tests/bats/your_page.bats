@@ -313,11 +313,33 @@ beside() { # beside WHAT
     is_doubted_for 'GET /events has failed or hung'
 }
 
-@test "page: pictures and streams that follow the data pass" {
-    beside 'picture&follows'
-    report "$result" '.verdict == "pass"'
-    beside 'stream&follows'
-    report "$result" '.verdict == "pass"'
+@test "page: nor is a poll that is given up at its first failure" {
+    beside poll
+    is_doubted_for 'GET /price has failed or hung'
+}
+
+@test "page: nor is a service that dies together with the node" {
+    page "open: '/beside.html?beside=service', changes: '#figure', every: 300ms" \
+        < <(fed event=tick '[primary, prices]' && echo 'traffic: {slow: 1500ms}')
+    sed -i "/^client:/i\\  - {name: prices, port: 8090, command: [$python, $root/tests/situations/server, 127.0.0.1, '8090']}" it.yaml
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /price has failed or hung'
+}
+
+@test "page: a page for people from the second node is no answer to a script" {
+    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed type=text/html)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (tostring | contains("200 with a page for people"))'
+}
+
+@test "page: pictures, streams and polls that follow the data pass" {
+    local what
+    for what in picture stream poll; do
+        beside "$what&follows"
+        report "$result" '.verdict == "pass"'
+    done
 }
 
 # relayed PATH FALLBACK: nginx serves the page, asks the primary for its list, and does that once this is dead.

@@ -236,7 +236,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
         verdict_page_add_once(
             review, REASON_FAULT_UNCONFIRMED,
             "no fault met the page: each hit a node that it was not asking ('current' is the "
-            "one that it asks)");
+            "one that it asks), or a service whose path 'from' does not name");
     }
     doubt_calls(review);
     doubt_answers(review);
