@@ -265,6 +265,12 @@ bool verdict_are_streams_judged(const struct scenario *scenario);
 /* Is there a bound on how long the callers of that disturbance waited who were served in the end,
    or those who were not? */
 bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served);
+/* The same without `downtime`, in which a rare caller weighs little. */
+bool verdict_is_each_wait_bounded(const struct review *review, uint32_t disturbance,
+                                  bool was_served);
+/* Says that somebody waited for so long, and offers the bound on that metric which allows it. */
+const char *verdict_wait_text(const struct review *review, const char *who, nanos longest,
+                              enum metric metric);
 
 /* ---- notes/ ---- */
 

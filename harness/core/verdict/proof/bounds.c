@@ -82,7 +82,8 @@ static bool is_any_bounded(const struct review *review, const enum metric *metri
     return false;
 }
 
-bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served)
+bool verdict_is_each_wait_bounded(const struct review *review, uint32_t disturbance,
+                                  bool was_served)
 {
     /* At most 1 % of the callers can be beyond any of these. */
     static const enum metric of_all[] = {
@@ -102,10 +103,16 @@ bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbanc
     /* These count only callers who waited for longer than `slow`; `slow_requests` none who failed
      * in the end, and `switchover` none of a relapse. */
     return review->scenario->traffic.slow <= VERDICT_PATIENCE_NS &&
-           (verdict_is_bounded(review, METRIC_DOWNTIME, disturbance) ||
-            (was_served && verdict_is_bounded(review, METRIC_SLOW_REQUESTS, disturbance)) ||
+           ((was_served && verdict_is_bounded(review, METRIC_SLOW_REQUESTS, disturbance)) ||
             (verdict_is_bounded(review, METRIC_SWITCHOVER, disturbance) &&
              review->measurement->disturbances[disturbance].figures[METRIC_RELAPSES].value == 0));
+}
+
+bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served)
+{
+    return verdict_is_each_wait_bounded(review, disturbance, was_served) ||
+           (review->scenario->traffic.slow <= VERDICT_PATIENCE_NS &&
+            verdict_is_bounded(review, METRIC_DOWNTIME, disturbance));
 }
 
 bool verdict_are_streams_judged(const struct scenario *scenario)

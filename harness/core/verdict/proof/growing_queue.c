@@ -8,25 +8,29 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
-enum { SECONDS = 4, ANSWERS_MIN = 10 };
+enum { SECONDS = 4, ANSWERS_MIN = 10, ALL_ENTRIES = UINT16_MAX };
 
 static const nanos growth_min_ns = 10 * NANOS_PER_MS; /* from each second to the next */
 
-/* Returns the growth a second, or 0. The node is NODE_NONE where nobody knows who served. */
-static nanos growth_at(const struct measurement *measurement, uint16_t node)
+/* Returns the growth a second, or 0. The node is NODE_NONE where nobody knows who served.
+   An entry whose answers scatter widely may rise by chance, and of many entries one often does. So
+   the quickest of one entry has to end above its mean of the first second. */
+static nanos growth_at(const struct measurement *measurement, uint16_t node, size_t mix)
 {
     nanos from = measurement->traffic_end - SECONDS * NANOS_PER_S;
     nanos quickest[SECONDS] = {0};
     size_t answers[SECONDS] = {0};
+    nanos first_sum = 0;
 
     for (size_t i = measurement->request_count; i > 0 && measurement->requests[i - 1].due >= from;
          i--) {
         const struct request_record *record = &measurement->requests[i - 1];
         nanos second = (record->due - from) / NANOS_PER_S;
         if (record->success && (record->node == node || record->place == node) &&
-            second < SECONDS) {
+            (mix == ALL_ENTRIES || record->mix == mix) && second < SECONDS) {
             nanos wait = record->ended - record->started;
             quickest[second] = answers[second]++ == 0 ? wait : nanos_min(quickest[second], wait);
+            first_sum += second == 0 ? wait : 0;
         }
     }
     for (size_t i = 0; i < SECONDS; i++) {
@@ -34,7 +38,22 @@ static nanos growth_at(const struct measurement *measurement, uint16_t node)
             return 0;
         }
     }
+    if (mix != ALL_ENTRIES && quickest[SECONDS - 1] <= first_sum / (nanos)answers[0]) {
+        return 0;
+    }
     return quickest[SECONDS - 1] - quickest[SECONDS - 2];
+}
+
+/* A quick entry must not hide that another one queues. */
+static nanos worst_growth_at(const struct review *review, uint16_t node)
+{
+    size_t entries = review->scenario->traffic.request_count;
+    nanos growth = growth_at(review->measurement, node, ALL_ENTRIES);
+
+    for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
+        growth = nanos_max(growth, growth_at(review->measurement, node, mix));
+    }
+    return growth;
 }
 
 const char *verdict_growing_queue(const struct review *review)
@@ -45,9 +64,9 @@ const char *verdict_growing_queue(const struct review *review)
     if (scenario->expectation_count == 0 || scenario->known_why != NULL) {
         return NULL;
     }
-    nanos growth = growth_at(review->measurement, NODE_NONE);
+    nanos growth = worst_growth_at(review, NODE_NONE);
     for (uint16_t node = 0; node < scenario->node_count; node++) {
-        growth = nanos_max(growth, growth_at(review->measurement, node));
+        growth = nanos_max(growth, worst_growth_at(review, node));
     }
     return growth == 0 ? NULL
                        : arena_printf(review->arena,

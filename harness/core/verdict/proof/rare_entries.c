@@ -1,5 +1,5 @@
-/* Was a bound on `downtime` kept only because those who failed are few? Each request stands for the
-   time until the next one of any entry, so a rare entry weighs little, however long it fails:
+/* Was a bound on `downtime` kept only because those who were hurt are few? Each request stands for
+   the time until the next one of any entry, so a rare one weighs little, however long it suffers:
 
      GET /seats    · · · · · · · · · · · · · · · · · ·
      POST /login    x      x      x      x      x        downtime 500 ms
@@ -11,18 +11,29 @@
 /* Fewer may have met the few bad moments of a node that mostly answers. */
 enum { ROW_MIN = 5 };
 
-/* Failures of one entry without a success between them. */
+/* Requests of one entry that failed or were slow, without a good one between them. */
 struct row {
     size_t count;
     nanos from;
     nanos to;
+    bool has_failures;
 };
 
-static bool is_counted_elsewhere(const struct review *review, const struct request_record *record)
+/* Was that caller hurt in a way that only `downtime` counts? */
+static bool is_left_to_downtime(const struct review *review, const struct request_record *record)
 {
-    return record->unavoidable ? verdict_is_bounded(review, METRIC_UNAVOIDABLE, DISTURBANCE_NONE)
-                               : verdict_is_bounded(review, METRIC_FAILED_REQUESTS,
-                                                    verdict_judged_in(review->measurement, record));
+    uint32_t judged_in =
+        record->unavoidable ? DISTURBANCE_NONE : verdict_judged_in(review->measurement, record);
+
+    if (!record->failed) {
+        return record->disturbed &&
+               !verdict_is_each_wait_bounded(review, judged_in, record->success);
+    }
+    return !verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) &&
+           !verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE) &&
+           !verdict_is_bounded(review,
+                               record->unavoidable ? METRIC_UNAVOIDABLE : METRIC_FAILED_REQUESTS,
+                               judged_in);
 }
 
 static struct row longest_row(const struct review *review, size_t mix)
@@ -35,12 +46,13 @@ static struct row longest_row(const struct review *review, size_t mix)
         if (record->mix != mix || record->cancelled) {
             continue;
         }
-        if (!record->failed || is_counted_elsewhere(review, record)) {
-            row.count = 0;
+        if (!is_left_to_downtime(review, record)) {
+            row = (struct row){.count = 0};
             continue;
         }
         row.from = row.count++ == 0 ? record->due : row.from;
         row.to = record->due;
+        row.has_failures |= record->failed;
         if (row.count >= ROW_MIN && row.to - row.from > longest.to - longest.from) {
             longest = row;
         }
@@ -55,6 +67,15 @@ static const char *entry_text(const struct review *review, const struct expectat
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         struct row row = longest_row(review, mix);
+        if (row.to - row.from > bound->limit && !row.has_failures) {
+            const char *who = arena_printf(
+                review->arena,
+                "'%s' counts only their share, but every %s %s was slow for %s, and callers waited",
+                bound->name, http_method_word(traffic->requests[mix].method),
+                traffic->requests[mix].path, verdict_nanos_text(review->arena, row.to - row.from));
+            return verdict_wait_text(review, who, measurement->metrics[METRIC_LATENCY_MAX].value,
+                                     METRIC_LATENCY_MAX);
+        }
         if (row.to - row.from > bound->limit) {
             return arena_printf(
                 review->arena,
@@ -73,9 +94,7 @@ const char *verdict_rare_entry(const struct review *review)
 {
     const char *text = NULL;
 
-    if (review->scenario->traffic.request_count < 2 ||
-        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
-        verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)) {
+    if (review->scenario->traffic.request_count < 2) {
         return NULL;
     }
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {

@@ -40,8 +40,8 @@ struct gaps verdict_find_gaps(const struct review *review)
     return gaps;
 }
 
-static const char *wait_text(const struct review *review, const char *who, nanos longest,
-                             enum metric metric)
+const char *verdict_wait_text(const struct review *review, const char *who, nanos longest,
+                              enum metric metric)
 {
     /* The bound has to hold for those, too, who waited longer and are not meant here. */
     nanos bound =
@@ -101,7 +101,8 @@ static const char *waiting_text(const struct review *review)
                             "the client a time limit, or end the fault ('for')",
                             verdict_nanos_text(review->arena, longest));
     }
-    return longest == 0 ? NULL : wait_text(review, "a caller waited", longest, METRIC_LATENCY_MAX);
+    return longest == 0 ? NULL
+                        : verdict_wait_text(review, "a caller waited", longest, METRIC_LATENCY_MAX);
 }
 
 /* Callers who wait for 4.9 s each, and that for a minute, have been harmed as well, and so they
@@ -159,7 +160,7 @@ static const char *slowness_text(const struct review *review)
             const char *who =
                 arena_printf(review->arena, "for %s %u %% of the callers had to wait, one of them",
                              verdict_nanos_text(review->arena, found.time), found.percent);
-            return wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
+            return verdict_wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
         }
     }
     return NULL;
@@ -186,7 +187,7 @@ static const char *outside_text(const struct review *review)
                                            "'%s' leaves out %zu slow callers outside of the "
                                            "disturbances that count; one waited",
                                            bound->name, found.count);
-            return wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
+            return verdict_wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
         }
     }
     return NULL;
@@ -258,7 +259,7 @@ static const char *silence_text(const struct review *review)
         return NULL;
     }
     if (is_long) {
-        return wait_text(review, "a stream was silent", gap.value, METRIC_STREAM_GAP);
+        return verdict_wait_text(review, "a stream was silent", gap.value, METRIC_STREAM_GAP);
     }
     return measurement->silent_at_end == 0
                ? NULL
