@@ -73,6 +73,15 @@ YAML
     [[ $output != *note:* ]]
 }
 
+@test "lies: a pass names answers of a new kind that chance can explain" {
+    local name=status-every-fourth-missing-after-a-short-past
+    sed 's/22%/5%/' "$situations/lying/$name.yaml" >few.yaml
+    run -0 bascule simulate --seed 1 few.yaml
+    [[ $output == *"note: it may be chance, but it is new: "*" of 300 answers"*"404"* ]]
+    run -0 bascule simulate --seed 1 --set 'expect.answered_4xx=at most 50' few.yaml
+    [[ $output != *note:* ]]
+}
+
 @test "lies: a pass names the read that no node was asked" {
     local name=direct-file-of-the-balancer-beside-the-nodes
     bascule run -o reports "$situations/honest/$name.yaml" || true

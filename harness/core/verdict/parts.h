@@ -211,6 +211,8 @@ bool verdict_shows_nothing(const struct scenario *scenario, const struct run_res
 /* Adds the reason if callers got other kinds of answers since the first fault, and the scenario
    does not say that these are right. */
 bool verdict_find_wrong_answers(const struct review *review);
+/* Tells of new kinds of answers that are too few for that; NULL if there are none. */
+const char *verdict_suspected_answers(const struct review *review);
 
 /* Names a wait that the end of the run cut, and the bound that is not proved for that. NULL if
    there is none. */

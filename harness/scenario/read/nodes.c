@@ -74,7 +74,7 @@ static const struct setting stop[] = {
 
 const struct setting node_keys[] = {
     KEY("name", TEXT, name, .read = read_node_name, .first = true, .required = true, .form = "name", .definition = "node_name", .about = "unique, among services too; no [target word](#targets)"),
-    OTHER("port", .read = read_port, .write = write_port, .first = true, .min = 1, .max = PORT_MAX, .form = "1 to 65535", .about = "on 127.0.0.1; unique; of the next node one more unless given. `run --port-base N` gives nodes, but not services, N, N + 1 and so on instead"),
+    OTHER("port", .read = read_port, .write = write_port, .first = true, .min = 1, .max = PORT_MAX, .form = "1 to 65535", .about = "on 127.0.0.1; unique; unless given, 8080 for the first node, 8081 for the second and so on. `run --port-base N` gives nodes, but not services, N, N + 1 and so on instead"),
     KEY("url", URL, url, .write = write_node_url, .first = true, .only = IN_COMMAND | IN_EXTERNAL | IN_SERVICE | IN_CONTAINER, .about = "where it is asked: an address of this machine, `[::1]` or `localhost`; [HTTPS](https.md) too. The prefix goes before every path. 127.0.0.1 and the port unless given"),
     OTHER("external", .read = read_true, .write = write_external, .only = IN_EXTERNAL, .definition = "true", .form = "`true`", .about = "it [runs already](#what-runs-already)"),
     KEY("container", TEXT, container.name, .read = read_engine_name, .first = true, .only = IN_RUNNING, .about = "the name of a container that runs already"),

@@ -5,23 +5,20 @@
    Four questions are asked; together they are wrong with a probability of at most `level`:
 
    - Growth: is their share larger since the fault, by more than 1 %? If 50 answers came before the
-     fault and 450 since,
-     and 3 of the 500 are 404s that all came since, chance explains it: it is so in 73 of 100 runs.
-   If 65 of the 500 are, and all came since, it is so in 1 of 1,570.
+     fault and 450 since, and 3 of the 500 are 404s that all came since, chance explains it: it is
+     so in 73 of 100 runs. If 65 of the 500 are, and all came since, it is so in 1 of 1,570.
    - In a row: how many came directly one after the other? Say 10 in a row since the fault, while 5
-     answers before it and
-     35 others since were right. The chance that the next answer is unusual is taken as (1 + seen) /
-   (10 + others), as if ten more answers had been seen and one of them been unusual (Laplace's rule
-   of succession, with a guess for the time when nothing is known). That makes 1/50 * 2/51 * ... *
-   10/59 for each of the 36 places at which the row may begin: 1 in 1.7 billion.
+     answers before it and 35 others since were right. The chance that the next answer is unusual is
+     taken as (1 + seen) / (10 + others), as if ten more answers had been seen and one of them been
+     unusual (Laplace's rule of succession, with a guess for the time when nothing is known). That
+     makes 1/50 * 2/51 * ... * 10/59 for each of the 36 places at which the row may begin: 1 in 1.7
+     billion.
    - In a heap: how many are there among any 20, 40, 80 ... successive answers? If one of three
-     nodes that take turns is
-     wrong for 2 s, no two come in a row, and they are few in a long run, but 27 of 80 where 33 of
-   900 are.
+     nodes that take turns is wrong for 2 s, no two come in a row, and they are few in a long run,
+     but 27 of 80 where 33 of 900 are.
    - Out of peace: were the last answers before the fault all usual, for longer than chance
-     explains? A server that says
-     404 until it has its data has many before the fault, but none in the last second. If they come
-   back, callers have lost something.
+     explains? A server that says 404 until it has its data has many before the fault, but none in
+     the last second. If they come back, callers have lost something.
 
    Growth, heaps and peace are exact (hypergeometric). The chance of a heap is that of one place
    times the number of places. tests/unit/measure/test_answers_chance.c tries all of it on
@@ -163,4 +160,16 @@ bool measure_answers_have_grown(const struct series *series, uint32_t kinds, dou
     return tally.found - tally.before > 1 &&
            (has_grown(&tally, level * GROWTH_PART) || is_in_a_row(&tally, level * ROW_PART) ||
             is_in_a_heap(&tally, level * HEAP_PART) || has_ended_peace(&tally, level * PEACE_PART));
+}
+
+/* After 20 answers without one of them, no share below a third is beyond chance, however long it
+   lasts. So here it is assumed that a sound server has at most one in ten. */
+bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level)
+{
+    enum { BEFORE_MIN = 15, HONEST_ONE_IN = 10, ENDLESS = 1000 };
+    struct tally tally = count_kinds(series, kinds);
+
+    return series->before >= BEFORE_MIN && tally.before == 0 && tally.found > 1 &&
+           stats_draw_chance(tally.since * ENDLESS * HONEST_ONE_IN, tally.since * ENDLESS,
+                             tally.since, tally.found) <= level;
 }

@@ -165,10 +165,10 @@ static void name_example(const struct answer_survey *survey, const struct entry_
     }
 }
 
-static void add_change(struct answer_survey *survey, uint16_t mix, uint32_t kinds)
+static void describe(const struct answer_survey *survey, uint16_t mix, uint32_t kinds,
+                     struct answer_change *change)
 {
     const struct entry_answers *entry = &survey->entries[mix];
-    struct answer_change *change = &survey->changes[survey->change_count++];
 
     *change = (struct answer_change){
         .mix = mix,
@@ -178,6 +178,27 @@ static void add_change(struct answer_survey *survey, uint16_t mix, uint32_t kind
     change->found = name_all(survey->m, entry, kinds, change);
     if (mix >= survey->m->scenario->traffic.request_count) {
         name_example(survey, entry, kinds, change);
+    }
+}
+
+static void add_change(struct answer_survey *survey, uint16_t mix, uint32_t kinds)
+{
+    describe(survey, mix, kinds, &survey->changes[survey->change_count++]);
+}
+
+/* What nobody got before the fault is worth a word, even if chance can explain it. */
+static void suspect_if_new(const struct answer_survey *survey, uint16_t mix, uint32_t kinds)
+{
+    const struct entry_answers *entry = &survey->entries[mix];
+    struct answer_change *suspected = &survey->m->ret->suspected_change;
+    size_t count = 0;
+
+    for (size_t i = 0; i < entry->kind_count; i++) {
+        kinds &= ~((uint32_t)(entry->kinds[i].before > 0) << i);
+        count += (kinds >> i & 1) * entry->kinds[i].count;
+    }
+    if (count >= NEVER_SERVED_FROM && count > suspected->count) {
+        describe(survey, mix, kinds, suspected);
     }
 }
 
@@ -223,7 +244,9 @@ static void ask_about(struct answer_survey *survey, uint16_t mix, uint32_t kinds
     if (kinds == 0) {
         return;
     }
-    if (measure_answers_have_grown(&series, kinds, level)) {
+    if (measure_answers_have_grown(&series, kinds, level) ||
+        (mix < survey->m->scenario->traffic.request_count &&
+         measure_answers_are_new_and_many(&series, kinds, level))) {
         add_change(survey, mix, kinds);
         return;
     }
@@ -234,6 +257,7 @@ static void ask_about(struct answer_survey *survey, uint16_t mix, uint32_t kinds
             return;
         }
     }
+    suspect_if_new(survey, mix, kinds);
 }
 
 /* It harms nobody if a list that was empty before has got its first items. */

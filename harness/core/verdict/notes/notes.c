@@ -64,6 +64,17 @@ static void note_blind_spots(struct arena *arena, const struct journal *journal,
     }
 }
 
+static void note_new_answers(struct arena *arena, struct run_result *run)
+{
+    const struct review review = {
+        .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
+    const char *text = run->verdict == VERDICT_PASS ? verdict_suspected_answers(&review) : NULL;
+
+    if (text != NULL) {
+        reason_list_add(&run->notes, arena, REASONS, "mix", text);
+    }
+}
+
 void verdict_take_notes(struct arena *arena, const struct journal *journal, struct run_result *run)
 {
     const struct scenario *scenario = run->scenario;
@@ -71,6 +82,7 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
 
     verdict_register_notes(arena, run);
     verdict_note_faults(arena, journal, run);
+    note_new_answers(arena, run);
     if (run->measurement.cut_answers > 0) {
         add(arena, run,
             arena_printf(

@@ -127,6 +127,16 @@ static const char *change_text(const struct review *review, const struct answer_
                         change->found, change->usual, remedy_for(review, change));
 }
 
+const char *verdict_suspected_answers(const struct review *review)
+{
+    const struct answer_change *change = &review->measurement->suspected_change;
+
+    return change->count == 0 || is_allowed(review, change)
+               ? NULL
+               : arena_printf(review->arena, "it may be chance, but it is new: %s",
+                              change_text(review, change));
+}
+
 bool verdict_find_wrong_answers(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;

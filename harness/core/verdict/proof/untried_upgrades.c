@@ -43,7 +43,8 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                "or lengthen 'duration'";
     }
     if (are_all_turns_shunned(review->measurement, record->fault)) {
-        return "no caller came to the new version, but perhaps for a trial; see its log, upgrade "
+        return "no caller came to the new version, but perhaps for a trial; if it answers right "
+               "(see its log), upgrade "
                "all nodes, lengthen 'each' and "
                "'duration', or spread the load ('order: round-robin')";
     }
