@@ -4,7 +4,7 @@
 //   person.mjs    repeats the task        tab.mjs      a tab, its storage and its pictures
 //   screen.mjs    finds things in a page  network.mjs  follows the page's requests
 //   flaws.mjs     says why it is unwell   starving.mjs notices when the browser does not get to run
-//   owed.mjs      knows what the page has to do without
+//   owed.mjs      knows what is missing   surround.mjs sees error pages and downloads
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';

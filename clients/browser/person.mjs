@@ -117,7 +117,7 @@ export class Person {
 
     /** Returns when the person had what they came for, and from whom, if they have. @param {boolean} isOverdue */
     async #look(isOverdue) {
-        const { page, network } = this.tab;
+        const { page, network, surround } = this.tab;
         const { not, see, changes } = this.options;
         const [sight, before] = [this.#sight, this.#lookedAt];
         const hadError = sight.error !== undefined;
@@ -134,15 +134,16 @@ export class Person {
             sight.content = content;
         }
         sight.error = not === undefined ? undefined : (await read(findText(page, not))).content;
-        sight.error ??= this.#findErrorDialog();
+        sight.error ??= this.#findErrorDialog() ?? surround.error;
         sight.whole = isOverdue ? await overview(page) : undefined;
         const data = network.data.filter(({ at }) => at > sight.since);
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
-            (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
+            surround.downloads.size > 0 || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
             return undefined;
         }
         const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
-        return { at: Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data)), node: data.at(-1)?.node };
+        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), surround.downloadedAt);
+        return { at, node: data.at(-1)?.node };
     }
 
     /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { Network } from './network.mjs';
 import { recordChanges } from './screen.mjs';
+import { Surround } from './surround.mjs';
 import { now, oneLine, tell, within } from './tell.mjs';
 
 const VIEWPORT = { width: 1024, height: 640 };
@@ -52,6 +53,7 @@ export class Tab {
         this.number = number;
         this.origin = origin;
         this.network = new Network(options, (sign, facts) => this.#note(sign, facts));
+        this.surround = new Surround(() => this.network.isRehearsing);
     }
 
     /** @param {string} sign @param {object} facts */
@@ -68,6 +70,7 @@ export class Tab {
     async #replacePage() {
         await Promise.all(this.context.pages().map((page) => page.close()));
         this.page = await this.context.newPage();
+        this.surround.listen(this.page);
         this.page.on('pageerror', (error) => this.#note('console', { text: oneLine(error) }));
         this.page.on('console', (message) => {
             // The browser's own line about a failed request would tell that twice.
@@ -91,6 +94,7 @@ export class Tab {
             await this.#replacePage();
         }
         this.network.forget();
+        this.surround.forget();
         this.dialogs = [];
         await this.#session.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: STORES });
         await this.context.clearCookies();

@@ -342,7 +342,7 @@ beside() { # beside WHAT
     done
 }
 
-# relayed PATH FALLBACK: nginx serves the page, asks the primary for its list, and does that once this is dead.
+# relayed PATH FALLBACK [KEYS]: nginx serves the page, asks the primary for its list, and does that once this is dead.
 relayed() {
     command -v nginx >/dev/null || skip "nginx is not installed"
     cat >nginx.conf <<CONF
@@ -357,7 +357,8 @@ http {
 }
 CONF
     web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" \
-        page "open: '$1', see: Welcome, from: /api, every: 100ms" < <(fed event=tick && echo 'traffic: {slow: 1500ms}')
+        page "open: '$1', ${3:-see: Welcome, from: /api}, every: 100ms" \
+        < <(fed event=tick && echo 'traffic: {slow: 1500ms}')
     judge it.yaml
     skip_if_busy
 }
@@ -380,6 +381,18 @@ CONF
 @test "page: index.html is no answer to a call, also where each has a path of its own" {
     relayed '/list.html?id=word' 'try_files /sly.html =404'
     report "$result" '.verdict == "fail"'
+}
+
+@test "page: a task that ends on an error page, or with a download that fails, has failed" {
+    relayed /leaving.html 'return 502' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/account: status 502"))'
+    relayed '/leaving.html?download' 'return 502' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/export: the download failed"))'
+}
+
+@test "page: a download that is whole is no failure" {
+    relayed '/leaving.html?download' 'proxy_pass http://127.0.0.1:8081' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "pass"'
 }
 
 @test "page: an alert() is an error" {
