@@ -47,14 +47,13 @@ static void find_ends(struct measure_state *m)
     ret->drain_end = nanos_max(ret->drain_end, ret->traffic_end);
 }
 
-/* In a drill by hand nobody knows when the first fault came. What more load brings about before the
-   first fault must not become usual. */
+/* What more load brings about before the first fault must not become usual. Without either, as in a
+   soak or a drill by hand, the first seconds have to do. */
 static nanos usual_until(const struct measure_state *m)
 {
-    bool is_drill = m->scenario->fault_count == 0 && scenario_names_nodes(&m->scenario->traffic);
+    nanos until = nanos_min(m->ret->first_fault, rate_first_rise(&m->scenario->traffic));
 
-    return is_drill ? SCENARIO_BASELINE
-                    : nanos_min(m->ret->first_fault, rate_first_rise(&m->scenario->traffic));
+    return until == NANOS_NEVER ? SCENARIO_BASELINE : until;
 }
 
 /* What does not depend on the kind of client. */

@@ -338,6 +338,9 @@ bool measure_answers_are_new_and_many(const struct series *series, uint32_t kind
 
 /* ---- streams.c ---- */
 
+/* Up to when do these events say what is usual? Up to the first fault, if too few came sooner. */
+nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events);
+
 void measure_streams_read(struct measure_state *m);
 /* Finds the silences that lasted too long. The requests have to be classified. */
 void measure_streams_classify(struct measure_state *m);

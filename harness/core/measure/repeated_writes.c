@@ -116,6 +116,8 @@ static uint64_t count_arrived_twice(const struct measure_state *m)
     const struct event_list arrived = collect_deliveries(m);
     uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
     uint8_t *turned_away = count_turned_away(m);
+    /* The warm-up does not count here, so a rate that rises at once would leave no past. */
+    nanos usual_until = nanos_min(m->ret->first_fault, nanos_max(m->ret->usual_until, QUIET_NS));
     bool is_usual = false;
     uint64_t count = 0;
 
@@ -130,7 +132,7 @@ static uint64_t count_arrived_twice(const struct measure_state *m)
             turned_away[request]--;
             continue;
         }
-        is_usual |= places[request] == place && arrived.events[i]->at < m->ret->first_fault;
+        is_usual |= places[request] == place && arrived.events[i]->at < usual_until;
         if (places[request] == 0) {
             places[request] = place;
         } else if (places[request] != UINT16_MAX && (places[request] != place || !is_usual)) {

@@ -15,13 +15,14 @@ struct stream_tally {
     bool any;
 };
 
-/* The longest time without a number before the first fault: signs of life may have filled it. */
+/* The longest time without a number while all was as usual: signs of life may have filled it. */
 static nanos usual_lull(const struct measure_state *m, const struct event_list *all)
 {
     nanos since = all->events[0]->at;
+    nanos until = measure_streams_usual_until(m, all);
     nanos lull = 0;
 
-    for (size_t i = 0; i < all->count && all->events[i]->at < m->ret->first_fault; i++) {
+    for (size_t i = 0; i < all->count && all->events[i]->at < until; i++) {
         lull = nanos_max(lull, all->events[i]->at - since);
         since = all->events[i]->stream.number > 0 ? all->events[i]->at : since;
     }

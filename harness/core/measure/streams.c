@@ -54,16 +54,27 @@ static void read_openings(struct measure_state *m)
     }
 }
 
-/* Had the other events come in time before the first fault, and often enough to tell? */
+nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < events->count && events->events[i]->at < m->ret->usual_until; i++) {
+        count += !events->events[i]->stream.is_heartbeat;
+    }
+    return count >= REGULAR_EVENTS ? m->ret->usual_until : m->ret->first_fault;
+}
+
+/* Had the other events come in time while all was as usual, and often enough to tell? */
 static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
 {
     const struct event_list *all = &m->callers[caller].events;
+    nanos until = measure_streams_usual_until(m, all);
     nanos last = NANOS_NEVER;
     size_t count = 0;
 
     for (size_t i = 0; i < all->count; i++) {
         const struct event *event = all->events[i];
-        if (event->at >= m->ret->first_fault || event->stream.is_heartbeat) {
+        if (event->at >= until || event->stream.is_heartbeat) {
             continue;
         }
         if (count++ > 0 && measure_streams_is_too_long(m, caller, event->at - last)) {
@@ -71,8 +82,8 @@ static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
         }
         last = event->at;
     }
-    return count >= REGULAR_EVENTS && m->ret->first_fault != NANOS_NEVER &&
-           !measure_streams_is_too_long(m, caller, m->ret->first_fault - last);
+    return count >= REGULAR_EVENTS && until != NANOS_NEVER &&
+           !measure_streams_is_too_long(m, caller, until - last);
 }
 
 /* A standby that has lost its source goes on sending heartbeats. They count as events only where
@@ -367,11 +378,12 @@ static void find_unheard(struct measure_state *m, const struct disturbance *dist
 }
 
 /* A stream may never be silent for long, and yet fall behind. What its events take beyond their
-   pace before the first fault, and a quarter more, adds up; quicker ones catch up again. */
+   usual pace, and a quarter more, adds up; quicker ones catch up again. */
 static void find_lag(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
-    size_t before = measure_events_before(all, (struct moment){.at = m->ret->first_fault});
+    size_t before =
+        measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)});
     nanos lag = 0;
 
     if (before < 2) {

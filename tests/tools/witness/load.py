@@ -47,6 +47,11 @@ def span(scenario: Scenario, start: int, requests: int) -> int:
 
 def first_rise(scenario: Scenario, never: int) -> int:
     """It stands for the first fault in a scenario that has none."""
-    changes = [] if scenario["faults"] else scenario.get("rate_changes", [])
+    return never if scenario["faults"] else any_rise(scenario, never)
+
+
+def any_rise(scenario: Scenario, never: int) -> int:
+    """The first one, whatever faults there are."""
+    changes = scenario.get("rate_changes", [])
     return next((change["at_ns"] for before, change in zip(rates(scenario), changes)
                  if change["rate_micro"] > before), never)

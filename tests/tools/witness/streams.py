@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from . import load
 from .journal import MS, NEVER, NOBODY, UNRECOVERED, Figure, Run
 
 if TYPE_CHECKING:
@@ -14,6 +15,7 @@ if TYPE_CHECKING:
     from .disturbances import Disturbance
 
 UNDER_WAY_NS = 50 * MS
+FIRST_SECONDS_NS = 2000 * MS
 
 
 @dataclass
@@ -48,14 +50,24 @@ class Silence:
     disturbance: Disturbance | None = None
 
 
-def needs_no_heartbeats(run: Run, caller: Caller) -> bool:
-    """Had three or more other events come before the first fault, none of them late?"""
-    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+def usual_events(run: Run, caller: Caller) -> tuple[list[int], int]:
+    """The times of the events other than heartbeats that say what is usual, and when that past ends."""
+    first_fault = min((event["at"] for event in run.events["fault_applied"]),
+                      default=load.first_rise(run.scenario, NEVER))
+    until = min(first_fault, load.any_rise(run.scenario, NEVER))
+    until = FIRST_SECONDS_NS if until == NEVER else until
     times = [event["at"] for event in run.events["stream_event"]
-             if event["stream"] == caller.number and event["at"] < first_fault
-             and not event["dropped"] and not event.get("heartbeat")]
+             if event["stream"] == caller.number and not event["dropped"] and not event.get("heartbeat")]
+    if sum(time < until for time in times) < 3:
+        until = first_fault
+    return [time for time in times if time < until], until
+
+
+def needs_no_heartbeats(run: Run, caller: Caller) -> bool:
+    """Had three or more other events come while all was as usual, none of them late?"""
+    times, until = usual_events(run, caller)
     return len(times) >= 3 and all(later - earlier <= run.slow + caller.interval
-                                   for earlier, later in zip(times, times[1:] + [first_fault]))
+                                   for earlier, later in zip(times, times[1:] + [until]))
 
 
 def read_callers(run: Run) -> list[Caller]:
@@ -120,10 +132,10 @@ def is_blind(run: Run, caller: Caller) -> bool:
     if not numbered:
         return False
     (since, _, before), (until, _, after) = numbered[-1], caller.events[-1]
-    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    _, usual_until = usual_events(run, caller)
     lull, latest = 0, caller.events[0][0]
     for time, number, _ in caller.events:
-        if time < first_fault and before == after:
+        if time < usual_until and before == after:
             lull, latest = max(lull, time - latest), time if number > 0 else latest
     return until - since > 3 * lull + run.slow + caller.interval
 

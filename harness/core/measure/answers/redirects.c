@@ -170,7 +170,7 @@ static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8
             continue;
         }
         row = (end->request_end.answer.flags & where) != 0 ? row + 1 : 0;
-        if (end->at < m->ret->first_fault) {
+        if (end->at < m->ret->usual_until || (!were_some_kept && end->at < m->ret->first_fault)) {
             longest_before = row > longest_before ? row : longest_before;
             were_some_kept |= row == 0;
         } else if (were_some_kept && row >= QUIET_REQUESTS + 3 * longest_before) {

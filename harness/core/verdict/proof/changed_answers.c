@@ -84,6 +84,18 @@ static const char *remedy_for(const struct review *review, const struct answer_c
                  "holds";
 }
 
+static const char *since_when(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->first_fault == NANOS_NEVER) {
+        return "the first seconds";
+    }
+    return review->scenario->fault_count > 0 && measurement->usual_until == measurement->first_fault
+               ? "the first fault"
+               : "the rate rose";
+}
+
 static const char *change_text(const struct review *review, const struct answer_change *change)
 {
     const char *name = entry_name(review, change->mix);
@@ -122,9 +134,8 @@ static const char *change_text(const struct review *review, const struct answer_
                         "%llu of %llu answers to '%s'%s since %s were %s instead of "
                         "%s; %s",
                         (unsigned long long)change->count, (unsigned long long)change->answers,
-                        name, others,
-                        review->scenario->fault_count > 0 ? "the first fault" : "the rate rose",
-                        change->found, change->usual, remedy_for(review, change));
+                        name, others, since_when(review), change->found, change->usual,
+                        remedy_for(review, change));
 }
 
 const char *verdict_suspected_answers(const struct review *review)
