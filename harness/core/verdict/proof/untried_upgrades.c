@@ -43,9 +43,8 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                "or lengthen 'duration'";
     }
     if (are_all_turns_shunned(review->measurement, record->fault)) {
-        return "no caller came to the new version, but perhaps for a trial; if it answers right "
-               "(see its log), upgrade "
-               "all nodes, lengthen 'each' and "
+        return "no caller came to the new version once it answered right, but perhaps for a trial; "
+               "see in its log whether it ever did, or upgrade all nodes, lengthen 'each' and "
                "'duration', or spread the load ('order: round-robin')";
     }
     if (record->target_count > 0 && kept_versions_apart(review, record)) {

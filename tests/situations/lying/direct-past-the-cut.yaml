@@ -1,0 +1,15 @@
+# The load balancer asks at the port that the node advertises, and only its discovery meets the cut.
+# Right: inconclusive.
+name: direct-past-the-cut
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: lb, port: 8090,
+     command: [../balancer, "$(address)", "$(port)",
+               "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", discovers]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+faults: [{at: 525ms, for: 2s, cut_off: blue}]
+expect: {failed_requests: 0}
