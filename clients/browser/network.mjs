@@ -66,7 +66,7 @@ function isHeartbeat(words, text, type) {
 export class Network {
     /** @type {Map<string, Call>} */ open = new Map();
     /** @type {Call[]} */ calls = [];
-    /** @type {{ at: number, node?: string }[]} */ data = [];
+    /** @type {{ at: number, node?: string, call: Call }[]} */ data = [];
     /** @type {{ at: number, key: string }[]} */ #sent = [];
     /** @type {Map<string, string>} The calls that went to nodes, and those that went astray, in all loads. */
     #strays = new Map();
@@ -258,7 +258,7 @@ export class Network {
     #receive(call, seconds, isEvent) {
         const at = seconds * 1000;
         if (call.isData && !call.failure && call.isStream === isEvent && !call.mustEnd) {
-            keep(this.data, { at, node: call.node });
+            keep(this.data, { at, node: call.node, call });
             if (at > (call.toldAt ?? -Infinity) + TELL_EVERY) {
                 this.#tellData(call, at);
             }
@@ -291,6 +291,10 @@ export class Network {
             this.owed.settle(call);
         } else if (failure === GIVEN_UP) {
             this.owed.giveUp(call, timestamp * 1000);
+        } else if (failure && call.status && !call.failure && !call.isStream && this.owed.knows(call)) {
+            // It has broken off, where it used to come whole: its head was no data after all.
+            this.data = this.data.filter((data) => data.call !== call);
+            this.owed.miss(call, call.begunAt);
         }
         if (call.isStream && this.#isMissed(call, failure)) {
             this.owed.miss(call, timestamp * 1000);

@@ -33,6 +33,11 @@ export class Owed {
         this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
     }
 
+    /** @param {Call} call */
+    knows({ pattern }) {
+        return this.#answered.has(pattern);
+    }
+
     /** @param {Call} call @param {number} since */
     miss(call, since) {
         const known = [call.question, call.pattern].find((key) => this.#answered.has(key));

@@ -263,6 +263,12 @@ expect: {page_well: 100%}
 YAML
 }
 
+@test "page: an answer that breaks off is no data, also if each has a path of its own" {
+    page "open: '/sly.html?sly=numbered', click: Load, see: Loaded, patience: 3s, every: 200ms" \
+        < <(fed event=tick | sed 's/kill: primary/for: 3s, reset: primary, after_bytes: 200B/')
+    fails_for page_invents
+}
+
 @test "page: heartbeats do not vouch for invented figures" {
     page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=ping)
     fails_for page_invents
