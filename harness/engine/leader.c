@@ -1,12 +1,14 @@
 /* Faults on the leader: shortly before one is due all nodes are asked who leads, and the one that
    says so is hit. They are also asked while a fault waits for its cue, and when a fault of a disk
-   ends, since a leader that outlasts its disk explains much. */
+   ends, since a leader that outlasts its disk explains much, and before `verify` after a partition.
+ */
 #include "engine/parts.h"
 
 #include "base/text.h"
 
-#define ASK_BEFORE (500 * NANOS_PER_MS)
-#define ASK_EVERY  (100 * NANOS_PER_MS)
+#define ASK_BEFORE  (500 * NANOS_PER_MS)
+#define ASK_EVERY   (100 * NANOS_PER_MS)
+#define SPLIT_LIMIT (15 * NANOS_PER_S)
 
 void engine_leader_init(struct engine *engine)
 {
@@ -86,14 +88,10 @@ nanos engine_leader_deadline(const struct engine *engine)
     return need == NANOS_NEVER ? NANOS_NEVER : nanos_max(need - ASK_BEFORE, engine->leader_ask_at);
 }
 
-void engine_leader_ask(struct engine *engine)
+static void ask_all(struct engine *engine)
 {
     const struct leader_settings *leader = &engine->scenario->leader;
 
-    note_leaders(engine);
-    if (engine_leader_deadline(engine) > engine->now) {
-        return;
-    }
     for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
         const struct world_lookup lookup = {
             .question = &leader->question,
@@ -105,7 +103,43 @@ void engine_leader_ask(struct engine *engine)
         };
         engine->ops->look_up(engine->world, &lookup);
     }
-    engine->leader_ask_at = engine->now + ASK_EVERY;
+}
+
+void engine_leader_ask(struct engine *engine)
+{
+    note_leaders(engine);
+    if (engine_leader_deadline(engine) <= engine->now) {
+        ask_all(engine);
+        engine->leader_ask_at = engine->now + ASK_EVERY;
+    }
+}
+
+static unsigned count_claims(struct engine *engine)
+{
+    nanos asked_at = engine->now;
+    unsigned claims = 0;
+
+    ask_all(engine);
+    engine_wait_until(engine, asked_at + ASK_BEFORE);
+    for (size_t node = 0; node < engine->scenario->node_count; node++) {
+        claims += engine->leaders[node].at != NANOS_NEVER && engine->leaders[node].at >= asked_at;
+    }
+    return claims;
+}
+
+void engine_leader_await_one(struct engine *engine)
+{
+    nanos limit = engine->now + SPLIT_LIMIT;
+
+    while (engine->leaders != NULL && engine->signal == 0 && count_claims(engine) > 1) {
+        if (engine->now >= limit) {
+            engine_record_problem(
+                engine, engine->now, NODE_NONE, REASON_NOT_MEASURED,
+                "several nodes still said that they lead 15s after they could reach each other "
+                "again, so nobody knows whose writes will last; see their logs");
+            return;
+        }
+    }
 }
 
 static bool leads(const struct leader_settings *leader, const struct world_event *seen)

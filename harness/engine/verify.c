@@ -182,6 +182,7 @@ void engine_verify(struct engine *engine)
     }
     if (scenario_has_fault_between_nodes(engine->scenario)) {
         end_faults(engine); /* Nodes need their time to hear of each other, too. */
+        engine_leader_await_one(engine);
     }
     /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask
        again instead would let a load balancer find whichever node has it. */

@@ -280,13 +280,13 @@ struct measurement {
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
-    uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right ... */
-    uint16_t unjudged_mix;      /* ... the first of them to this entry */
+    uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right */
     /* Entries of the mix, or NULL. Since the first fault the one reaches no node, and the other is
        redirected to where nobody sees it: out of the scenario, or back to the URL that was asked.
      */
     const struct traffic_request *bypassed, *led_astray;
     bool is_led_back;
+    uint16_t unjudged_mix; /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */
