@@ -5,6 +5,7 @@
    unless the scenario bounds that kind of answer. The reason names the line that settles it.
    docs/metrics.md, "Right answers". */
 #include "core/verdict/parts.h"
+#include "scenario/rate.h"
 
 static bool asks_for_switchover(const struct scenario *scenario)
 {
@@ -86,14 +87,13 @@ static const char *remedy_for(const struct review *review, const struct answer_c
 
 static const char *since_when(const struct review *review)
 {
-    const struct measurement *measurement = review->measurement;
+    nanos first_fault = review->measurement->first_fault;
 
-    if (measurement->first_fault == NANOS_NEVER) {
+    if (first_fault == NANOS_NEVER) {
         return "the first seconds";
     }
-    return review->scenario->fault_count > 0 && measurement->usual_until == measurement->first_fault
-               ? "the first fault"
-               : "the rate rose";
+    return rate_first_rise(&review->scenario->traffic) <= first_fault ? "the rate rose"
+                                                                      : "the first fault";
 }
 
 static const char *change_text(const struct review *review, const struct answer_change *change)
