@@ -31,6 +31,8 @@ const KEPT = 500; // of each list
  * @property {boolean} isPart no data, but the page needs it: a picture, style or script, or what a service answers
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
+ * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`
+ * @property {number} [missedSince] of a stream: since when the page had been without it, when it was opened
  * @property {number} [toldAt] when its data were last told of
  * @property {number} [status]
  * @property {number} [answeredAt] when the head of its answer came
@@ -207,7 +209,9 @@ export class Network {
             this.owed.settle(call);
         }
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
-        if (status >= 400 && status < 500 && call.isData) {
+        call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
+        call.missedSince = this.owed.since(call);
+        if (status >= 400 && status < 500 && call.isData && !call.isStream) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
         }
         if (status >= 400) {
@@ -270,7 +274,7 @@ export class Network {
         call.toldAt = at;
         const { node, pattern, begunAt, isRelayed } = call;
         this.owed.settle(call);
-        if (bytes !== undefined || call.isStream) {
+        if (bytes !== undefined || call.isStream || call.isFetchedStream) {
             this.owed.learn(call);
         }
         this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
@@ -286,19 +290,7 @@ export class Network {
         if (call.isData && !call.isStream && !call.failure && !failure) {
             this.#tellData(call, timestamp * 1000, call.bytes);
         }
-        if (call.isPart && !call.isData && !call.failure && !failure) {
-            this.owed.learn(call);
-            this.owed.settle(call);
-        } else if (failure === GIVEN_UP) {
-            this.owed.giveUp(call, timestamp * 1000);
-        } else if (failure && call.status && !call.failure && !call.isStream && this.owed.knows(call)) {
-            // It has broken off, where it used to come whole: its head was no data after all.
-            this.data = this.data.filter((data) => data.call !== call);
-            this.owed.miss(call, call.begunAt);
-        }
-        if (call.isStream && this.#isMissed(call, failure)) {
-            this.owed.miss(call, timestamp * 1000);
-        }
+        this.#account(call, timestamp * 1000, failure);
         const took = timestamp * 1000 - (call.answeredAt ?? -Infinity);
         if (call.mustEnd && (!failure || (failure === GIVEN_UP && took < LEFT_WITHIN))) {
             call.mustEnd = false;
@@ -311,11 +303,29 @@ export class Network {
         }
     }
 
-    /** A task may be done with its stream, and another one may have taken its place.
-     * @param {Call} stream @param {string} [failure] */
-    #isMissed(stream, failure) {
-        return (this.options.changes !== undefined || (failure !== undefined && failure !== GIVEN_UP)) &&
-            ![...this.open.values()].some((call) => call.pattern === stream.pattern && call.status && !call.failure);
+    /** What is the page owed, now that the call has ended?
+     * @param {Call} call @param {number} at @param {string} [failure] */
+    #account(call, at, failure) {
+        const hasBroken = failure !== undefined && failure !== GIVEN_UP;
+        if (failure === GIVEN_UP) {
+            this.owed.giveUp(call, at);
+        }
+        if (call.isStream || call.isFetchedStream) {
+            // A task may be done with its stream, and another one may have taken its place.
+            const isReplaced = [...this.open.values()]
+                .some((other) => other.pattern === call.pattern && other.status && !other.failure);
+            const wasTurnedAway = at < (call.answeredAt ?? at) + WHOLE_WITHIN;
+            if ((hasBroken || this.options.changes !== undefined) && !isReplaced) {
+                this.owed.miss(call, (wasTurnedAway ? call.missedSince : undefined) ?? at);
+            }
+        } else if (call.isPart && !call.isData && !call.failure && !failure) {
+            this.owed.learn(call);
+            this.owed.settle(call);
+        } else if (hasBroken && call.status && !call.failure && this.owed.knows(call)) {
+            // It has broken off, where it used to come whole: its head was no data after all.
+            this.data = this.data.filter((data) => data.call !== call);
+            this.owed.miss(call, call.begunAt);
+        }
     }
 
     /** @param {Call} call @param {number} seconds @param {string} failure */

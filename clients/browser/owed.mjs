@@ -52,10 +52,14 @@ export class Owed {
         this.#missing.delete(question);
     }
 
+    /** Since when the page has been without it, if it is. @param {Call} call */
+    since({ pattern, question }) {
+        return (this.#missing.get(question) ?? this.#missing.get(pattern))?.since;
+    }
+
     /** @param {Call} call @param {number} at */
     giveUp(call, at) {
-        const missing = this.#missing.get(call.question) ?? this.#missing.get(call.pattern);
-        if (missing && at < missing.since + LEFT_WITHIN) {
+        if (at < (this.since(call) ?? -Infinity) + LEFT_WITHIN) {
             this.settle(call);
         }
     }
@@ -66,7 +70,7 @@ export class Owed {
         for (const [key, { since, call }] of this.#missing) {
             if (now() > since + this.allowed) {
                 this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern) });
-                if (call.isStream || (this.#rows.get(call.pattern)?.count ?? 0) >= POLLED_FROM) {
+                if (call.isStream || call.isFetchedStream || (this.#rows.get(call.pattern)?.count ?? 0) >= POLLED_FROM) {
                     this.#missing.set(key, { since: now(), call });
                 } else {
                     this.#missing.delete(key);

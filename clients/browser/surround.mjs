@@ -1,6 +1,9 @@
 // What the browser shows around a page or in its place: an error in place of a document, and downloads. No `not`
 // can name these, and a task may well end on them.
+import { statSync } from 'node:fs';
 import { now } from './tell.mjs';
+
+const HOLLOW_PART = 10; // of the smallest file that came with all nodes well
 
 export class Surround {
     /** @type {string | undefined} What has gone wrong since the last load. */ error;
@@ -8,6 +11,7 @@ export class Surround {
     downloadedAt = 0;
     /** @type {Set<string>} What goes wrong with all nodes well, such as a router's page with status 404. */
     #usual = new Set();
+    #smallest = Infinity;
     #isRehearsing;
 
     /** @param {() => boolean} isRehearsing */
@@ -47,13 +51,25 @@ export class Surround {
         });
         page.on('download', async (download) => {
             this.downloads.add(download);
-            const failure = await download.failure().catch(() => null);
+            const failure = await this.#judge(download);
             if (this.downloads.delete(download)) {
                 this.downloadedAt = now();
-                if (failure !== null) {
-                    this.#end(download.url(), 'the download failed');
+                if (failure !== undefined) {
+                    this.#end(download.url(), failure);
                 }
             }
         });
+    }
+
+    /** Waits for it, and returns what is wrong with it. @param {import('playwright-core').Download} download */
+    async #judge(download) {
+        try {
+            const { size } = statSync(await download.path());
+            this.#smallest = this.#isRehearsing() ? Math.min(this.#smallest, size) : this.#smallest;
+            const isHollow = this.#smallest < Infinity && size < this.#smallest / HOLLOW_PART;
+            return isHollow ? 'the download is next to empty' : undefined;
+        } catch {
+            return 'the download failed';
+        }
     }
 }

@@ -302,9 +302,9 @@ is_doubted_for() { # is_doubted_for TEXT
     is_doubted_for 'GET /api/providers has failed or hung'
 }
 
-beside() { # beside WHAT
+beside() { # beside WHAT [HABIT of the backup]
     page "open: '/beside.html?beside=$1', changes: '#figure', every: 300ms" \
-        < <(fed event=tick | sed 's/7s/8s/' && echo 'traffic: {slow: 1500ms}')
+        < <(fed "${2:-event=tick}" | sed 's/7s/8s/' && echo 'traffic: {slow: 1500ms}')
     judge it.yaml
     skip_if_busy
 }
@@ -316,6 +316,15 @@ beside() { # beside WHAT
 
 @test "page: nor is a stream that is not opened again" {
     beside stream
+    is_doubted_for 'GET /events has failed or hung'
+    beside fetched
+    is_doubted_for 'GET /events has failed or hung'
+}
+
+@test "page: nor is one that the second node turns away each time, or ends at once" {
+    beside refused streams=401
+    is_doubted_for 'GET /events has failed or hung'
+    beside refused streams=short
     is_doubted_for 'GET /events has failed or hung'
 }
 
@@ -342,7 +351,7 @@ beside() { # beside WHAT
 
 @test "page: pictures, streams and polls that follow the data pass" {
     local what
-    for what in picture stream poll; do
+    for what in picture stream fetched poll; do
         beside "$what&follows"
         report "$result" '.verdict == "pass"'
     done
@@ -396,7 +405,9 @@ CONF
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/export: the download failed"))'
 }
 
-@test "page: a download that is whole is no failure" {
+@test "page: a download that is whole is no failure, and an empty one is" {
+    relayed '/leaving.html?download' 'return 200' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("the download is next to empty"))'
     relayed '/leaving.html?download' 'proxy_pass http://127.0.0.1:8081' "task: $root/tests/page/leaving.mjs"
     report "$result" '.verdict == "pass"'
 }
