@@ -363,15 +363,41 @@ static struct figure switchover_of(const struct measure_state *m, uint32_t index
 /* For so long after the onset an event may still come that the node had sent before. */
 static const nanos under_way_ns = 50 * NANOS_PER_MS;
 
-/* A stream that said nothing since its node was struck may be dead, however long its interval. */
-static void find_unheard(struct measure_state *m, const struct disturbance *disturbance)
+/* An operation has no targets. Returns when it last ended an opening of the stream, or INT64_MIN.
+ */
+static nanos ended_by_operation(const struct measure_state *m, const struct caller *caller,
+                                const struct disturbance *disturbance)
+{
+    bool is_operation = false;
+    nanos ended = INT64_MIN;
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        is_operation |=
+            m->scenario->faults[m->ret->faults[disturbance->faults[i]].fault].kind == FAULT_RUN;
+    }
+    for (size_t i = 0; is_operation && i < caller->opening_count; i++) {
+        nanos to = caller->openings[i].to;
+        if (to >= disturbance->onset && to < nanos_min(disturbance->end, m->ret->traffic_end)) {
+            ended = to;
+        }
+    }
+    return ended;
+}
+
+/* A stream that said nothing since it was struck may be dead, however long its interval. */
+static void find_struck(struct measure_state *m, struct disturbance *disturbance)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
         const struct caller *caller = &m->callers[i];
         size_t count = caller->events.count;
         nanos last = count == 0 ? 0 : caller->events.events[count - 1]->at;
-        if (last < disturbance->onset + under_way_ns && was_on_target(caller, disturbance) &&
-            first_elsewhere(caller, disturbance) == NANOS_NEVER) {
+        nanos ended = ended_by_operation(m, caller, disturbance);
+        bool was_there = was_on_target(caller, disturbance);
+
+        disturbance->met_stream |= was_there || ended != INT64_MIN;
+        if (last <= ended || (was_there && last < disturbance->onset + under_way_ns &&
+                              first_elsewhere(caller, disturbance) == NANOS_NEVER)) {
             m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, m->ret->traffic_end - last);
         }
     }
@@ -435,10 +461,7 @@ void measure_streams_fill(struct measure_state *m)
     }
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];
-        find_unheard(m, disturbance);
-        for (uint32_t k = 0; k < m->caller_count; k++) {
-            disturbance->met_stream |= was_on_target(&m->callers[k], disturbance);
-        }
+        find_struck(m, disturbance);
         if (disturbance->kind == DISTURBANCE_FAULT && !disturbance->unreached &&
             measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
                 m->scenario->node_count) {
