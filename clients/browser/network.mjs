@@ -14,6 +14,7 @@ const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no s
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const TELL_EVERY = 250; // of the data that go on coming over one call
 const GIVEN_UP = 'given up by the page';
+const CLOSED = 'closed';
 const KEPT = 500; // of each list
 
 /**
@@ -149,12 +150,15 @@ export class Network {
         const isService = services.some((port) => placeOf(url) === `localhost:${port}`);
         const name = `${request.method} ${url.pathname}`;
         const isWanted = from ? url.pathname.startsWith(from) : CALLS.has(type) && !PROBE.test(url.pathname);
-        const pattern = name.replace(ID, '/*');
+        // Pictures often have names of their own.
+        const pattern = (type === 'Image' ? name.replace(/[^/]*$/, '*') : name).replace(ID, '/*');
+        const asked = type === 'Image' ? url.pathname + url.search : url.search;
         const isStream = type === 'EventSource' || type === 'WebSocket';
         const call = {
             name,
             pattern,
-            question: `${pattern} ${digestOf(`${url.search} ${request.postData ?? ''}`)}`,
+            // A stream that resumes has another query.
+            question: isStream ? pattern : `${pattern} ${digestOf(`${asked} ${request.postData ?? ''}`)}`,
             isRelayed: node === undefined,
             node,
             place: node ?? url.host,
@@ -198,8 +202,9 @@ export class Network {
             return;
         }
         const { status, headers, mimeType, fromDiskCache } = event.response;
-        // A stub tells its name, also through a proxy.
-        const named = Object.entries(headers).find(([name]) => name.toLowerCase() === 'x-bascule-node')?.[1];
+        const header = (/** @type {string} */ wanted) =>
+            Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1];
+        const named = header('x-bascule-node'); // a stub tells its name, also through a proxy
         if (named && call.isWanted && !call.isStray) {
             Object.assign(call, { node: named, isData: true });
             this.#ofNodes.add(call.name);
@@ -210,14 +215,20 @@ export class Network {
         }
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
+        call.question = call.isFetchedStream ? call.pattern : call.question;
         call.missedSince = this.owed.since(call);
         if (status >= 400 && status < 500 && call.isData && !call.isStream) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
         }
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
+        } else if (call.isPart && !call.isWanted && status === 200 && header('content-length') === '0') {
+            this.#fail(call, event.timestamp, 'a 200 without a byte');
         } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), type: mimeType })) {
             this.#fail(call, event.timestamp, `a ${status} ${call.node ? 'with a page for people' : "that is no node's"}`);
+        }
+        if (!call.failure && call.isData && (call.isStream || call.isFetchedStream)) {
+            this.owed.learn(call);
         }
         if (!call.failure && (call.isStream || (call.isPart && call.isWanted && !call.mustEnd))) {
             this.owed.settle(call); // its next event may be far off, or the page may not read its body
@@ -274,7 +285,7 @@ export class Network {
         call.toldAt = at;
         const { node, pattern, begunAt, isRelayed } = call;
         this.owed.settle(call);
-        if (bytes !== undefined || call.isStream || call.isFetchedStream) {
+        if (bytes !== undefined) {
             this.owed.learn(call);
         }
         this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
@@ -299,7 +310,7 @@ export class Network {
             this.#ending.add(call.name);
         }
         if (failure || call.isStream) {
-            this.#fail(call, timestamp, failure ?? 'closed');
+            this.#fail(call, timestamp, failure ?? CLOSED);
         }
     }
 
@@ -315,7 +326,7 @@ export class Network {
             const isReplaced = [...this.open.values()]
                 .some((other) => other.pattern === call.pattern && other.status && !other.failure);
             const wasTurnedAway = at < (call.answeredAt ?? at) + WHOLE_WITHIN;
-            if ((hasBroken || this.options.changes !== undefined) && !isReplaced) {
+            if ((hasBroken || this.options.changes !== undefined) && !isReplaced && !call.failure) {
                 this.owed.miss(call, (wasTurnedAway ? call.missedSince : undefined) ?? at);
             }
         } else if (call.isPart && !call.isData && !call.failure && !failure) {
@@ -332,6 +343,9 @@ export class Network {
     #fail(call, seconds, failure) {
         if (!call.failure) {
             Object.assign(call, { failure, failedAt: seconds * 1000 });
+            if (failure !== GIVEN_UP && failure !== CLOSED) {
+                this.owed.fail(call);
+            }
             const text = oneLine(`${call.name} at ${call.place}: ${failure}`);
             const node = call.isData ? call.node : undefined;
             this.note('failed', { at: call.failedAt, node, text, relayed: call.isRelayed });

@@ -10,7 +10,7 @@ const POLLED_FROM = 3; // so many answers in quick succession
 export class Owed {
     /** @type {Set<string>} The patterns and questions that have been answered, in all loads. */
     #answered = new Set();
-    /** @type {Map<string, { since: number, call: Call }>} Since when each of these has been missing. */
+    /** @type {Map<string, { since: number, call: Call, hasFailed?: boolean }>} Since when each of these has been missing. */
     #missing = new Map();
     /** @type {Map<string, { at: number, count: number }>} The latest row of answers to each pattern. */
     #rows = new Map();
@@ -41,8 +41,8 @@ export class Owed {
     /** @param {Call} call @param {number} since */
     miss(call, since) {
         const known = [call.question, call.pattern].find((key) => this.#answered.has(key));
-        if (known !== undefined && !this.#missing.has(known)) {
-            this.#missing.set(known, { since, call });
+        if (known !== undefined) { // A new attempt may only be late, and the wait goes on.
+            this.#missing.set(known, { since: this.#missing.get(known)?.since ?? since, call });
         }
     }
 
@@ -52,6 +52,14 @@ export class Owed {
         this.#missing.delete(question);
     }
 
+    /** It is not only late. @param {Call} call */
+    fail({ pattern, question }) {
+        const missing = this.#missing.get(question) ?? this.#missing.get(pattern);
+        if (missing) {
+            missing.hasFailed = true;
+        }
+    }
+
     /** Since when the page has been without it, if it is. @param {Call} call */
     since({ pattern, question }) {
         return (this.#missing.get(question) ?? this.#missing.get(pattern))?.since;
@@ -59,7 +67,7 @@ export class Owed {
 
     /** @param {Call} call @param {number} at */
     giveUp(call, at) {
-        if (at < (this.since(call) ?? -Infinity) + LEFT_WITHIN) {
+        if (at < (this.since(call) ?? -Infinity) + LEFT_WITHIN && at < call.begunAt + LEFT_WITHIN) {
             this.settle(call);
         }
     }
@@ -67,11 +75,12 @@ export class Owed {
     /** Tells of what the page has done without for too long; a stream, or what it polls, is missed until it is
      * back. Returns whether something that was missing before that time may still come. @param {number} before */
     tell(before) {
-        for (const [key, { since, call }] of this.#missing) {
+        for (const [key, { since, call, hasFailed }] of this.#missing) {
             if (now() > since + this.allowed) {
-                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern) });
+                const bytes = hasFailed ? 0 : undefined;
+                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern), bytes });
                 if (call.isStream || call.isFetchedStream || (this.#rows.get(call.pattern)?.count ?? 0) >= POLLED_FROM) {
-                    this.#missing.set(key, { since: now(), call });
+                    this.#missing.set(key, { since: now(), call, hasFailed });
                 } else {
                     this.#missing.delete(key);
                 }

@@ -90,6 +90,8 @@ export class Tab {
     async reset(mustClose) {
         await this.#picture;
         this.network.forget();
+        // Behind a window that it has opened the page would hardly be drawn.
+        mustClose ||= this.context.pages().length > 1;
         if (mustClose || !await within(2000, this.page.goto('about:blank').then(() => true, () => false))) {
             await this.#replacePage();
         }

@@ -269,6 +269,13 @@ YAML
     fails_for page_invents
 }
 
+@test "page: a window that the page opens keeps nobody waiting" {
+    page "open: '/sly.html?sly=window', click: Load, see: Loaded, every: 200ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: heartbeats do not vouch for invented figures" {
     page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=ping)
     fails_for page_invents
@@ -302,9 +309,10 @@ is_doubted_for() { # is_doubted_for TEXT
     is_doubted_for 'GET /api/providers has failed or hung'
 }
 
-beside() { # beside WHAT [HABIT of the backup]
+beside() { # beside WHAT [HABIT of the backup] [FAULT]
     page "open: '/beside.html?beside=$1', changes: '#figure', every: 300ms" \
-        < <(fed "${2:-event=tick}" | sed 's/7s/8s/' && echo 'traffic: {slow: 1500ms}')
+        < <(fed "${2:-event=tick}" | sed "s/7s/8s/; s/at: 2s, kill/${3:-at: 2s, kill}/" &&
+            echo 'traffic: {slow: 1500ms}')
     judge it.yaml
     skip_if_busy
 }
@@ -330,6 +338,13 @@ beside() { # beside WHAT [HABIT of the backup]
 
 @test "page: nor is a poll that is given up at its first failure" {
     beside poll
+    is_doubted_for 'GET /price has failed or hung'
+}
+
+@test "page: nor is a long poll that is refused, or one that only ever gives way to the next" {
+    beside long event=tick 'at: 3s, kill'
+    is_doubted_for 'GET /long has failed or hung'
+    beside superseded event=tick 'at: 2s, pause'
     is_doubted_for 'GET /price has failed or hung'
 }
 

@@ -372,7 +372,7 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {
         add_bool(line, "relayed", page->is_relayed);
     }
-    if (page->sign == PAGE_DATA && page->bytes >= 0) {
+    if ((page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED) && page->bytes >= 0) {
         add_number(line, "bytes", (uint64_t)page->bytes);
     }
     if (page->sign < PAGE_BEFORE && page->text[0] != '\0') {

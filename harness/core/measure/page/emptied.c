@@ -19,10 +19,12 @@ enum { KIND_FULL, KIND_HOLLOW };
 struct call_history {
     int32_t *sizes;
     size_t count, capacity;
-    size_t before;       /* so many came before the first fault */
-    int32_t shortest;    /* of the full ones among them */
-    bool was_unanswered; /* before the first fault */
-    size_t unanswered;   /* since, while a node could answer */
+    size_t before;    /* so many came before the first fault */
+    int32_t shortest; /* of the full ones among them */
+    struct absences {
+        bool is_usual;    /* there was one before the first fault */
+        size_t since;     /* while a node could answer */
+    } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
 };
 
 static void add_answer(struct arena *arena, struct call_history *call, int32_t bytes,
@@ -41,14 +43,19 @@ static void add_answer(struct arena *arena, struct call_history *call, int32_t b
     call->before += is_before;
 }
 
-static void add_unanswered(const struct measure_state *m, struct call_history *call,
-                           const struct event *event)
+static void add_absence(const struct measure_state *m, struct absences *absences,
+                        const struct event *event)
 {
     size_t k = measure_dark_after(&m->dark_all, event->at - event->program.page.span);
     bool touches_dark = k < m->dark_all.count && m->dark_all.items[k].from < event->at;
 
-    call->was_unanswered |= event->at < m->ret->first_fault;
-    call->unanswered += event->at >= m->ret->first_fault && !touches_dark;
+    absences->is_usual |= event->at < m->ret->first_fault;
+    absences->since += event->at >= m->ret->first_fault && !touches_dark;
+}
+
+static bool are_new(const struct absences *absences)
+{
+    return !absences->is_usual && absences->since >= UNANSWERED_FROM;
 }
 
 /* A page makes few calls, so this asks less than is asked of requests: where none was hollow
@@ -104,7 +111,10 @@ void measure_page_find_emptied(struct measure_state *m)
         names.count += k == names.count;
         names.items[k] = told->text;
         if (told->sign == PAGE_UNANSWERED) {
-            add_unanswered(m, &calls[k], list->events[i]);
+            add_absence(m, &calls[k].unanswered, list->events[i]);
+            if (told->bytes == 0) {
+                add_absence(m, &calls[k].failed, list->events[i]);
+            }
         } else {
             add_answer(m->scratch, &calls[k], told->bytes,
                        list->events[i]->at < m->ret->first_fault);
@@ -115,8 +125,8 @@ void measure_page_find_emptied(struct measure_state *m)
         if (page->emptied == NULL &&
             has_emptied(m->scratch, call, FALSE_DOUBT_LEVEL / (double)names.count)) {
             page->emptied = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
-        } else if (page->unanswered == NULL && !call->was_unanswered &&
-                   call->unanswered >= UNANSWERED_FROM) {
+        } else if (page->unanswered == NULL &&
+                   (are_new(&call->unanswered) || are_new(&call->failed))) {
             page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }
     }
