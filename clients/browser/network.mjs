@@ -318,7 +318,7 @@ export class Network {
      * @param {Call} call @param {number} at @param {string} [failure] */
     #account(call, at, failure) {
         const hasBroken = failure !== undefined && failure !== GIVEN_UP;
-        if (failure === GIVEN_UP) {
+        if (failure === GIVEN_UP && !call.failure) {
             this.owed.giveUp(call, at);
         }
         if (call.isStream || call.isFetchedStream) {

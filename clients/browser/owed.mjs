@@ -8,9 +8,9 @@ const POLLED_FROM = 3; // so many answers in quick succession
 /** @typedef {import('./network.mjs').Call} Call */
 
 export class Owed {
-    /** @type {Set<string>} The patterns and questions that have been answered, in all loads. */
-    #answered = new Set();
-    /** @type {Map<string, { since: number, call: Call, hasFailed?: boolean }>} Since when each of these has been missing. */
+    /** @type {Map<string, number>} The patterns and questions that were answered in any load, and how soon at first. */
+    #answered = new Map();
+    /** @type {Map<string, { since: number, call: Call, hasFailed?: boolean }>} Those of them that are missing. */
     #missing = new Map();
     /** @type {Map<string, { at: number, count: number }>} The latest row of answers to each pattern. */
     #rows = new Map();
@@ -27,8 +27,10 @@ export class Owed {
     }
 
     /** From now on an answer to that call is owed. @param {Call} call */
-    learn({ pattern, question }) {
-        this.#answered.add(pattern).add(question);
+    learn({ pattern, question, begunAt }) {
+        for (const key of [pattern, question]) {
+            this.#answered.set(key, this.#answered.get(key) ?? now() - begunAt);
+        }
         const row = this.#rows.get(pattern);
         this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
     }
@@ -76,7 +78,8 @@ export class Owed {
      * back. Returns whether something that was missing before that time may still come. @param {number} before */
     tell(before) {
         for (const [key, { since, call, hasFailed }] of this.#missing) {
-            if (now() > since + this.allowed) {
+            const usual = hasFailed ? 0 : this.#answered.get(key) ?? 0; // a long poll takes its time
+            if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
                 this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern), bytes });
                 if (call.isStream || call.isFetchedStream || (this.#rows.get(call.pattern)?.count ?? 0) >= POLLED_FROM) {
