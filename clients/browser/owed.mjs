@@ -8,7 +8,7 @@ const POLLED_FROM = 3; // so many answers in quick succession
 /** @typedef {import('./network.mjs').Call} Call */
 
 export class Owed {
-    /** @type {Map<string, number>} The patterns and questions that were answered in any load, and how soon at first. */
+    /** @type {Map<string, number>} The patterns and questions that were answered in any load, and how soon at best. */
     #answered = new Map();
     /** @type {Map<string, { since: number, call: Call, hasFailed?: boolean }>} Those of them that are missing. */
     #missing = new Map();
@@ -29,7 +29,7 @@ export class Owed {
     /** From now on an answer to that call is owed. @param {Call} call */
     learn({ pattern, question, begunAt }) {
         for (const key of [pattern, question]) {
-            this.#answered.set(key, this.#answered.get(key) ?? now() - begunAt);
+            this.#answered.set(key, Math.min(this.#answered.get(key) ?? Infinity, now() - begunAt));
         }
         const row = this.#rows.get(pattern);
         this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
