@@ -78,6 +78,9 @@ function featuresOf(finding) {
         .map(([feature]) => feature);
     if (finding.status) {
         features.push('status');
+        if (!finding.hasActive) {
+            console.error(`${options.status} names no current node, as far as it is understood (fields.current)`);
+        }
     } else if (finding.statusTrouble) {
         console.error(`no feature "status": ${options.status}: ${finding.statusTrouble}`);
     }
@@ -97,6 +100,8 @@ function featuresOf(finding) {
 
 /** The kinds of answers of which the module has handed something on. @type {Set<string>} */
 const handedOn = new Set();
+/** Those that it has handed on as a `Response` for the caller to read. @type {Set<string>} */
+const leftUnread = new Set();
 
 /** @param {Request} order @param {number} status */
 const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
@@ -148,12 +153,19 @@ async function request(order) {
     const tell = (answer) => ({
         ...tellAnswer(answer, order), attempts: attempts.length, node: lastAnswered()?.node,
     });
+    /** @type {any} */
     let returned;
     try {
         returned = await fetches.serve(caller, () => service[options.request](path, { method, headers, body }));
+        if (returned instanceof Error) {
+            throw returned;
+        }
+        if (returned instanceof Response && returned.bodyUsed && leftUnread.has(kindOf(order, returned.status))) {
+            throw new Error(`${options.request} returned a Response whose body it has used up`);
+        }
         if (returned instanceof Response && !returned.bodyUsed) {
             const bytes = Buffer.from(await returned.arrayBuffer());
-            handedOn.add(kindOf(order, returned.status));
+            [handedOn, leftUnread].forEach((kinds) => kinds.add(kindOf(order, returned.status)));
             return tell({ status: returned.status, headers: returned.headers, bytes });
         }
     } catch (error) {

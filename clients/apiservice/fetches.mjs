@@ -32,6 +32,8 @@ export class Fetches {
     #callers = new AsyncLocalStorage();
     /** Why each node failed last, if it did not answer since. @type {Map<string | undefined, string>} */
     #troubles = new Map();
+    /** The module asks for a caller's path by itself, beside the caller's request. */
+    #looksFirst = false;
     #fetch;
     #nodeOf;
 
@@ -84,16 +86,21 @@ export class Fetches {
     };
 
     /**
-     * A health check or a token that is fetched meanwhile is not what the caller asked for.
+     * A health check or a token that is fetched meanwhile is not what the caller asked for. A retry may
+     * well have headers of its own.
      * @param {Caller} caller
      * @param {string} url
      * @param {string} method
      * @param {Headers} headers
      */
     #isFor(caller, url, method, headers) {
-        return this.passing.has(method)
-            ? headers.get(REQUEST_ID) === caller.requestId
-            : url.endsWith(caller.path) && method === caller.method;
+        if (headers.has(REQUEST_ID)) {
+            return headers.get(REQUEST_ID) === caller.requestId;
+        }
+        const isRetry = caller.attempts.length > 0 && caller.attempts.every(({ why }) => why !== '');
+        const isAlike = url.endsWith(caller.path) && method === caller.method;
+        this.#looksFirst ||= isAlike && !isRetry && this.passing.has(method);
+        return isAlike && (!this.passing.has(method) || (isRetry && !this.#looksFirst));
     }
 
     /**

@@ -20,6 +20,7 @@ const AT_ONCE = 200; // requests before there are pauses between them
  *
  * @typedef {object} Finding
  * @property {boolean} status tells of each node
+ * @property {boolean} [hasActive] it names the node that is in use
  * @property {string} [statusTrouble] why it does not
  * @property {boolean} statusAsks the nodes
  * @property {boolean} telemetry the failure of the node was told
@@ -88,7 +89,7 @@ async function perform({ text, nodes, options }, report) {
     if (typeof service[options.status] === 'function') {
         const before = fetches.count;
         try {
-            await status();
+            finding.hasActive = (await status()).active !== undefined;
             finding.status = true;
         } catch (error) {
             finding.statusTrouble = String(error);

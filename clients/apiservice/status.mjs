@@ -19,7 +19,7 @@ const WORDS = [
     ['probing', 'probing checking testing halfopen recovering suspect degraded warning yellow pending unknown'],
 ];
 const STATE = /^(status|state|health|condition)$/;
-const CURRENT = /^(is)?(current|active|selected|preferred)(node|server|index|url|name)?$/;
+const CURRENT = /^(is)?(current|active|selected|preferred)(node|server|backend|endpoint)?(index|url|name|id)?$/;
 const IDENTITY = /^(index|id|name|key|node|server)(id|index|name)?$/;
 const LATENCY = /^(latency|response|responsetime|ping)(ms)?$/;
 

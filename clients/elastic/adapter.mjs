@@ -74,10 +74,11 @@ class ToldPool extends ClusterConnectionPool {
     }
 }
 
-// The text of an answer as it came, whatever it is.
+// The text of an answer as it came, unless the library would throw at it.
 class PlainSerializer extends Serializer {
     /** @param {string} text @returns {any} */
     deserialize(text) {
+        super.deserialize(text);
         return text;
     }
 }
@@ -101,7 +102,7 @@ async function start(given, options) {
  * @param {Request} order
  */
 function answerOf({ statusCode, headers, body, meta }, order) {
-    const bytes = Buffer.from(body ?? '');
+    const bytes = Buffer.from(order.method === 'HEAD' ? '' : body ?? ''); // to HEAD the library says yes or no
     /** @param {string} name */
     const get = (name) => headers?.[name]?.toString();
     return {

@@ -280,6 +280,11 @@ LINES
     answers_fully curl
 }
 
+@test "clients: elastic fails a caller where its library throws, and answers a HEAD" {
+    drive elastic "{\"nodes\": [\"garbled\"], \"orders\": [[$get], [${get/GET/HEAD}]]}"
+    said 'select(.ev | IN("error", "response")) | .status // (.reason | test("Deserialization"))' <<<$'true\n200'
+}
+
 @test "clients: elastic and python say why they gave a node up" {
     local name
     for name in elastic python; do
@@ -478,8 +483,8 @@ YAML
 
 @test "clients: a module that drops the answer of the second node has failed its callers" {
     needs apiservice
-    local method
-    for method in returnsNothing returnsTheFirst callsAllWell; do
+    local method methods=(returnsNothing returnsTheFirst callsAllWell usesItUp returnsAnError)
+    for method in "${methods[@]}"; do
         scenario "$method" <<YAML
 warmup: 1s
 duration: 2s
@@ -492,8 +497,28 @@ expect: {failed_requests: 0}
 YAML
         start "$method" "$method.yaml" --port-base "$(free_ports 3)"
     done
-    for method in returnsNothing returnsTheFirst callsAllWell; do
+    for method in "${methods[@]}"; do
         finish "$method" 1 3 # a busy machine
-        report "$method.reports/$method.json" '.runs[-1].metrics | .failed_requests >= 10 and .successes > 0'
+        # A client that was held up until the fault had come has served nobody.
+        report "$method.reports/$method.json" '.runs[-1].metrics
+            | .failed_requests >= 10 and (.successes > 0 or .["latency.max"] >= 500)'
     done
+}
+
+@test "clients: a retry with headers of its own is the caller's, and a status without an active node is named" {
+    needs apiservice
+    scenario own <<YAML
+warmup: 1s
+duration: 4s
+client:
+  exec: [node, $clients/apiservice/adapter.mjs]
+  options: {module: $root/tests/clients/modules/own-headers.ts}
+traffic: {rate: 20/s, slow: 2s, requests: [{path: /api/providers}]}
+faults: [{at: 500ms, kill: primary}]
+expect: {failed_requests: at most 2, status_stale: < 3s}
+YAML
+    start own own.yaml --port-base "$(free_ports 3)"
+    finish own 0 3 # a busy machine
+    report own.reports/own.json 'is_busy or (.notes | tostring | contains("named no active node"))'
+    grep -q 'fields.current' own.reports/own.logs/client-1.log
 }

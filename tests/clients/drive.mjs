@@ -2,7 +2,8 @@
 // line; at the end what the nodes saw: {"seen": [{"node", "method", "path", "id"}, ...]}.
 //   node drive.mjs PLAY ADAPTER...
 // PLAY is JSON: {"nodes": [...], "options": {}, "orders": [[{...}, ...], ...]}. A node "refuses", "hangs", "fails",
-// "fails once", is "moved" or "ok". Orders of one list are given at once, those of the next one when they are answered.
+// "fails once", is "moved", "garbled" or "ok". Orders of one list are given at once, those of the next one when they
+// are answered.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -15,6 +16,7 @@ const seen = [];
 const answers = {
     ok: (response) => response.writeHead(200, { 'Content-Type': 'application/json; charset=utf-8' })
         .end('{"status":"UP"}'),
+    garbled: (response) => response.writeHead(200, { 'Content-Type': 'application/json' }).end('{"status'),
     fails: (response) => response.writeHead(503).end(),
     moved: (response) => response.writeHead(302, { Location: '/elsewhere' }).end(),
     hangs: () => {},

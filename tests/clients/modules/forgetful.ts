@@ -21,3 +21,22 @@ export async function callsAllWell(path: string, options: RequestInit): Promise<
     await (await fetch(SECOND + path, options)).json();
     return { status: 200, data: await (await fetch(FIRST + path, options)).json() };
 }
+
+export async function usesItUp(path: string, options: RequestInit): Promise<Response> {
+    const answer = await fetch(FIRST + path, options);
+    if (answer.ok) {
+        return answer;
+    }
+    const second = await fetch(SECOND + path, options);
+    await second.text();
+    return second;
+}
+
+export async function returnsAnError(path: string, options: RequestInit): Promise<object> {
+    const answer = await fetch(FIRST + path, options);
+    if (answer.ok) {
+        return answer.json();
+    }
+    await (await fetch(SECOND + path, options)).json();
+    return new Error('the first node has failed');
+}
