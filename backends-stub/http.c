@@ -119,6 +119,10 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
     int arguments = MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND,
                                               add_argument, &wording);
 
+    /* A stub serves who has lost their credentials on the way, and no real server would. */
+    if (header_of(request, "Authorization") != NULL) {
+        (void)add_argument(&wording, MHD_HEADER_KIND, "Authorization", NULL);
+    }
     node_execute(node,
                  (struct node_request){
                      .method = method,

@@ -12,8 +12,9 @@
 #            whose new reports become the base (fail)
 #
 # Exit status: that of `bascule run`. If that is 0, it is 1 if something became worse, and 2 if BASE cannot be
-# read. Too few runs to compare fail nothing. 3 is neither good nor bad: the machine was too busy, or lacks
-# what a scenario needs. The summary says which.
+# read. Too few runs to compare fail nothing. 3 is no pass: the machine was too busy or lacks what a
+# scenario needs, or nothing was proved, or callers were harmed in a way that nothing bounds. The summary says
+# which; let through only the first.
 set -u
 
 reports=${REPORTS:-reports}

@@ -45,7 +45,7 @@ failover:
           rm -rf base
           cp -R reports base
       fi
-  # If the runner was too busy to tell, the job runs once more.
+  # The runner may have been too busy to tell, so the job runs once more. Other doubts come again, and fail it.
   retry:
     max: 1
     exit_codes: [3]

@@ -1,7 +1,7 @@
 /* The form in which a request reaches a node, as one number of two halves. Its outline is its
    method, its path, and whether it has a query and a body; its wording is what these two say, as
-   far as that is seen. Digits count in neither. The requests of one entry of the mix share a form,
-   unless something on their way has changed them. */
+   far as that is seen, and at a stub whether it has `Authorization`. Digits count in neither. The
+   requests of one entry of the mix share a form, unless something on their way has changed them. */
 #ifndef BASCULE_BASE_REQUEST_FORM_H
 #define BASCULE_BASE_REQUEST_FORM_H
 

@@ -1,7 +1,6 @@
 /* Faults on the leader: shortly before one is due all nodes are asked who leads, and the one that
    says so is hit. They are also asked while a fault waits for its cue, and when a fault of a disk
-   ends, since a leader that outlasts its disk explains much, and before `verify` after a partition.
- */
+   ends, since a leader that outlasts its disk explains much, and before `verify`. */
 #include "engine/parts.h"
 
 #include "base/text.h"
@@ -88,7 +87,7 @@ nanos engine_leader_deadline(const struct engine *engine)
     return need == NANOS_NEVER ? NANOS_NEVER : nanos_max(need - ASK_BEFORE, engine->leader_ask_at);
 }
 
-static void ask_all(struct engine *engine)
+static void ask_all(struct engine *engine, nanos patience)
 {
     const struct leader_settings *leader = &engine->scenario->leader;
 
@@ -96,7 +95,7 @@ static void ask_all(struct engine *engine)
         const struct world_lookup lookup = {
             .question = &leader->question,
             .also = leader->same_as,
-            .limit = engine->now + ASK_BEFORE,
+            .limit = engine->now + patience,
             .lookup = LOOKUP_LEADER,
             .request = REQUEST_NONE,
             .node = node,
@@ -109,45 +108,53 @@ void engine_leader_ask(struct engine *engine)
 {
     note_leaders(engine);
     if (engine_leader_deadline(engine) <= engine->now) {
-        ask_all(engine);
+        ask_all(engine, ASK_BEFORE);
         engine->leader_ask_at = engine->now + ASK_EVERY;
     }
 }
 
+/* An old leader that misses its followers may be slow to answer, or call itself unwell. */
 static unsigned count_claims(struct engine *engine)
 {
     nanos asked_at = engine->now;
     unsigned claims = 0;
 
-    ask_all(engine);
+    ask_all(engine, LOOKUP_LIMIT);
     engine_wait_until(engine, asked_at + ASK_BEFORE);
     for (size_t node = 0; node < engine->scenario->node_count; node++) {
-        claims += engine->leaders[node].at != NANOS_NEVER && engine->leaders[node].at >= asked_at;
+        const struct leader_answer *answer = &engine->leaders[node];
+        while (!(answer->was_heard && answer->ended_at >= asked_at) &&
+               engine->now < asked_at + LOOKUP_LIMIT && engine->signal == 0) {
+            engine_wait_once(engine, asked_at + LOOKUP_LIMIT);
+        }
+        claims += answer->says_so && answer->ended_at >= asked_at;
     }
     return claims;
 }
 
+/* An old leader may step down first, and drop its writes only when it hears from the next. Where
+   none is elected, nobody will take writes back. */
 void engine_leader_await_one(struct engine *engine)
 {
     nanos limit = engine->now + SPLIT_LIMIT;
+    unsigned claims = 0;
 
-    while (engine->leaders != NULL && engine->signal == 0 && count_claims(engine) > 1) {
-        if (engine->now >= limit) {
-            engine_record_problem(
-                engine, engine->now, NODE_NONE, REASON_NOT_MEASURED,
-                "several nodes still said that they lead 15s after they could reach each other "
-                "again, so nobody knows whose writes will last; see their logs");
-            return;
-        }
+    while (engine->leaders != NULL && engine->signal == 0 && claims != 1 && engine->now < limit) {
+        claims = count_claims(engine);
+    }
+    if (claims > 1 && engine->signal == 0) {
+        engine_record_problem(
+            engine, engine->now, NODE_NONE, REASON_NOT_MEASURED,
+            "several nodes still said that they lead 15s after the traffic, so nobody knows whose "
+            "writes will last; see their logs");
     }
 }
 
-static bool leads(const struct leader_settings *leader, const struct world_event *seen)
+static bool says_that_it_leads(const struct leader_settings *leader, const struct world_event *seen)
 {
     const char *wanted = leader->is != NULL ? leader->is : seen->looked_up.other;
 
-    return seen->looked_up.status >= 200 && seen->looked_up.status < 300 &&
-           seen->looked_up.value != NULL && wanted != NULL &&
+    return seen->looked_up.value != NULL && wanted != NULL &&
            text_equal(seen->looked_up.value, wanted);
 }
 
@@ -158,7 +165,9 @@ void engine_leader_hear(struct engine *engine, const struct world_event *seen)
 
     answer->at = NANOS_NEVER;
     answer->was_heard = seen->looked_up.status != 0;
-    if (leads(leader, seen)) {
+    answer->says_so = says_that_it_leads(leader, seen);
+    answer->ended_at = seen->at;
+    if (answer->says_so && seen->looked_up.status / 100 == 2) {
         answer->at = seen->at;
         answer->said = arena_printf(engine->settings->journal->arena, "%s: %s",
                                     leader->question.field, seen->looked_up.value);

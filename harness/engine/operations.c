@@ -76,6 +76,18 @@ nanos engine_known_until(struct engine *engine)
     return engine->all_ended == 0 ? 0 : pacer_due_of(&engine->pacer, engine->all_ended - 1);
 }
 
+/* Newcomers are waited for only a while: they are in no figure, and the verdict doubts the run. */
+static bool has_settled(struct engine *engine, const struct fault_slot *slot, nanos settle)
+{
+    nanos calm_from = nanos_max(slot->done_at, engine->disturbed_at);
+
+    if (engine->now < slot->give_up_at) {
+        nanos latest = nanos_add(calm_from, 2 * settle);
+        calm_from = nanos_max(calm_from, nanos_min(engine->turned_away_at, latest));
+    }
+    return engine_known_until(engine) >= nanos_add(calm_from, settle);
+}
+
 void engine_do_operations(struct engine *engine)
 {
     for (uint32_t i = 0;
@@ -84,9 +96,7 @@ void engine_do_operations(struct engine *engine)
         if (!slot->is_operating) {
             continue;
         }
-        nanos calm_from = nanos_max(slot->done_at, engine->disturbed_at);
-        if (engine_known_until(engine) >=
-            nanos_add(calm_from, engine->scenario->faults[i].operation.settle)) {
+        if (has_settled(engine, slot, engine->scenario->faults[i].operation.settle)) {
             record_fault(engine, EVENT_FAULT_CLEARED, engine->now, i, CONFIRMED_BY_NOTHING);
         } else if (engine->now < slot->give_up_at) {
             continue;

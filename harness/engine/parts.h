@@ -61,6 +61,8 @@ struct leader_answer {
     nanos at; /* NANOS_NEVER: it does not */
     const char *said;
     bool was_heard;
+    bool says_so;   /* Its last answer claims the lead, whatever its status. */
+    nanos ended_at; /* when the last question was answered or given up */
 };
 
 struct engine {
@@ -87,9 +89,10 @@ struct engine {
     struct verify_run *verify;      /* NULL: the scenario has none */
     struct register_run *registers; /* likewise */
     uint32_t alert_count;
-    uint32_t operating; /* so many operations are not over ... */
-    uint32_t all_ended; /* ... the requests before this one have ended ... */
-    nanos disturbed_at; /* ... and the last that was disturbed ended then */
+    uint32_t operating;   /* so many operations are not over ... */
+    uint32_t all_ended;   /* ... the requests before this one have ended ... */
+    nanos disturbed_at;   /* ... and the last that was disturbed ended then */
+    nanos turned_away_at; /* when the last newcomer failed */
     struct request_slot *requests;
     struct fault_slot *faults;
     struct id_map attempts; /* that are out, by their id: each comes back exactly once */
@@ -192,6 +195,8 @@ void engine_wait_until(struct engine *engine, nanos until);
 
 /* The lookup of every question for the leader; those of verification are places. */
 #define LOOKUP_LEADER UINT32_MAX
+/* So long a question after the traffic may take. */
+#define LOOKUP_LIMIT  (2 * NANOS_PER_S)
 
 /* leader.c: which node leads, asked shortly before a fault wants to know. */
 void engine_leader_init(struct engine *engine);

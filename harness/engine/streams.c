@@ -97,6 +97,7 @@ static void step(struct engine *engine, uint16_t client, const struct stream_inp
             record(engine, seen_at, output->ref,
                    (struct event){.kind = EVENT_STREAM_EVENT,
                                   .stream = {.number = input->number,
+                                             .traits = input->traits,
                                              .dropped = output->event.dropped,
                                              .is_heartbeat = input->is_heartbeat}});
         }
@@ -191,6 +192,7 @@ void engine_stream_seen(struct engine *engine, const struct world_event *seen)
         .kind = input_of(seen->kind),
         .ref = ref,
         .number = seen->stream.number,
+        .traits = seen->stream.traits,
         .retry = seen->stream.retry,
         .status = seen->stream.status,
         .outcome = seen->stream.outcome,

@@ -105,11 +105,23 @@ static bool may_keep_old_writes(const struct scenario *scenario)
     return false;
 }
 
+static bool are_nodes_still_apart(const struct engine *engine)
+{
+    for (size_t i = 0; i < engine->scenario->fault_count; i++) {
+        if (scenario_fault_is_between_nodes(&engine->scenario->faults[i]) &&
+            !engine->faults[i].is_undone) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A node that is let go may still pass on what it alone has, which callers would never get. But
    `corrupt` would spoil the answers, and a leader that is cut off drops its writes only once it
    hears of the new one. */
-static bool should_keep_faults(const struct scenario *scenario)
+static bool should_keep_faults(const struct engine *engine)
 {
+    const struct scenario *scenario = engine->scenario;
     bool any_for_good = false;
 
     for (size_t i = 0; i < scenario->fault_count; i++) {
@@ -118,8 +130,7 @@ static bool should_keep_faults(const struct scenario *scenario)
         }
         any_for_good |= scenario->faults[i].hold == NANOS_NEVER;
     }
-    return any_for_good && !scenario_has_fault_between_nodes(scenario) &&
-           may_keep_old_writes(scenario);
+    return any_for_good && !are_nodes_still_apart(engine) && may_keep_old_writes(scenario);
 }
 
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
@@ -180,18 +191,19 @@ void engine_verify(struct engine *engine)
     if (engine->verify == NULL) {
         return;
     }
-    if (scenario_has_fault_between_nodes(engine->scenario)) {
+    bool keeps_faults = should_keep_faults(engine);
+    if (!keeps_faults && scenario_has_fault_between_nodes(engine->scenario)) {
         end_faults(engine); /* Nodes need their time to hear of each other, too. */
-        engine_leader_await_one(engine);
     }
+    engine_leader_await_one(engine);
     /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask
        again instead would let a load balancer find whichever node has it. */
     engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
     if (engine->signal != 0) {
         return;
     }
-    engine->verify->keeps_faults = should_keep_faults(engine->scenario);
-    if (!engine->verify->keeps_faults) {
+    engine->verify->keeps_faults = keeps_faults;
+    if (!keeps_faults) {
         end_faults(engine);
     }
     nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;

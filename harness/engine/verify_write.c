@@ -2,11 +2,11 @@
    have one address (`direct`), that is asked each time. */
 #include "base/check.h"
 #include "base/text.h"
+#include "core/measure/measure.h"
 #include "engine/verify.h"
 
 #include <stdio.h>
 
-#define LOOKUP_LIMIT    (2 * NANOS_PER_S)
 /* Who has answered none after so many pauses takes no such questions. */
 #define BUSY_PAUSES_MAX 20
 
@@ -148,9 +148,33 @@ static bool has_to_wait(const struct engine *engine, const struct world_event *s
                      (is_busy && engine->verify->pauses < BUSY_PAUSES_MAX);
 }
 
+/* Our questions go past the relay, in which a fault may keep callers from that node for good. */
+static bool is_out_of_reach(const struct engine *engine, uint16_t node)
+{
+    for (size_t i = 0; engine->verify->keeps_faults && i < engine->scenario->fault_count; i++) {
+        const struct fault *fault = &engine->scenario->faults[i];
+        const struct fault_slot *slot = &engine->faults[i];
+        for (size_t k = 0; slot->nodes != NULL && k < slot->count; k++) {
+            if (slot->nodes[k] == node && fault->hold == NANOS_NEVER &&
+                fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS &&
+                (measure_harm_disables(fault) ||
+                 (measure_harm_least_wait(fault) >= LOOKUP_LIMIT && !is_serving(engine, node)))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 void engine_verify_hear(struct engine *engine, const struct world_event *seen)
 {
     uint32_t place = seen->looked_up.lookup;
+    struct world_event unheard = *seen;
+
+    if (is_success(seen) && is_out_of_reach(engine, seen->node)) {
+        unheard.looked_up.status = 0;
+        seen = &unheard;
+    }
 
     CHECK(place < LOOKUPS_AT_ONCE);
     struct verification *verification = &engine->verify->places[place];

@@ -153,6 +153,9 @@ static void handshake_failed(struct engine *engine, const struct world_event *se
 
 static void node_was_asked(struct engine *engine, const struct world_event *seen)
 {
+    if (seen->asked.is_setback && scenario_leaves_no_choice(engine->scenario)) {
+        engine->turned_away_at = seen->asked.end;
+    }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = seen->node,
                                          .kind = EVENT_ASKED,

@@ -199,6 +199,12 @@ bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
            (is_drill || scenario_has_fault(scenario, FAULT_RUN));
 }
 
+bool scenario_leaves_no_choice(const struct scenario *scenario)
+{
+    return scenario->client.profile == PROFILE_NONE || scenario->client.profile == PROFILE_DIRECT ||
+           scenario->node_count == 1;
+}
+
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind)
 {
     for (size_t i = 0; i < scenario->fault_count; i++) {
@@ -220,14 +226,19 @@ bool scenario_fault_deposes(const struct scenario *scenario, const struct fault 
     return fault->target == TARGET_LEADER && !is_before_callers;
 }
 
+bool scenario_fault_is_between_nodes(const struct fault *fault)
+{
+    return fault->kind == FAULT_PARTITION || fault->parameters.between == BETWEEN_NODES;
+}
+
 bool scenario_has_fault_between_nodes(const struct scenario *scenario)
 {
     for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].parameters.between == BETWEEN_NODES) {
+        if (scenario_fault_is_between_nodes(&scenario->faults[i])) {
             return true;
         }
     }
-    return scenario_has_fault(scenario, FAULT_PARTITION);
+    return false;
 }
 
 bool scenario_may_have(const struct scenario *scenario, enum fault_class class)

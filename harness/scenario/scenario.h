@@ -81,7 +81,8 @@ struct traffic_stream {
     enum stream_kind kind;
     const char *path;
     uint32_t count;
-    nanos interval; /* an event is due this long after the one before */
+    nanos interval;      /* an event is due this long after the one before */
+    bool takes_any_kind; /* of message for an event, and not only those of its past */
 };
 
 /* From `at` on the rate goes evenly to a new one, which it has reached `over` later. */
@@ -297,6 +298,8 @@ bool scenario_keeps_connection(const struct scenario *scenario,
 /* Does bascule come to it on new connections, beside the traffic? It does where callers come
    to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
+/* Has a newcomer who is turned away no other node to go to? */
+bool scenario_leaves_no_choice(const struct scenario *scenario);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 /* Does it hit the leader so that the other nodes may miss it, and not only its own callers? */
 bool scenario_fault_deposes(const struct scenario *scenario, const struct fault *fault);
@@ -309,6 +312,8 @@ static inline bool scenario_holds_bytes_back(const struct scenario *scenario)
            scenario_has_fault(scenario, FAULT_THROTTLE);
 }
 
+/* Is it a partition, or loss between nodes? */
+bool scenario_fault_is_between_nodes(const struct fault *fault);
 bool scenario_has_fault_between_nodes(const struct scenario *scenario);
 
 /* Is there a fault of that class, or may the seed draw one? */

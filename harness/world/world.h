@@ -102,6 +102,7 @@ struct world_event {
             const char *why; /* ENDED: static text if there is more to say than the outcome, or
                                 NULL */
             uint64_t number; /* EVENT; 0: it has none */
+            uint64_t traits; /* EVENT: as in the journal */
             nanos retry;     /* ENDED: the node asked to be left alone so long; 0: it did not */
             struct stream_ref ref;
             uint16_t status;
@@ -151,7 +152,8 @@ struct world_event {
             nanos end; /* at: when it was asked */
             uint16_t status;
             enum outcome outcome;
-            bool right; /* the answer is one that callers could use */
+            bool right;      /* the answer is one that callers could use */
+            bool is_setback; /* a newcomer has failed where others were served */
         } asked;
         struct operation_news operation;
         int signal; /* INTERRUPT */

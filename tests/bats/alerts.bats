@@ -79,9 +79,16 @@ SH
     finish failing 0
     finish unfit 0
     report failing.reports/dying.json 'passed and
-        .runs[-1].alerts[0].hook.failed == 3'
+        .runs[-1].alerts[0].hook.failed == 3 and (.notes | tostring | contains("did not end well"))'
     report unfit.reports/unfit.json 'passed and
         .runs[-1].alerts[0].hook.failed == "not_started"'
+}
+
+@test "alerts: a client that gives no node up raises none, and that is said" {
+    dying blind "[tee]"
+    sed -i 's/^client:.*/client: {profile: none}/' blind.yaml
+    run -1 bascule simulate --report -o out blind.yaml
+    report out/blind.json '.notes | tostring | contains("no alert came")'
 }
 
 @test "alerts: what still runs when the run is over, or is interrupted, is cut" {

@@ -170,3 +170,34 @@ services: [{name: lb, port: 8090, command: [haproxy, -db, -f, lb.cfg]}]'
     jq -e '.causes or .runs[-1].harness.turn_lateness_ms.max < 20' reports/once.json || skip "the machine is too busy"
     jq -e '[.causes[].code] == ["old_address"]' reports/once.json
 }
+
+# fails_with FLAW [LINES]: the run of tests/clients/echo with that flaw, whose first node is killed.
+fails_with() {
+    write flawed "exec: [$python, $root/tests/clients/echo, --bad=$1]" '{at: 1s, kill: primary}' 'failed_requests: 0' \
+        "duration: 3s
+traffic: {rate: 20/s, requests: [{path: /api/providers}]}
+${2:-}"
+    bascule run flawed.yaml || true
+    jq -e '.verdict == "fail" and .runs[-1].harness.turn_lateness_ms.max < 20' reports/flawed.json ||
+        skip "the machine is too busy"
+}
+
+@test "causes: a client that has a good answer and tells an error" {
+    fails_with drops-answers
+    jq -e '[.causes[].code] == ["answer_dropped"]' reports/flawed.json
+}
+
+@test "causes: a request that was seen to arrive did not fail without an attempt, whatever the client says" {
+    local server="[$python, $root/tests/situations/server, '\$(address)', '\$(port)']"
+    fails_with says-no-attempt "nodes: [{name: primary, command: $server}, {name: backup, command: $server}]"
+    jq -e 'all(.causes[]?; .code != "locked_out")' reports/flawed.json
+}
+
+@test "causes: a client whose stream is only ever greeted has not given it up" {
+    local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
+    write greeted '' '{at: 500ms, kill: blue}' 'stream_gap: < 600ms' "duration: 4s
+nodes: [{name: blue, command: [$server]}, {name: green, command: [$server, streams=short]}]
+traffic: {rate: 5/s, requests: [{path: /items}], streams: [{kind: sse, path: /events, interval: 50ms}]}"
+    run bascule run greeted.yaml
+    report reports/greeted.json 'is_busy or (.verdict == "fail" and .causes == null)'
+}

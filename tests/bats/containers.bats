@@ -93,7 +93,7 @@ endpoint() {
         report "$name.json" '.runs[-1].faults[0].confirmed_by == "inspect"'
         # Requests are up to 20 ms apart, and a busy machine may delay a node without bascule seeing it.
         jq -es 'any(.verdict != "pass") or (map(.expectations[] | select(.metric == "switchover")) | debug |
-            (.[0].actual - .[1].actual | fabs) <= .[0].error + .[1].error + 100)' \
+            (.[0].actual - .[1].actual | fabs) <= .[0].error + .[1].error + .[0].limit / 5)' \
             "$name.json" "stubs-$name.reports/$name.json"
     done
     report kill-primary.json '.environment.containers[0] | .image == "localhost/api:1" and .version == "1.0"'

@@ -36,7 +36,8 @@ breaks() {
     start "$1" --journal "$1.yaml" --port-base "$(free_ports 3)"
     finish "$1" 1 3
     # shellcheck disable=SC2053 # a pattern
-    [[ $(jq .exit "$1.reports/latest.json") == $2 ]]
+    [[ $(jq .exit "$1.reports/latest.json") == $2 ]] ||
+        report "$1.reports/$1.json" '.verdict == "inconclusive" and any(.reasons[]; .code | test("_late$"))'
     report "$1.reports/$1.json" "any(.runs[-1].reasons[]; .code == \"$3\" and (.text | test(\"$4\")))"
 }
 

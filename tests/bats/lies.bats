@@ -7,6 +7,10 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 # shellcheck source=tests/situations/judge.bash
 source "$BATS_TEST_DIRNAME/../situations/judge.bash"
 
+# Some hundred situations run for real in one test.
+# shellcheck disable=SC2034 # Bats reads it
+BATS_TEST_TIMEOUT=600
+
 setup() {
     begin_test
     avoid_wrappers
@@ -180,4 +184,49 @@ expect: {switchover: < 1s}
 YAML
     run -3 bascule run -o reports loose.yaml
     report reports/loose.json 'any(.reasons[]; .code == "fault_unconfirmed")'
+}
+
+@test "lies: the note on which a pass rests is in a survey, in a search of seeds and in JUnit" {
+    scenario noted <<'YAML'
+duration: 4s
+traffic: {rate: 20/s, requests: [{path: /api/providers, weight: 5000}, {path: /api/raft/status}]}
+faults: [{at: 1s, kill: primary}]
+expect: {failed_requests: 0}
+YAML
+    local note='no GET /api/raft/status came while a fault held'
+    run -0 bascule simulate --seed 1 --report --format junit -o out noted.yaml
+    grep -q "note: $note" out/*.xml
+    run -0 bascule simulate --seed 1 --seeds 3 noted.yaml
+    [[ $output == *" with a note, as --seed 1 shows"* ]]
+    run -0 bascule survey --seed 1 --quick --simulate --only kill noted.yaml
+    [[ $(tr -s ' \n' ' ' <<<"$output") == *"$note"* ]]
+}
+
+@test "lies: a pass says that a sick node was not drained, and which writes 'verify' says nothing of" {
+    scenario sick <<'YAML'
+duration: 4s
+client: {health_check: {fall: 100}}
+faults: [{at: 1s, unhealthy: primary}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 --report -o out sick.yaml
+    report out/sick.json '.notes | tostring | contains("did not drain its node")'
+    scenario unverified <<YAML
+duration: 1s
+warmup: 1s
+nodes:
+  - {name: blue, port: 8080, command: [$situations/server, "\$(address)", "\$(port)"]}
+  - {name: green, port: 8081, command: [$situations/server, "\$(address)", "\$(port)"]}
+traffic:
+  rate: 20/s
+  slow: 3s
+  requests:
+    - {method: POST, path: /kept, body: {id: "\$(request)", seat: a}}
+    - {method: POST, path: /cart, body: {id: "cart", seat: a}}
+verify: {get: "/kept/\$(request)", field: seat}
+faults: [{at: 500ms, kill: green}]
+expect: {lost: 0}
+YAML
+    bascule run --isolate=auto -o out unverified.yaml || true
+    report out/unverified.json 'is_busy or (.notes | tostring | contains("leaves out POST /cart"))'
 }

@@ -57,6 +57,33 @@ answers() { # answers NAME COUNT: the last so many that the client got.
     report out/stayed.json 'is_busy or (.reasons | tostring | contains("callers stayed with the old node"))'
 }
 
+@test "nor one that requests follow, and a stream does not" {
+    by_name streamed again "$move"
+    sed -i "s/^duration: .*/duration: 3s/
+        s|rate: 20/s|&, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]|" streamed.yaml
+    witnessed streamed
+    report out/streamed.json 'is_busy or (.reasons | tostring | contains("callers stayed with the old node"))'
+}
+
+@test "a stream that follows a name there and back passes" {
+    by_name follows follows "${move%?}, for: 2700ms}"
+    sed -i "s/^duration: .*/duration: 6s/
+        s|rate: 20/s|&, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]|
+        s/^expect: {/&stream_lost: 50, stream_duplicated: 50, /" follows.yaml
+    witnessed follows
+    report out/follows.json passed
+}
+
+@test "at servers of yours a pass says that nobody sees whether streams followed" {
+    local server="[$python, $root/tests/situations/server, '\$(address)', '\$(port)', resumes=yes]"
+    by_name unseen again "$move"
+    sed -i "s|rate: 20/s|&, streams: [{kind: sse, path: /events, interval: 100ms}]|" unseen.yaml
+    echo "nodes: [{name: primary, port: 8080, command: $server}, {name: backup-1, port: 8080, command: $server}]" \
+        >>unseen.yaml
+    witnessed unseen
+    report out/unseen.json 'is_busy or (.notes | tostring | contains("whether streams followed"))'
+}
+
 @test "a name leads nowhere for a while, and then where it led before" {
     by_name gone again "{at: 900ms, for: 600ms, name: db.local, to: nowhere}, $move,
         {at: 2s, name: db.local, to: primary}"

@@ -171,8 +171,8 @@ YAML
     grep -q '^1 [a-z]*, 1 skipped' both.out
 }
 
-@test "run: --tag selects; an empty selection is exit 2" {
-    { calm red && echo 'tags: [a, gate]' >>red.yaml; }
+@test "run: --tag selects, whatever the case; an empty selection is exit 2" {
+    { calm red && echo 'tags: [a, Gate]' >>red.yaml; }
     { calm green && echo 'tags: [b]' >>green.yaml; }
     { calm blue && echo 'tags: [c]' >>blue.yaml; }
     run -2 --separate-stderr bascule run -o reports --tag nothing red.yaml green.yaml

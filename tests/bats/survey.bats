@@ -37,6 +37,68 @@ YAML
         ([.expectations[].metric] | sort) == ["failed_requests", "latency.max"]'
 }
 
+@test "survey: the budget for writes does not cover a client without failover under flap" {
+    documented
+    run -1 bascule survey --quick --simulate --only flap --set client.profile=none documented.yaml
+    run -0 bascule survey --quick --simulate --only flap --set client.profile=resilient documented.yaml
+}
+
+@test "survey: nor does it cover writes that fail for as long as a spare is away" {
+    local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
+    scenario copies <<YAML
+warmup: 300ms
+nodes:
+  - {name: blue, command: [$server, 'copies=\$(address.green):\$(port.green)']}
+  - {name: green, command: [$server]}
+traffic: {rate: 20/s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
+expect: {switchover: < 3s}
+YAML
+    run bascule survey --quick -j 2 --only kill -o out copies.yaml
+    if are_busy out; then skip 'the machine is too busy'; fi
+    report out/survey-kill-spare.json '.verdict == "pass"'
+    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    says 'callers did not recover while the fault held'
+}
+
+@test "survey: the bounds on a disturbance hold for a spare that callers feel" {
+    local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
+    scenario waits <<YAML
+warmup: 300ms
+nodes:
+  - {name: blue, command: [$server, 'copies=\$(address.green):\$(port.green)', insists=0.4]}
+  - {name: green, command: [$server]}
+traffic: {rate: 20/s, slow: 300ms, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
+expect: {switchover: < 1s, slow_requests: at most 10, worst_latency: < 900ms}
+YAML
+    run bascule survey --quick -j 2 --only kill -o out waits.yaml
+    report out/survey-kill-spare.json 'any(.expectations[]; .metric == "latency.max" and .limit == 900)'
+    report out/survey-kill-spare.json 'passed or .runs[-1].metrics["latency.max"] >= 900'
+    jq -e '.verdict == "pass"' out/survey-kill-spare.json || skip 'the machine is too busy'
+    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    says "by more than 'slow_requests at most 10' allows"
+}
+
+@test "survey: a sound system is not doubted for a figure of a fault that hit nothing" {
+    scenario fed <<'YAML'
+traffic: {rate: 20/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+expect: {stream_switchover: < 5s, first_success: < 5s, worst_latency: < 3s}
+YAML
+    run -0 bascule survey --quick --simulate --only flap,wrong_role,partition,kill fed.yaml
+    says 'hit nothing'
+    report surveys/fed/survey-kill-spare-simulated.json 'any(.expectations[]; .metric == "latency.max" and .limit == 3000)'
+}
+
+@test "survey: where no stream has to move, the bound on its switchover holds for its silence" {
+    scenario fed <<'YAML'
+client: {profile: apiservice}
+traffic: {rate: 20/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+expect: {stream_switchover: < 1s}
+YAML
+    run -1 bascule survey --quick --simulate --only flap fed.yaml
+    report surveys/fed/survey-flap-serving-simulated.json \
+        '[.expectations[] | select(.verdict == "fail") | [.metric, .limit]] | unique == [["stream_gap", 1000]]'
+}
+
 @test "survey: a load that rises after its faults is named as not tried" {
     scenario rising <<<'traffic: {rate: [10/s, {at: 9s, rate: 20/s}]}'
     run -0 bascule survey --quick --simulate --only kill rising.yaml

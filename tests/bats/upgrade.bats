@@ -35,6 +35,28 @@ builds_of() {
     [ "$(builds_of direct a 2), $(builds_of direct b 2)" = "1 2, 1 2" ]
 }
 
+@test "a pass names the entry of the mix and the streams that never met the new version" {
+    local server="$python, $root/tests/situations/server, 127.0.0.1, \$(port)" port
+    port=$(free_ports 2)
+    scenario rare <<YAML
+seed: 7
+warmup: 300ms
+duration: 4s
+nodes: [{name: a, port: $port, command: [$server, drops=0.01]},
+        {name: b, port: $((port + 1)), command: [$server, drops=0.01]}]
+client: {order: round-robin, health_check: {interval: 200ms, timeout: 2s}}
+traffic:
+  rate: 20/s
+  requests: [{path: /items, weight: 1000}, {path: /report}]
+  streams: [{kind: sse, path: /events, interval: 50ms}]
+faults: [{at: 300ms, upgrade: a, to: {command: [$server, streams=401]}, each: 1s}]
+expect: {failed_requests: 0, stream_gap: < 2s}
+YAML
+    witnessed rare
+    report out/rare.json 'is_busy or (.notes | tostring |
+        contains("no GET /report was served by the new version") and contains("no stream had an event from the new"))'
+}
+
 @test "a rolling upgrade between the same builds fails" {
     two_nodes rolling 5500ms "{at: 300ms, upgrade: all, to: {$(build 2)}, each: 2500ms}"
     witnessed rolling

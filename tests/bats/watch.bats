@@ -65,17 +65,25 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     watches 1 "$url" --no-keepalive -- sh -c 'echo closed >mood; sleep 1; rm mood'
 }
 
-@test "watch: newcomers who get an empty list are not served" {
+@test "watch: newcomers who get an empty list, or a word for a page, are not served" {
+    url=${url}long misses_newcomers 'the last got 200' --settle 1s -- sh -c 'echo newcomers-short >mood; sleep 3; rm mood'
     misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
 }
 
 @test "watch: newcomers who are turned away within the budget show that the operation reached the URL" {
     watches 0 "$url" --expect 'downtime < 1m' -- sh -c 'echo bare >mood; sleep 2; rm mood'
     report reports/watch.json '.runs[0].faults[0].operation.reached'
+    says 'new connections were not served'
 }
 
 @test "watch: no budget is kept by a server that stays closed to newcomers" {
     misses_newcomers 'up to the end, no new' --settle 3s --within 6s --expect 'downtime < 1m' -- sh -c 'echo closed >mood'
+}
+
+@test "watch: nor by one that fails a share of them for good, or keeps them all waiting" {
+    misses_newcomers 'up to the end, no new' --settle 2500ms --expect 'downtime < 1m' -- sh -c 'echo newcomers-fourth >mood'
+    rm mood
+    misses_newcomers 'up to the end, no new' --settle 2s -- sh -c 'echo newcomers-slow >mood'
 }
 
 @test "watch: the repair of what was down runs, and is no pass" {

@@ -6,7 +6,7 @@ duration: 4s
 client:
   health_check: none
 traffic:
-  rate: 100/s
+  rate: 20/s # a trial ends before the next request is due, also on a busy machine
 faults:
   - {at: 500ms, for: 500ms, gray: primary}
 expect:

@@ -1,8 +1,8 @@
-"""A client that knows only a name: python3 by_name.py once|again|idly [CA].
+"""A client that knows only a name: python3 by_name.py once|again|idly|follows [CA].
 
 It looks db.local up once, or for each attempt, and then keeps the last address if there is none. Its log has
 each new answer. With `idly` it looks for each attempt, and keeps the first address all the same.
-With a CA it speaks TLS.
+With a CA it speaks TLS. A stream stays where it was opened, but with `follows`.
 """
 
 import http.client
@@ -10,6 +10,7 @@ import json
 import socket
 import ssl
 import sys
+import threading
 
 NAME = "db.local"
 answers = [socket.gethostbyname(NAME)]
@@ -44,8 +45,27 @@ def ask(request):
     return {"ev": "error", "reason": reason}
 
 
+def say(**line):
+    sys.stdout.write(json.dumps(line) + "\n")
+    sys.stdout.flush()
+
+
+def listen(order):
+    while True:
+        place = address()
+        connection = http.client.HTTPConnection(place, 8080)
+        connection.request("GET", order["path"], headers={"Accept": "text/event-stream"})
+        for line in connection.getresponse():
+            if line.startswith(b"id:"):
+                say(ev="event", id=order["id"], event=line[3:].strip().decode())
+            if sys.argv[1] == "follows" and address() != place:
+                break
+
+
 for order in map(json.loads, sys.stdin):
     if order["op"] == "start":
-        print(json.dumps({"ev": "ready", "features": []}), flush=True)
+        say(ev="ready", features=["streams"])
     elif order["op"] == "request":
-        print(json.dumps({"id": order["id"], **ask(order)}), flush=True)
+        say(id=order["id"], **ask(order))
+    elif order["op"] == "stream":
+        threading.Thread(target=listen, args=(order,), daemon=True).start()

@@ -58,7 +58,7 @@ static bool has_tag(const struct scenario *scenario, const char *const *tags, si
 {
     for (size_t i = 0; i < scenario->tag_count; i++) {
         for (size_t k = 0; k < tag_count; k++) {
-            if (text_equal(scenario->tags[i], tags[k])) {
+            if (text_equal_caseless(scenario->tags[i], tags[k])) {
                 return true;
             }
         }

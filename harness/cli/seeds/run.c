@@ -52,6 +52,7 @@ static void note(struct seed_outcome *outcome, struct arena *arena,
     outcome->figures[SEED_OUTAGE] = plain(headline.outage);
     outcome->figures[SEED_WORST_LATENCY] = plain(headline.worst_latency);
     outcome->figures[SEED_FAILED_REQUESTS] = plain(headline.failed_requests);
+    outcome->has_note = outcome->ending == SEED_PASSED && document.notes.count > 0;
     outcome->met_nobody = outcome->ending == SEED_PASSED;
     for (size_t i = 0; i < result->run_count; i++) {
         outcome->virtual_ns += simulation_span(&result->runs[i]);

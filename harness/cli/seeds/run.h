@@ -34,7 +34,8 @@ struct seed_outcome {
     nanos virtual_ns;
     int64_t figures[SEED_FIGURES]; /* the worst of the seed: ns, or a count */
     uint32_t ending;               /* enum seed_ending */
-    uint32_t met_nobody;           /* 1: it passed, and no fault met a caller */
+    uint16_t has_note;             /* 1: it passed with a note */
+    uint16_t met_nobody;           /* 1: it passed, and no fault met a caller */
 };
 
 /* repeat: runs of the seed; 0: as the scenario says. */

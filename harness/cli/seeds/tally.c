@@ -27,6 +27,9 @@ void seed_tally_add(struct seed_tally *tally, const struct seed_outcome *outcome
     tally->counts[ending]++;
     tally->done++;
     tally->met_nobody += outcome->met_nobody;
+    if (outcome->has_note && (tally->noted++ == 0 || outcome->seed < tally->first_noted)) {
+        tally->first_noted = outcome->seed;
+    }
     tally->virtual_ns += outcome->virtual_ns;
     for (unsigned i = 0; i < SEED_FIGURES; i++) {
         if (outcome->figures[i] != SEED_FIGURE_ABSENT) {
@@ -89,6 +92,10 @@ void seed_tally_line(FILE *out, struct arena *arena, const struct seed_tally *ta
     print_endings(out, tally);
     if (tally->met_nobody > 0) {
         (void)fprintf(out, "; in %" PRIu64 " no fault met a caller", tally->met_nobody);
+    }
+    if (tally->noted > 0) {
+        (void)fprintf(out, "; %" PRIu64 " with a note, as --seed %" PRIu64 " shows", tally->noted,
+                      tally->first_noted);
     }
     if (tally->done > 0 && wall > 0) {
         (void)fprintf(out, " (%s runs/s, %s x real time)",

@@ -18,6 +18,8 @@ struct seed_tally {
     uint64_t counts[SEED_ENDINGS];
     uint64_t first[SEED_ENDINGS]; /* seed; where counts is above 0 */
     uint64_t met_nobody;          /* of those that passed */
+    uint64_t noted;               /* of those that passed, so many have a note ... */
+    uint64_t first_noted;         /* ... and this seed is the first */
     nanos virtual_ns;
     int64_t *figures[SEED_FIGURES];
     size_t figure_counts[SEED_FIGURES];

@@ -141,7 +141,7 @@ static void add_usual_bounds(struct survey_command *survey, nanos target)
                                ? arena_printf(arena, "at most %.0f", writes)
                                : "== 0";
     const struct expectation usual[USUAL_BOUNDS] = {
-        {METRIC_SWITCHOVER, .limit_text = in_time},
+        {METRIC_SWITCHOVER, .limit = target, .limit_text = in_time},
         {METRIC_FAILED_REQUESTS,
          .limit_text = survey_bound(frame, METRIC_SUCCESS_RATIO) == NULL ? failures : NULL},
         {METRIC_LOST, .limit_text = writes > 0 || frame->verify.enabled || frame->registers.enabled
@@ -152,12 +152,14 @@ static void add_usual_bounds(struct survey_command *survey, nanos target)
          .limit_text = frame->registers.enabled && survey_bound(frame, METRIC_STALENESS) == NULL
                            ? "== 0"
                            : NULL},
-        {METRIC_STREAM_GAP, .limit_text = in_time},
+        {METRIC_STREAM_GAP, .limit = target, .limit_text = in_time},
     };
     /* The reader says what can be measured, beside a fault that any node can suffer. */
     const char *fault =
         arena_printf(arena, "at: 1s, for: %s, cut_off: current", time_text(arena, survey->hold));
 
+    survey->has_own_budget = writes > 0 && !frame->client.idempotency_key &&
+                             survey_bound(frame, METRIC_FAILED_REQUESTS) == NULL;
     for (size_t i = 0; i < USUAL_BOUNDS; i++) {
         if (usual[i].limit_text != NULL && survey_bound(frame, usual[i].metric) == NULL) {
             const char *why = try_bound(survey, frame, fault, usual[i]);
@@ -221,6 +223,37 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
                                        terms);
 }
 
+/* Nobody has to leave a spare node, nor one whose harm comes and goes. */
+static bool is_left(const struct survey_way *way)
+{
+    return !way->is_spare && !survey_comes_and_goes(way->kind);
+}
+
+static bool is_judged(const struct survey_way *way, enum metric metric)
+{
+    if (metric == METRIC_SWITCHOVER || metric == METRIC_STREAM_SWITCHOVER) {
+        return is_left(way);
+    }
+    return !way->is_spare || metric_scope(metric) == METRIC_SCOPE_RUN;
+}
+
+/* Either of these upper bounds may be NULL. */
+static const struct expectation *tighter(const struct expectation *one,
+                                         const struct expectation *other)
+{
+    return one == NULL || (other != NULL && other->limit < one->limit) ? other : one;
+}
+
+/* Returns the bound whose limit holds for `latency.max` in a row that judges no switchover. */
+static const struct expectation *longest_wait(const struct scenario *frame,
+                                              const struct survey_way *way)
+{
+    const struct expectation *own = survey_bound(frame, METRIC_LATENCY_MAX);
+
+    return tighter(own != NULL ? own : survey_bound(frame, METRIC_SWITCHOVER),
+                   way->is_spare ? survey_bound(frame, METRIC_WORST_LATENCY) : NULL);
+}
+
 struct scenario *survey_draft(struct survey_command *survey, const struct survey_way *way,
                               const char **ret_why)
 {
@@ -246,23 +279,30 @@ struct scenario *survey_draft(struct survey_command *survey, const struct survey
     if (read_with(survey, &draft, fault, ret_why) == NULL) {
         return NULL;
     }
-    /* Nobody has to leave a spare node, nor one whose harm comes and goes. So no switchover is
-       judged there, and the target of the switchover bounds how long any caller waits. */
-    bool is_left = !way->is_spare && way->kind != FAULT_FLAP && way->kind != FAULT_LOSS;
+    const struct expectation *wait = is_left(way) ? NULL : longest_wait(frame, way);
     for (size_t i = 0; i < frame->expectation_count; i++) {
         struct expectation bound = frame->expectations[i];
-        if (!is_left && bound.metric == METRIC_SWITCHOVER) {
-            if (survey_bound(frame, METRIC_LATENCY_MAX) == NULL) {
-                (void)try_bound(survey, &draft, fault,
-                                (struct expectation){.metric = METRIC_LATENCY_MAX,
-                                                     .limit_text = bound.limit_text});
-            }
-        } else if (!way->is_spare || metric_scope(bound.metric) == METRIC_SCOPE_RUN) {
+        /* The node is down for a third of the time. Who fails all writes then has no failover. */
+        if (way->kind == FAULT_FLAP && bound.metric == METRIC_FAILED_REQUESTS &&
+            survey->has_own_budget) {
+            bound.limit_text =
+                arena_printf(arena, "at most %.0f", writes_in(&frame->traffic, survey->hold / 6));
+        }
+        if (bound.metric == METRIC_STREAM_GAP && !is_left(way)) {
+            bound.limit_text =
+                tighter(&bound, survey_bound(frame, METRIC_STREAM_SWITCHOVER))->limit_text;
+        }
+        if (is_judged(way, bound.metric) && (bound.metric != METRIC_LATENCY_MAX || wait == NULL)) {
             const char *why = try_bound(survey, &draft, fault, bound);
             if (why != NULL) {
                 survey_note(&survey->table, why, way->name);
             }
         }
+    }
+    if (wait != NULL) {
+        (void)try_bound(
+            survey, &draft, fault,
+            (struct expectation){.metric = METRIC_LATENCY_MAX, .limit_text = wait->limit_text});
     }
     return read_with(survey, &draft, fault, ret_why);
 }

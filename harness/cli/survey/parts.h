@@ -24,6 +24,7 @@ struct survey_command {
     struct scenario frame;      /* what all rows share; it has no fault */
     nanos cycle;                /* of the client's health checks */
     nanos hold;                 /* of each fault */
+    bool has_own_budget;        /* for failed writes, since the scenario has none */
     struct survey_table table;
     const char **names; /* of all rows that a survey of these nodes may have */
     size_t name_count, name_capacity;

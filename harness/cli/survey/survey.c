@@ -171,7 +171,7 @@ static void take_reports(struct survey_command *survey, struct run_command *comm
         if (document_read(document, survey->arena, path, &error) < 0) {
             run_scenario_unwritten(command, &error);
         } else if (!document_has_reason(document, "interrupted")) {
-            survey_row_take(rows[i], document, ending);
+            survey_row_take(survey->arena, rows[i], document, ending);
         }
     }
     survey->command.endings.signal = command->endings.signal;

@@ -28,8 +28,34 @@ static bool met_dead_service(const struct inquest *q, const struct trip *trip)
 
 static bool asked_nobody(const struct inquest *q, const struct trip *trip)
 {
-    return ended_in_error(trip) && q->knows_attempts && trip->attempts == 0 &&
+    bool has_arrived = trip->record->place != NODE_NONE && q->scenario->node_count > 1;
+
+    return ended_in_error(trip) && q->knows_attempts && trip->attempts == 0 && !has_arrived &&
            trip->visits == NULL && trip->record->ended - trip->record->started < CAUSE_MOMENT;
+}
+
+/* Returns the last execution of the request that a node logged, NULL if none did. */
+static const struct visit *last_logged(const struct trip *trip)
+{
+    const struct visit *last = trip->logged;
+
+    while (last != NULL && last->next != NULL) {
+        last = last->next;
+    }
+    return last;
+}
+
+/* It failed right after a node without a fault had answered it well, too soon for any limit. */
+static bool dropped_good_answer(const struct inquest *q, const struct trip *trip)
+{
+    const struct request_record *record = trip->record;
+    const struct visit *last = last_logged(trip);
+
+    return ended_in_error(trip) && last != NULL && last->outcome == OUTCOME_ANSWER &&
+           last->status / 100 == 2 && last->to <= record->ended &&
+           record->ended - record->started < CAUSE_MOMENT &&
+           q->scenario->client.profile == PROFILE_EXEC &&
+           cause_blow_on(q, last->node, record->due, record->ended) == NULL;
 }
 
 static bool met_closed_connection(const struct inquest *q, const struct trip *trip)
@@ -142,6 +168,8 @@ void cause_of_failures(struct inquest *q)
         "came to harm after a name had moved to a node that was well; nobody looked it up");
     cause_tell_if_common(q, CAUSE_LOCKED_OUT, asked_nobody,
                          "failed without an attempt, although a node was well");
+    cause_tell_if_common(q, CAUSE_ANSWER_DROPPED, dropped_good_answer,
+                         "failed although a node had just answered them well, by its log");
     if (cause_tell_if_common(
             q, CAUSE_STALE_CONNECTION, met_closed_connection,
             "failed without reaching a node, while the close of a connection was on its way") ||
@@ -174,7 +202,7 @@ static bool should_have_known(const struct inquest *q, const struct trip *trip)
 
 void cause_of_keeping(struct inquest *q)
 {
-    if (!cause_is_told(q, CAUSE_OWN_QUEUE)) {
+    if (!cause_is_told(q, CAUSE_OWN_QUEUE) && !cause_is_told(q, CAUSE_ANSWER_DROPPED)) {
         cause_tell_if_common(
             q, CAUSE_NODE_KEPT, should_have_known,
             "went to a node that had let others down half a second or more before");
@@ -209,12 +237,9 @@ static bool got_4xx(const struct inquest *q, const struct trip *trip)
 
 static bool came_empty(const struct inquest *q, const struct trip *trip)
 {
-    const struct visit *last = trip->logged;
+    const struct visit *last = last_logged(trip);
 
     (void)q;
-    while (last != NULL && last->next != NULL) {
-        last = last->next;
-    }
     return last != NULL && trip->entry->body != NULL && trip->entry->body[0] != '\0' &&
            last->event->executed.body_hash == HASH_OF_NOTHING;
 }

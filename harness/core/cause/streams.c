@@ -8,6 +8,7 @@ struct followed_stream {
     const struct event *last; /* the newest event that its caller got */
     const struct event *end;  /* of its connection, if no other was opened since */
     uint32_t openings;        /* since the last event */
+    uint32_t greetings;       /* so many of its last events each came of a new opening */
     bool went_elsewhere;      /* since the last event */
 };
 
@@ -18,7 +19,8 @@ static bool may_be_backing_off(const struct followed_stream *listener, nanos unt
            until - listener->end->at < 3 * (listener->end->at - listener->last->at);
 }
 
-/* next: the event that ended the silence, NULL if none did. */
+/* next: the event that ended the silence, NULL if none did. A client that was only greeted time and
+   again is not to blame. */
 static void explain_silence(struct inquest *q, const struct followed_stream *listener,
                             const struct event *next)
 {
@@ -28,7 +30,7 @@ static void explain_silence(struct inquest *q, const struct followed_stream *lis
 
     if ((metric != METRIC_STREAM_GAP && metric != METRIC_STREAM_SWITCHOVER &&
          metric != METRIC_SWITCHOVER) ||
-        last == NULL || until - last->at < q->target) {
+        last == NULL || until - last->at < q->target || listener->greetings >= 3) {
         return;
     }
     if (next == NULL && listener->end != NULL && listener->end->at <= until - q->target / 2 &&
@@ -60,6 +62,7 @@ static void explain_numbers(struct inquest *q, const struct event *last, const s
         q->missed->metric == METRIC_STREAM_DUPLICATED && next->stream.number <= last->stream.number;
 
     if ((is_lost || is_doubled) && last->stream.number > 0 && next->stream.number > 0 &&
+        !last->stream.is_heartbeat && !next->stream.is_heartbeat &&
         (next->node != last->node || next->stream.opening != last->stream.opening)) {
         cause_tell(q, is_lost ? CAUSE_NO_RESUME : CAUSE_STREAM_DOUBLED, NULL,
                    "stream %" PRIu32 " had event %" PRIu64 " from %s, and at %s event %" PRIu64
@@ -92,7 +95,8 @@ void cause_of_streams(struct inquest *q)
                 explain_silence(q, listener, event);
                 explain_numbers(q, listener->last, event);
             }
-            *listener = (struct followed_stream){.last = event};
+            *listener = (struct followed_stream){
+                .last = event, .greetings = listener->openings > 0 ? listener->greetings + 1 : 0};
         }
     }
     for (uint32_t i = 0; i < count; i++) {

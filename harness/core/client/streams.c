@@ -265,12 +265,14 @@ static void take_event(struct streams *streams, const struct stream_input *input
 {
     uint32_t index = 0;
     struct stream *stream = stream_of(streams, input->ref, &index);
-    bool known = input->number != 0 && input->number <= stream->last_event;
+    /* A heartbeat may tell how far its server is, ahead of the events that are still to come. */
+    bool has_number = input->number != 0 && !input->is_heartbeat;
+    bool known = has_number && input->number <= stream->last_event;
 
     if (stream->first_event_at == NANOS_NEVER) {
         stream->first_event_at = streams->now;
     }
-    if (input->number != 0 && (!known || is_browser(streams))) {
+    if (has_number && (!known || is_browser(streams))) {
         stream->last_event = input->number;
     }
     add_output(streams, (struct stream_output){

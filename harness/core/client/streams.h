@@ -60,10 +60,11 @@ struct stream_input {
     enum stream_input_kind kind;
     struct stream_ref ref; /* OPENED to ENDED */
     uint64_t number;       /* EVENT; 0: it has none */
+    uint64_t traits;       /* EVENT: for the journal */
     nanos retry;           /* ENDED: the node asked for so long a pause; 0: it did not */
     uint16_t status;       /* ENDED: 0 without an HTTP answer */
     enum outcome outcome;  /* ENDED */
-    bool is_heartbeat;     /* EVENT: for the journal; the client takes it like any other */
+    bool is_heartbeat;     /* EVENT */
 };
 
 enum stream_output_kind {

@@ -101,6 +101,9 @@ struct register_news {
     uint8_t step;
 };
 
+/* Each trait of a stream's event sets so many bits, at most. */
+enum { STREAM_BITS_A_TRAIT = 3 };
+
 /* What became of the program that was told of an alert. */
 enum hook_end {
     HOOK_EXITED,
@@ -140,6 +143,9 @@ enum body_judgement {
     BODY_RIGHT,
     BODY_WRONG,
 };
+
+/* A body of less than this part of the shortest usual one is hollow. */
+enum { HOLLOW_PART = 10 };
 
 struct answer_facts {
     const char *media_type; /* small letters, no parameters; NULL: none, or not told */
@@ -339,6 +345,8 @@ struct event {
         struct {
             const char *why;  /* STREAM_END: static text, never NULL */
             uint64_t number;  /* of the event; 0: it has none */
+            uint64_t traits;  /* STREAM_EVENT: one that has all bits of another is of its kind; 0:
+                                 not known */
             uint32_t stream;  /* the caller's number, from 0 */
             uint32_t opening; /* unique in the run */
             uint16_t client;

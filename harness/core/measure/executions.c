@@ -105,6 +105,7 @@ bool measure_has_single_writes(const struct traffic *traffic)
 static struct figure count_unverified(const struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_VERIFIED];
+    bool *is_lost = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     int64_t lost = 0;
     size_t asked = 0;
 
@@ -120,7 +121,9 @@ static struct figure count_unverified(const struct measure_state *m)
         }
         asked++;
         lost += !event->verified.found;
+        is_lost[event->verified.request] = !event->verified.found;
     }
+    measure_recurrence_of_losses(m, is_lost);
     return asked == 0 || (lost == 0 && m->ret->verify_finds_anything)
                ? (struct figure){.state = FIGURE_ABSENT}
                : figure_of(lost);
@@ -139,6 +142,7 @@ static struct counts count_all(const struct measure_state *m)
     const struct event_list *entries =
         measure_group_events(m, m->events[EVENT_EXECUTED], m->ret->request_count, record_of);
     struct counts counts = {.duplicates = 0};
+    struct recurrence doubled = {.count = 0};
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
@@ -146,7 +150,10 @@ static struct counts count_all(const struct measure_state *m)
         uint32_t count = executed_count(&entries[i], entry);
         bool has_body = has_own_body(m, i);
 
-        counts.duplicates += count > 1 && !entry->idempotent;
+        if (count > 1 && !entry->idempotent) {
+            counts.duplicates++;
+            measure_recurrence_add(m, &doubled, record->ended);
+        }
         counts.exposed += measure_is_write(entry->method) && record->ended >= m->ret->first_fault;
         if (!record->success) {
             continue;
@@ -161,6 +168,7 @@ static struct counts count_all(const struct measure_state *m)
             counts.lost += count == 0 || was_emptied(&entries[i], entry);
         }
     }
+    m->ret->goes_on[METRIC_DUPLICATES] = measure_recurrence_goes_on(m, &doubled);
     return counts;
 }
 

@@ -64,14 +64,19 @@ static bool is_preferred(const struct measure_state *m, uint16_t node, nanos at)
     return node == 0 && keeps_order(m, at);
 }
 
+static bool has_served(const struct measure_state *m, uint16_t node, nanos from, nanos to)
+{
+    const struct serving *successes = m->successes[node];
+    size_t count = m->success_counts[node];
+
+    return COUNT_UP_TO(successes, count, ended, to) > COUNT_UP_TO(successes, count, ended, from);
+}
+
 /* A built-in client that an earlier node serves has no reason to return to a later one. */
 static bool is_needless(const struct measure_state *m, uint16_t node, nanos able, nanos limit)
 {
     for (uint16_t earlier = 0; earlier < node; earlier++) {
-        const struct serving *successes = m->successes[earlier];
-        size_t count = m->success_counts[earlier];
-        if (COUNT_UP_TO(successes, count, ended, limit) >
-            COUNT_UP_TO(successes, count, ended, able)) {
+        if (has_served(m, earlier, able, limit)) {
             return scenario_client_is_seen(&m->scenario->client) && keeps_order(m, limit);
         }
     }
@@ -80,7 +85,8 @@ static bool is_needless(const struct measure_state *m, uint16_t node, nanos able
 
 /* When the first success ended of a request that began since the node was able. A frozen node that
    thaws answers old requests, too, but with those no traffic has returned to it. Nor has it with
-   trials after which the client stays away for a second and ten requests. */
+   trials after which the client stays away for a second and ten requests. Of a client that nobody
+   looks into any request may be one, until they have come for a second. */
 static nanos success_since(const struct measure_state *m, uint16_t node, nanos able, nanos limit)
 {
     const struct serving *successes = m->successes[node];
@@ -92,7 +98,11 @@ static nanos success_since(const struct measure_state *m, uint16_t node, nanos a
             continue;
         }
         first = nanos_min(first, successes[i].ended);
-        if (!successes[i].is_trial || !is_preferred(m, node, first)) {
+        bool may_be_trial = scenario_client_is_seen(&m->scenario->client)
+                                ? successes[i].is_trial
+                                : successes[i].ended - first < QUIET_NS &&
+                                      keeps_order(m, successes[i].ended + QUIET_NS);
+        if (!may_be_trial || !is_preferred(m, node, first)) {
             break;
         }
         nanos next = i + 1 < count ? nanos_min(successes[i + 1].ended, limit) : limit;
@@ -115,6 +125,25 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
         }
     }
     return is_preferred(m, node, success);
+}
+
+/* Did a node that served callers suffer before anything but trials had come to the first one? */
+static bool is_driven_back(const struct measure_state *m, uint16_t node, nanos able)
+{
+    const struct serving *own = m->successes[node];
+    size_t next = COUNT_UP_TO(own, m->success_counts[node], ended, able);
+
+    while (next < m->success_counts[node] && (own[next].started < able || own[next].is_trial)) {
+        next++;
+    }
+    for (size_t i = 0; next < m->success_counts[node] && i < m->effect_count; i++) {
+        const struct effect *effect = &m->effects[i];
+        if (effect->node != node && effect->node < m->scenario->node_count &&
+            effect->from < own[next].ended && has_served(m, effect->node, able, effect->from)) {
+            return is_preferred(m, node, able);
+        }
+    }
+    return false;
 }
 
 static struct figure failback_on(const struct measure_state *m, uint16_t node, nanos able,
@@ -152,6 +181,8 @@ struct figure measure_failback_of(struct measure_state *m, const struct disturba
             if (able < m->ret->traffic_end) {
                 struct figure own = failback_on(m, node, able, &is_open);
                 fault->has_failback |= own.state != FIGURE_ABSENT;
+                fault->was_driven_back |=
+                    own.state == FIGURE_VALUE && is_driven_back(m, node, able);
                 worst = measure_figures_worse(worst, own);
             }
         }

@@ -125,3 +125,18 @@ bool measure_harm_disables(const struct fault *fault)
 
     return fault->parameters.path == NULL && fault_blocks(fault, &any);
 }
+
+nanos measure_harm_least_wait(const struct fault *fault)
+{
+    /* The heads of a request and its answer are longer, and a bucket begins with the bytes of 10 ms
+       in each direction. */
+    enum { BYTES_MIN = 64, BUCKETS_MS = 20 };
+    const struct fault_parameters *how = &fault->parameters;
+
+    if (fault->kind == FAULT_THROTTLE && how->of_ppm >= RATIO_ONE) {
+        return BYTES_MIN * NANOS_PER_S / (nanos)how->rate_bytes - BUCKETS_MS * NANOS_PER_MS;
+    }
+    bool holds_all = (fault->kind == FAULT_DELAY && how->of_ppm >= RATIO_ONE) ||
+                     (fault->kind == FAULT_SLOW && how->ratio_ppm >= RATIO_ONE);
+    return holds_all ? how->by - how->jitter : 0;
+}

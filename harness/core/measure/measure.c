@@ -56,6 +56,18 @@ static nanos usual_until(const struct measure_state *m)
     return until == NANOS_NEVER ? SCENARIO_BASELINE : until;
 }
 
+static nanos settled(const struct measurement *ret)
+{
+    nanos changed = ret->first_fault;
+
+    for (size_t i = 0; i < ret->fault_count; i++) {
+        const struct fault_record *fault = &ret->faults[i];
+        changed = nanos_max(changed,
+                            fault->cleared <= ret->traffic_end ? fault->cleared : fault->applied);
+    }
+    return nanos_add(changed, QUIET_NS);
+}
+
 /* What does not depend on the kind of client. */
 static void read_journal(struct measure_state *m)
 {
@@ -76,6 +88,7 @@ static void read_journal(struct measure_state *m)
         m->ret->first_fault = rate_first_rise(&m->scenario->traffic);
     }
     m->ret->usual_until = usual_until(m);
+    m->ret->settled = settled(m->ret);
     measure_ability_sweep(m);
 }
 
@@ -87,6 +100,7 @@ static void measure_page(struct measure_state *m)
     measure_totals_fill(m);
     measure_page_disturbances(m);
     measure_page_figures(m);
+    measure_recurrence_of_repetitions(m);
     measure_lateness_fill(m);
     measure_timeline_fill(m);
 }

@@ -101,10 +101,11 @@ struct fault_record {
     const uint16_t *targets;
     size_t target_count;
     nanos planned;
-    nanos applied;   /* to the first of its targets; NANOS_NEVER: to none */
-    nanos effective; /* on the last of its targets; NANOS_NEVER: not on all */
-    nanos cleared;   /* on the last of them; NANOS_NEVER: not before the end */
-    nanos onset;     /* since when callers may notice it; NANOS_NEVER: never */
+    nanos followed_after; /* of a name's move: until the first caller came; 0: not seen */
+    nanos applied;        /* to the first of its targets; NANOS_NEVER: to none */
+    nanos effective;      /* on the last of its targets; NANOS_NEVER: not on all */
+    nanos cleared;        /* on the last of them; NANOS_NEVER: not before the end */
+    nanos onset;          /* since when callers may notice it; NANOS_NEVER: never */
     uint64_t hits;
     enum confirmed_by confirmed_by;
     bool opens; /* it opens a disturbance: not a client command, nor the start of a dead node */
@@ -112,12 +113,14 @@ struct fault_record {
     bool was_met;      /* a caller's request or stream was on a target while it held */
     bool was_idle;     /* no target was serving at the onset, though callers may have missed one */
     bool is_bystander; /* it struck where nobody was, and is not what callers suffered from */
+    bool is_way_back;  /* a turn of an upgrade to the old version */
     bool was_shunned; /* no caller came to the new version; some did not follow the name or order; a
                          page wrote nothing to the disk */
     bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
-    bool has_failback;   /* a target of its own is in the `failback` of its disturbance */
-    const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *failure; /* why it failed; NULL: it did not */
+    bool has_failback;    /* a target of its own is in the `failback` of its disturbance */
+    bool was_driven_back; /* Callers returned only when the node that served them was hit. */
+    const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */
+    const char *failure;  /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */
     const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */
@@ -256,6 +259,20 @@ struct answer_change {
     const char *only_node; /* this one alone answered so; NULL: any, since the first fault */
 };
 
+/* How the worst stream went wrong, although none was silent for long. */
+struct stream_oddities {
+    nanos lag;               /* so far it fell behind ... */
+    nanos lag_at_end;        /* ... and so far it was behind in the end */
+    nanos strange;           /* for so long all its events were of unusual kinds */
+    nanos unnumbered;        /* for so long they had lost their numbers */
+    bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
+    bool ends_strange;       /* its last events were all of unusual kinds */
+    bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */
+    bool has_run_dry;        /* it had a few events, and only heartbeats since the first fault */
+    bool is_blind;           /* its events went on, but their numbers had stopped */
+    bool is_only_greeted;    /* again and again an opening brought events only at first */
+};
+
 struct measurement {
     struct request_record *requests; /* by due time */
     size_t request_count;
@@ -281,11 +298,13 @@ struct measurement {
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right */
-    /* Entries of the mix, or NULL. Since the first fault the one reaches no node, and the other is
-       redirected to where nobody sees it: out of the scenario, or back to the URL that was asked.
-     */
-    const struct traffic_request *bypassed, *led_astray;
+    /* An entry of the mix that reaches no node since the first fault, or NULL. */
+    const struct traffic_request *bypassed;
+    /* Likewise one that is redirected out of the scenario, or back to the URL that was asked. */
+    const struct traffic_request *led_astray;
+    bool *met_new_version; /* by entry of the mix; NULL without an upgrade */
     bool is_led_back;
+    bool new_version_fed_stream;
     uint16_t unjudged_mix; /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
@@ -293,21 +312,19 @@ struct measurement {
     uint64_t baseline_events, baseline_silences; /* before the first fault; too long ones */
     nanos silent_at_end; /* for so long a stream had been silent when traffic ended, if that was too
                             long; 0 */
-    nanos stream_lag;    /* so far a stream fell behind without any silence that was too long ... */
-    nanos stream_lag_at_end;   /* ... and so far one was behind in the end */
-    nanos closed_to_newcomers; /* for so long only kept connections were served ... */
-    bool is_closed_at_end;     /* ... and so it was when traffic ended */
-    nanos stream_unnumbered;   /* for so long the events of one had lost their numbers */
+    struct stream_oddities streams;
+    nanos closed_to_newcomers; /* for so long only kept connections were served */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */
     nanos first_sourceless_event;                   /* ... from then on */
-    bool stream_is_blind;        /* the events of one went on, but their numbers had stopped */
-    bool stream_is_only_greeted; /* again and again one event came of an opening, and no more */
-    bool verify_is_unanswered;   /* of some write no node could tell */
-    bool verify_finds_anything;  /* `verify` found even a write that never was */
-    bool overload_before_fault;  /* a request could not be sent before the first fault */
-    nanos usual_until;           /* what happens up to then says what is usual */
-    nanos first_fault;           /* when it was applied; NANOS_NEVER: there was none */
+    bool goes_on[METRICS]; /* what it counts happened again and again since `settled`, to the end */
+    bool is_closed_at_end; /* to newcomers */
+    bool verify_is_unanswered;  /* of some write no node could tell */
+    bool verify_finds_anything; /* `verify` found even a write that never was */
+    bool overload_before_fault; /* a request could not be sent before the first fault */
+    nanos settled;     /* a second after a fault last came or went; NANOS_NEVER: there was none */
+    nanos usual_until; /* what happens up to then says what is usual */
+    nanos first_fault; /* when it was applied; NANOS_NEVER: there was none */
     struct timeline_bucket *timeline;
     uint32_t **timeline_by_node; /* [node][bucket]: successes by due time */
     size_t bucket_count;
@@ -336,5 +353,10 @@ void measure_without_bystanders(struct arena *arena, const struct scenario *scen
 
 /* Drops the requests, which are large, so that many runs can be kept. */
 void measure_forget_requests(struct measurement *measurement);
+
+/* Does this fault leave its targets unable as a whole? */
+bool measure_harm_disables(const struct fault *fault);
+/* For how long does the fault hold back every answer at least? */
+nanos measure_harm_least_wait(const struct fault *fault);
 
 #endif

@@ -100,6 +100,26 @@ static bool owes_it_to_its_connection(const struct measure_state *m, struct door
     return false;
 }
 
+/* A share of them may fail for good, and the very last one get through. Returns whether one failed
+   within the time that the last operation was given to settle. */
+static bool are_unsettled(const struct measure_state *m)
+{
+    const struct event_list *asked = &m->events[EVENT_ASKED];
+    nanos from = m->ret->traffic_end;
+
+    for (size_t i = 0; scenario_leaves_no_choice(m->scenario) && i < m->ret->fault_count; i++) {
+        const struct fault *fault = &m->scenario->faults[m->ret->faults[i].fault];
+        from = fault->kind == FAULT_RUN ? m->ret->traffic_end - fault->operation.settle : from;
+    }
+    for (size_t i = asked->count; i > 0 && asked->events[i - 1]->at > from; i--) {
+        const struct event *question = asked->events[i - 1];
+        if (!question->asked.right && question->asked.end < m->ret->traffic_end) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void measure_newcomers_fill(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
@@ -122,4 +142,5 @@ void measure_newcomers_fill(struct measure_state *m)
             ret->is_closed_at_end |= i + addresses >= ret->request_count;
         }
     }
+    ret->is_closed_at_end |= ret->closed_to_newcomers > 0 && are_unsettled(m);
 }

@@ -12,6 +12,9 @@
        answers/damage.c     did callers take for good what a fault had changed?
      streams.c            when was a stream silent for too long?
      stream_numbers.c     were its events lost, or told twice?
+     stream_kinds.c       did other messages take their place?
+     stream_pace.c        did it fall behind, or was it only greeted?
+     recurrence.c         does a loss go on to the end?
      stream_sources.c     can they have come from a node?
      dark.c               when could no node have answered, whatever a client did?
      totals.c             how many, how often and how fast, over the whole run?
@@ -105,7 +108,7 @@ struct reply {
 struct serving {
     nanos started;
     nanos ended;
-    bool is_trial;
+    bool is_trial; /* or a retry or hedge: the client had not chosen that node for its callers */
 };
 
 /* A disturbed request, or a stream that was silent for too long. */
@@ -129,8 +132,9 @@ struct opening {
 
 /* The caller of a stream, which may be opened many times. */
 struct caller {
-    struct event_list events; /* that reached the caller */
-    struct opening *openings; /* by time */
+    struct event_list messages; /* that reached the caller */
+    struct event_list events;   /* those, but for needless heartbeats */
+    struct opening *openings;   /* by time */
     size_t opening_count;
     uint16_t entry; /* index into traffic.streams */
 };
@@ -336,7 +340,25 @@ bool measure_answers_have_grown(const struct series *series, uint32_t kinds, dou
 /* Was there none of them before the fault, and are they more since than any sound server has? */
 bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level);
 
+/* ---- recurrence.c ---- */
+
+struct recurrence {
+    size_t count;
+    nanos last, longest_pause;
+    bool is_usual; /* it happened before the first fault, too */
+};
+
+/* Times have to be added in their order. */
+void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at);
+bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence);
+/* Finds out whether the repetitions of a page go on failing. */
+void measure_recurrence_of_repetitions(const struct measure_state *m);
+/* Finds out whether `lost` goes on. is_lost: by the number of a request. */
+void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_lost);
+
 /* ---- streams.c ---- */
+
+enum { REGULAR_EVENTS = 3 };
 
 /* Up to when do these events say what is usual? Up to the first fault, if too few came sooner. */
 nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events);
@@ -349,6 +371,10 @@ void measure_streams_fill(struct measure_state *m);
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
 /* stream_numbers.c */
 void measure_stream_numbers_fill(struct measure_state *m);
+/* stream_kinds.c */
+void measure_stream_kinds_fill(struct measure_state *m);
+/* stream_pace.c */
+void measure_stream_pace_fill(struct measure_state *m);
 /* stream_sources.c */
 void measure_stream_sources_fill(struct measure_state *m);
 /* How many events reached callers in [from, to)? */
@@ -362,8 +388,6 @@ bool measure_harm_blocks(const struct measure_state *m, const struct effect *eff
                          const struct traffic_request *request);
 /* Is it a fault of that one path, which its targets cannot answer then? */
 bool measure_harm_blocks_path(const struct fault *fault, const char *path);
-/* Does this fault leave its targets unable as a whole? */
-bool measure_harm_disables(const struct fault *fault);
 void measure_ability_sweep(struct measure_state *m);
 /* Which of the node's states holds at that time? */
 size_t measure_ability_index(const struct measure_state *m, uint16_t node, nanos at);

@@ -36,6 +36,7 @@ static void find_unnumbered(struct measure_state *m, uint32_t index)
     const struct event_list *all = &m->callers[index].events;
     const struct event *numbered = NULL; /* the last one that is */
     nanos allowed = 3 * usual_lull(m, all);
+    bool are_owed = !m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind;
 
     for (size_t i = 0; i < all->count; i++) {
         const struct event *event = all->events[i];
@@ -43,13 +44,15 @@ static void find_unnumbered(struct measure_state *m, uint32_t index)
         if (numbered == NULL) {
             continue;
         }
-        if (event->at - numbered->at > allowed) {
-            m->ret->stream_unnumbered =
-                nanos_max(m->ret->stream_unnumbered, event->at - numbered->at);
+        if (are_owed && event->at - numbered->at > allowed) {
+            m->ret->streams.unnumbered =
+                nanos_max(m->ret->streams.unnumbered, event->at - numbered->at);
         }
         nanos since = numbered->at + (event->node == numbered->node ? allowed : 0);
-        m->ret->stream_is_blind |=
-            i + 1 == all->count && measure_streams_is_too_long(m, index, event->at - since);
+        if (i + 1 == all->count && measure_streams_is_too_long(m, index, event->at - since)) {
+            m->ret->streams.is_blind = true;
+            m->ret->streams.ends_unnumbered |= are_owed;
+        }
     }
 }
 
@@ -77,33 +80,83 @@ static bool were_numbers_reused(const struct measure_state *m)
     return false;
 }
 
+static void find_lasting_damage(struct measure_state *m, const struct event_list *all,
+                                bool with_heartbeats)
+{
+    struct recurrence skips = {.count = 0};
+    struct recurrence repeats = {.count = 0};
+    uint64_t highest = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        uint64_t number = all->events[i]->stream.number;
+        if (all->events[i]->stream.is_heartbeat && (!with_heartbeats || number != highest + 1)) {
+            continue;
+        }
+        if (number > 0 && highest > 0 && number != highest + 1) {
+            measure_recurrence_add(m, number > highest ? &skips : &repeats, all->events[i]->at);
+        }
+        highest = number > highest ? number : highest;
+    }
+    m->ret->goes_on[METRIC_STREAM_LOST] |= measure_recurrence_goes_on(m, &skips);
+    m->ret->goes_on[METRIC_STREAM_DUPLICATED] |= measure_recurrence_goes_on(m, &repeats);
+}
+
+struct numbers_seen {
+    int64_t count, distinct, span;
+};
+
+static struct numbers_seen count_numbers(const struct measure_state *m,
+                                         const struct event_list *all, bool with_heartbeats)
+{
+    int64_t *numbers = ARENA_ARRAY(m->scratch, int64_t, all->count + 1);
+    struct numbers_seen seen = {.count = 0};
+
+    for (size_t i = 0; i < all->count; i++) {
+        uint64_t number = all->events[i]->stream.number;
+        if (number > 0 && number <= INT64_MAX &&
+            (with_heartbeats || !all->events[i]->stream.is_heartbeat)) {
+            numbers[seen.count++] = (int64_t)number;
+        }
+    }
+    stats_sort(numbers, (size_t)seen.count);
+    for (int64_t i = 0; i < seen.count; i++) {
+        seen.distinct += i == 0 || numbers[i] != numbers[i - 1];
+        seen.span = numbers[i] - numbers[0] + 1;
+    }
+    return seen;
+}
+
+/* Did heartbeats tell the numbers of events before the first fault, instead of having their own? */
+static bool heartbeats_repeat(const struct measure_state *m, const struct event_list *all)
+{
+    const struct event_list past = {
+        .events = all->events,
+        .count = measure_events_before(all, (struct moment){.at = m->ret->first_fault})};
+    struct numbers_seen both = count_numbers(m, &past, true);
+    struct numbers_seen events = count_numbers(m, &past, false);
+
+    return both.count - both.distinct > events.count - events.distinct;
+}
+
+/* A heartbeat with a number of its own fills a gap. None is a duplicate. */
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
     const struct caller *caller = &m->callers[index];
-    int64_t *numbers = ARENA_ARRAY(m->scratch, int64_t, caller->events.count + 1);
-    size_t count = 0;
-    int64_t distinct = 1;
+    bool do_heartbeats_count = !heartbeats_repeat(m, &caller->messages);
+    struct numbers_seen all = count_numbers(m, &caller->messages, do_heartbeats_count);
+    struct numbers_seen events = count_numbers(m, &caller->messages, false);
 
-    for (size_t i = 0; i < caller->events.count; i++) {
-        uint64_t number = caller->events.events[i]->stream.number;
-        if (number > 0 && number <= INT64_MAX) {
-            numbers[count++] = (int64_t)number;
-        }
-    }
-    if (count == 0) {
+    if (events.count == 0) {
         if (caller->events.count > 0) {
             m->ret->numberless_stream = &m->scenario->traffic.streams[caller->entry];
         }
         return;
     }
     find_unnumbered(m, index);
-    stats_sort(numbers, count);
-    for (size_t i = 1; i < count; i++) {
-        distinct += numbers[i] != numbers[i - 1];
-    }
+    find_lasting_damage(m, &caller->messages, do_heartbeats_count);
     tally->any = true;
-    tally->lost += numbers[count - 1] - numbers[0] + 1 - distinct;
-    tally->duplicated += (int64_t)count - distinct;
+    tally->lost += all.span - all.distinct;
+    tally->duplicated += events.count - events.distinct;
 }
 
 void measure_stream_numbers_fill(struct measure_state *m)
@@ -113,10 +166,10 @@ void measure_stream_numbers_fill(struct measure_state *m)
     for (uint32_t i = 0; i < m->caller_count; i++) {
         tally_numbers(m, i, &tally);
     }
-    if (tally.any && (tally.lost > 0 || (!m->ret->stream_is_blind && !were_numbers_reused(m)))) {
+    if (tally.any && (tally.lost > 0 || (!m->ret->streams.is_blind && !were_numbers_reused(m)))) {
         m->ret->metrics[METRIC_STREAM_LOST] = figure_of(tally.lost);
     }
-    if (tally.any && (!m->ret->stream_is_blind || tally.duplicated > 0)) {
+    if (tally.any && (!m->ret->streams.is_blind || tally.duplicated > 0)) {
         m->ret->metrics[METRIC_STREAM_DUPLICATED] = figure_of(tally.duplicated);
     }
 }

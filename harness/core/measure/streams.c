@@ -12,9 +12,6 @@
 
 #include <stdlib.h>
 
-/* Fewer events may be what a server says once to a new caller. */
-enum { REGULAR_EVENTS = 3 };
-
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence)
 {
     nanos interval = m->scenario->traffic.streams[m->callers[caller].entry].interval;
@@ -91,17 +88,18 @@ static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
 static void drop_heartbeats(const struct measure_state *m, uint32_t index)
 {
     struct caller *caller = &m->callers[index];
-    size_t kept = 0;
+    const struct event_list *all = &caller->messages;
 
     if (!needs_no_heartbeats(m, index)) {
         return;
     }
-    for (size_t i = 0; i < caller->events.count; i++) {
-        if (!caller->events.events[i]->stream.is_heartbeat) {
-            caller->events.events[kept++] = caller->events.events[i];
+    caller->events = (struct event_list){
+        .events = ARENA_ARRAY(m->scratch, const struct event *, all->count + 1)};
+    for (size_t i = 0; i < all->count; i++) {
+        if (!all->events[i]->stream.is_heartbeat) {
+            caller->events.events[caller->events.count++] = all->events[i];
         }
     }
-    caller->events.count = kept;
 }
 
 void measure_streams_read(struct measure_state *m)
@@ -117,7 +115,7 @@ void measure_streams_read(struct measure_state *m)
     for (uint16_t entry = 0; entry < traffic->stream_count; entry++) {
         for (uint32_t i = 0; i < traffic->streams[entry].count; i++, caller++) {
             m->callers[caller].entry = entry;
-            m->callers[caller].events = events[caller];
+            m->callers[caller].messages = m->callers[caller].events = events[caller];
             drop_heartbeats(m, caller);
         }
     }
@@ -385,9 +383,14 @@ static nanos ended_by_operation(const struct measure_state *m, const struct call
     return ended;
 }
 
-/* A stream that said nothing since it was struck may be dead, however long its interval. */
+/* A stream that said nothing since it was struck may be dead, however long its interval. Any may
+ * have run through a service, and one whose node nobody tells may have been at any. */
 static void find_struck(struct measure_state *m, struct disturbance *disturbance)
 {
+    bool hits_service =
+        measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
+        disturbance->target_count;
+
     for (uint32_t i = 0; i < m->caller_count; i++) {
         const struct caller *caller = &m->callers[i];
         size_t count = caller->events.count;
@@ -396,69 +399,24 @@ static void find_struck(struct measure_state *m, struct disturbance *disturbance
         bool was_there = was_on_target(caller, disturbance);
 
         disturbance->met_stream |= was_there || ended != INT64_MIN;
-        if (last <= ended || (was_there && last < disturbance->onset + under_way_ns &&
-                              first_elsewhere(caller, disturbance) == NANOS_NEVER)) {
+        bool is_mute = last < disturbance->onset + under_way_ns;
+        bool is_anywhere = count > 0 && caller->events.events[count - 1]->node == NODE_NONE &&
+                           disturbance->target_count > 0;
+        if (last <= ended || (is_mute && (hits_service || is_anywhere)) ||
+            (is_mute && was_there && first_elsewhere(caller, disturbance) == NANOS_NEVER)) {
             m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, m->ret->traffic_end - last);
         }
     }
 }
 
-/* A stream may never be silent for long, and yet fall behind. What its events take beyond their
-   usual pace, and a quarter more, adds up; quicker ones catch up again. */
-static void find_lag(struct measure_state *m, uint32_t index)
-{
-    const struct event_list *all = &m->callers[index].events;
-    size_t before =
-        measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)});
-    nanos lag = 0;
-
-    if (before < 2) {
-        return;
-    }
-    nanos pace =
-        nanos_max(m->scenario->traffic.streams[m->callers[index].entry].interval,
-                  (all->events[before - 1]->at - all->events[0]->at) / (nanos)(before - 1));
-    for (size_t i = before; i < all->count; i++) {
-        struct stream_silence silence = {.from = all->events[i - 1]->at, .to = all->events[i]->at};
-        if (!measure_streams_is_too_long(m, index, silence.to - silence.from)) {
-            lag = nanos_max(0, lag + silence.to - silence.from - pace - pace / 4);
-            m->ret->stream_lag = nanos_max(m->ret->stream_lag, lag);
-        }
-    }
-    m->ret->stream_lag_at_end = nanos_max(m->ret->stream_lag_at_end, lag);
-}
-
-/* A server may greet whoever opens a stream, and say nothing more. Each time that the client gives
-   up and comes again, that ends a silence. */
-static bool is_only_greeted(const struct measure_state *m, uint32_t index)
-{
-    const struct caller *caller = &m->callers[index];
-    size_t opening = 0;
-    size_t row = 0;
-
-    for (size_t i = 1; row < REGULAR_EVENTS && i < caller->events.count; i++) {
-        const struct event *last = caller->events.events[i - 1];
-        nanos next = caller->events.events[i]->at;
-        while (opening < caller->opening_count && caller->openings[opening].from <= last->at) {
-            opening++;
-        }
-        bool was_reopened =
-            opening < caller->opening_count && caller->openings[opening].from <= next;
-        row = was_reopened && measure_streams_is_too_long(m, index, next - last->at) ? row + 1 : 0;
-    }
-    return row == REGULAR_EVENTS;
-}
-
 void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
+    measure_stream_kinds_fill(m);
     if (scenario_client_is_external(&m->scenario->client)) {
         measure_stream_sources_fill(m);
     }
-    for (uint32_t i = 0; i < m->caller_count; i++) {
-        find_lag(m, i);
-        m->ret->stream_is_only_greeted |= is_only_greeted(m, i);
-    }
+    measure_stream_pace_fill(m);
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];
         find_struck(m, disturbance);

@@ -50,3 +50,10 @@ nanos verdict_started_again(const struct fault *fault, const struct fault_record
     }
     return scenario_fault_acts_as(fault) == FAULT_RESTART ? record->applied : NANOS_NEVER;
 }
+
+bool verdict_never_returned(const struct measurement *measurement, const struct fault *fault,
+                            const struct fault_record *record)
+{
+    return record->cleared == NANOS_NEVER &&
+           nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end;
+}

@@ -30,11 +30,12 @@ static bool has_only_started(const struct review *review, uint32_t fault)
 static const char *need_text(enum metric metric)
 {
     if (metric == METRIC_FAILBACK) {
-        return "; it needs a node that is back ('for') at least 1 s before the end or its next "
-               "fault";
+        return "; it needs a node that callers have reason to return to, and that is back ('for') "
+               "for 1 s or more before the end or its next fault, and long enough for more than a "
+               "trial";
     }
     if (metric == METRIC_STREAM_SWITCHOVER) {
-        return "; it needs a stream that was on a node of that fault";
+        return "; it needs a stream that was on a node of that fault, and left it or fell silent";
     }
     if (metric == METRIC_DETECTION) {
         return "; it needs a client that gives the node up, and tells so";
@@ -121,9 +122,12 @@ const char *verdict_why_not_measured(const struct review *review,
                             ? "no fault"
                             : arena_printf(review->arena, "fault '%s'",
                                            review->scenario->faults[expectation->fault].id);
+    bool may_hide_stream = expectation->metric == METRIC_STREAM_SWITCHOVER &&
+                           review->scenario->client.profile == PROFILE_EXEC;
     return arena_printf(
         review->arena,
         "'%s' was not measured: %s disturbed %s node that was serving ('current' is the one that "
-        "does)",
-        expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no");
+        "does)%s",
+        expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no",
+        may_hide_stream ? "; a stream counts only if the client's events tell their 'node'" : "");
 }

@@ -106,10 +106,6 @@ static inline bool verdict_more_is_better(enum metric metric)
            metric == METRIC_PAGE_WELL;
 }
 
-/* By how much a figure misses the limit, in the metric's unit: 0 or less if it keeps it, at least 1
-   if it does not. An unrecovered figure is as far away as can be. The figure must not be absent. */
-int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int64_t limit);
-
 /* Judges a figure by its expectation. A time that misses the limit by no more than error_ns is
    inconclusive, since the harness may have been that late. The caller fills in run, disturbance and
    why. */
@@ -219,6 +215,8 @@ const char *verdict_suspected_answers(const struct review *review);
 const char *verdict_unended_wait(const struct review *review);
 /* The same of a budget that callers were still using up. */
 const char *verdict_open_budget(const struct review *review);
+/* ... or of a count that went on growing long after the last fault. */
+const char *verdict_growing_count(const struct review *review);
 /* Returns for how long the callers of some address had not been served in time at the end, or 0. */
 nanos verdict_unended_downtime(const struct review *review);
 /* Names waits that were still growing then. */
@@ -294,6 +292,9 @@ bool verdict_had_no_turn(const struct scenario *scenario, const struct measureme
                          const struct fault_record *record);
 /* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
+/* Was it started again a second or more before the traffic ended, and never ready? */
+bool verdict_never_returned(const struct measurement *measurement, const struct fault *fault,
+                            const struct fault_record *record);
 
 /* ---- not_shown.c ---- */
 

@@ -82,7 +82,8 @@ static const char *why_no_copies(const struct review *review)
             return arena_printf(review->arena, "'%s' %s", name_of(review, node),
                                 copies->was_asked[node]
                                     ? "gave no answer to 'local' that could be read"
-                                    : "was not ready at the end; bring it back ('for')");
+                                    : "was not ready at the end; bring it back: by 'for', or by a "
+                                      "'restart' if it ended by itself");
         }
     }
     if (!copies->any_value) {
@@ -114,12 +115,16 @@ static const char *why_absent(const struct review *review, enum metric metric)
     if (metric != METRIC_LOST) {
         return "no read was answered since the first fault";
     }
-    return seen->kept.unknown > 0 ? arena_printf(review->arena,
-                                                 "%llu of %llu keys could not be read back from a "
-                                                 "node that answered for others",
-                                                 (unsigned long long)seen->kept.unknown,
-                                                 (unsigned long long)seen->kept.keys)
-                                  : "no node answered at the end";
+    return seen->kept.unknown > 0
+               ? arena_printf(review->arena,
+                              "%llu of %llu keys could not be read back from a "
+                              "node that answered for others%s",
+                              (unsigned long long)seen->kept.unknown,
+                              (unsigned long long)seen->kept.keys,
+                              review->scenario->registers.create.field != NULL
+                                  ? "; see whether each answer to 'create' has its 'id'"
+                                  : "")
+               : "no node answered at the end";
 }
 
 const char *verdict_register_text(const struct review *review, enum metric metric)

@@ -107,6 +107,10 @@ struct scenario_result {
     const char *client; /* of --client; NULL: none */
 };
 
+/* By how much a figure misses the limit, in the metric's unit: 0 or less if it keeps it, at least 1
+   if it does not. An unrecovered figure is as far away as can be. The figure must not be absent. */
+int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int64_t limit);
+
 /* True if the run is inconclusive for noise alone and may be run again. */
 bool verdict_wants_rerun(const struct run_result *run);
 

@@ -312,6 +312,9 @@ static void add_stream(struct text *line, const struct event *event)
     } else if (event->kind == EVENT_STREAM_EVENT) {
         add_number(line, "number", event->stream.number);
         add_bool(line, "dropped", event->stream.dropped);
+        if (event->stream.traits != 0) {
+            add_number(line, "traits", event->stream.traits);
+        }
         if (event->stream.is_heartbeat) {
             add_bool(line, "heartbeat", true);
         }

@@ -21,8 +21,28 @@ const char *survey_result_word(enum survey_result result)
     return words[result];
 }
 
-/* Did the fault hold in each run without a hit, and is there no other doubt than that? Only a hit
- * confirms a fault of the disk. */
+bool survey_comes_and_goes(enum fault_kind kind)
+{
+    return kind == FAULT_FLAP || kind == FAULT_LOSS;
+}
+
+/* No request failed or was slow, and each bound on a stream's events was kept. */
+static bool is_unharmed(const struct document *document)
+{
+    for (size_t i = 0; i < document->expectation_count; i++) {
+        const struct document_expectation *bound = &document->expectations[i];
+        if (text_has_prefix(bound->metric, "stream_") &&
+            !text_has_prefix(bound->metric, metric_word(METRIC_STREAM_SWITCHOVER)) &&
+            document_words_verdict(bound->verdict) != VERDICT_PASS) {
+            return false;
+        }
+    }
+    return document_worst(document, "failed_requests").value <= 0 &&
+           document_worst(document, "slow_requests").value <= 0;
+}
+
+/* The fault held in each run, and nothing came that it could hit. Such a run lacks the figures of a
+   disturbance, which is no doubt if nobody was harmed. Only a hit confirms a fault of the disk. */
 static bool hit_nothing(const struct document *document, enum fault_kind kind)
 {
     for (size_t i = 0; i < document->run_count; i++) {
@@ -34,11 +54,48 @@ static bool hit_nothing(const struct document *document, enum fault_kind kind)
         }
     }
     for (size_t i = 0; i < document->reasons.count; i++) {
-        if (!text_equal(document->reasons.items[i].code, reason_code(REASON_FAULT_UNCONFIRMED))) {
+        const char *code = document->reasons.items[i].code;
+        if (!text_equal(code, reason_code(REASON_FAULT_UNCONFIRMED)) &&
+            !(text_equal(code, reason_code(REASON_NOT_MEASURED)) && is_unharmed(document))) {
             return false;
         }
     }
     return document->run_count > 0 && fault_kind_counts_hits(kind);
+}
+
+static bool exceeds(struct document_figure figure, const struct expectation *bound)
+{
+    struct figure actual = document_words_number(metric_unit(bound->metric), figure);
+
+    return actual.state == FIGURE_VALUE &&
+           verdict_shortfall(actual, bound->comparison, bound->limit) > 0;
+}
+
+/* A bound on a disturbance needs a fault that meets callers, so the scenario of a spare has none.
+   Returns why its pass is none for the survey, where callers did feel the fault; else NULL. */
+static const char *doubt_of_spare(struct arena *arena, const struct survey_row *row,
+                                  const struct document *document)
+{
+    if (row->frame == NULL || document_words_verdict(document->verdict) != VERDICT_PASS) {
+        return NULL;
+    }
+    for (size_t i = 0; i < row->frame->expectation_count; i++) {
+        const struct expectation *bound = &row->frame->expectations[i];
+        const char *metric = metric_word(bound->metric);
+        if ((bound->metric == METRIC_OUTAGE || bound->metric == METRIC_SLOW_REQUESTS ||
+             bound->metric == METRIC_RELAPSES) &&
+            exceeds(document_worst(document, metric), bound)) {
+            return arena_printf(arena,
+                                "callers felt the fault of a spare, by more than '%s %s' allows",
+                                bound->name, bound->limit_text);
+        }
+    }
+    return !survey_comes_and_goes(row->scenario->faults[0].kind) &&
+                   document_worst(document, "switchover").state == DOCUMENT_NEVER &&
+                   document_worst(document, "failed_requests").value > 0
+               ? "requests failed and callers did not recover while the fault held, so the budget "
+                 "would not last through a longer one"
+               : NULL;
 }
 
 static enum survey_result result_of(const struct document *document, enum fault_kind kind)
@@ -54,10 +111,12 @@ static enum survey_result result_of(const struct document *document, enum fault_
     return verdict == VERDICT_PASS ? SURVEY_PASS : SURVEY_INCONCLUSIVE;
 }
 
-void survey_row_take(struct survey_row *row, const struct document *document,
+void survey_row_take(struct arena *arena, struct survey_row *row, const struct document *document,
                      const struct scenario_ending *ending)
 {
-    enum survey_result result = result_of(document, row->scenario->faults[0].kind);
+    const char *doubt = doubt_of_spare(arena, row, document);
+    enum survey_result result =
+        doubt != NULL ? SURVEY_INCONCLUSIVE : result_of(document, row->scenario->faults[0].kind);
 
     if (row->document != NULL && row->result < result) {
         row->passed_for_real = result == SURVEY_PASS;
@@ -65,6 +124,7 @@ void survey_row_take(struct survey_row *row, const struct document *document,
     }
     row->document = document;
     row->result = result;
+    row->doubt = doubt;
     row->ending = ending;
 }
 
@@ -179,8 +239,13 @@ void survey_note_doubts(struct survey_table *table)
         const struct document_reasons *reasons = &row->document->reasons;
         if (row->result == SURVEY_NO_HIT) {
             survey_note(table, "nothing came that the fault could hit", row->way);
+        } else if (row->doubt != NULL) {
+            survey_note(table, row->doubt, row->way);
         } else if (row->result != SURVEY_FAIL && reasons->count > 0) {
             survey_note(table, reasons->items[0].text, row->way);
+        }
+        for (size_t k = 0; row->result == SURVEY_PASS && k < row->document->notes.count; k++) {
+            survey_note(table, row->document->notes.items[k], row->way);
         }
         if (row->passed_for_real) {
             survey_note(table, "passed for real, but the simulation tried more moments", row->way);

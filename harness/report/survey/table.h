@@ -25,9 +25,12 @@ enum survey_result {
 struct survey_row {
     const char *way; /* "pause serving" */
     struct scenario *scenario;
+    /* The scenario of a spare lacks some bounds of this one. In other rows it is NULL. */
+    const struct scenario *frame;
     const struct document *document;      /* NULL: it has not run */
     const struct scenario_ending *ending; /* of that report, for the command */
     enum survey_result result;
+    const char *doubt;    /* why a pass of that report is none of the row; or NULL */
     bool passed_for_real; /* although the simulation did not */
 };
 
@@ -65,8 +68,11 @@ extern const struct survey_column {
     const char *metric;
 } survey_columns[SURVEY_COLUMNS];
 
+/* Nobody has to leave a node under such a fault, so no switchover is judged. */
+bool survey_comes_and_goes(enum fault_kind kind);
+
 /* Gives the row a report. A real one replaces a simulated one, unless that ended worse. */
-void survey_row_take(struct survey_row *row, const struct document *document,
+void survey_row_take(struct arena *arena, struct survey_row *row, const struct document *document,
                      const struct scenario_ending *ending);
 const char *survey_row_cell(struct arena *arena, const struct survey_row *row, size_t column);
 const char *survey_result_word(enum survey_result result);
@@ -81,7 +87,7 @@ const char *survey_totals(const struct survey_table *table);
 
 /* Chooses and words the worst findings of a sorted table (findings.c). */
 void survey_find(struct survey_table *table);
-/* Notes why rows have shown nothing. */
+/* Notes why rows have shown nothing, and what those that passed leave open. */
 void survey_note_doubts(struct survey_table *table);
 
 void survey_write_notes(FILE *out, const struct survey_table *table);

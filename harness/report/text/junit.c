@@ -279,10 +279,15 @@ static void put_case(FILE *out, const struct suite *suite, const struct test_cas
                   attribute_text(arena, test_case->name), attribute_text(arena, document->name),
                   suite->time_s / (double)suite->case_count);
     if (test_case->ending == ENDING_PASSED) {
-        const char *remark = story_of(arena, document).remark;
-        (void)fprintf(out, ">\n      <system-out>%s%s%s</system-out>\n    </testcase>\n",
-                      markup_text(arena, test_case->message), remark == NULL ? "" : "\n",
-                      remark == NULL ? "" : markup_text(arena, remark));
+        const struct story story = story_of(arena, document);
+        (void)fprintf(out, ">\n      <system-out>%s", markup_text(arena, test_case->message));
+        if (story.remark != NULL) {
+            (void)fprintf(out, "\n%s", markup_text(arena, story.remark));
+        }
+        for (size_t i = 0; i < story.notes.count; i++) {
+            (void)fprintf(out, "\nnote: %s", markup_text(arena, story.notes.items[i]));
+        }
+        (void)fputs("</system-out>\n    </testcase>\n", out);
         return;
     }
     (void)fprintf(out, ">\n      <%s message=\"%s\"", element,

@@ -205,7 +205,7 @@ const struct setting scenario_keys[] = {
     OTHER("schema", .read = read_schema_id, .words = versions, .about = "the version of this language"),
     KEY("name", TEXT, name, .read = read_scenario_name, .required = true, .form = "name", .definition = "scenario_name", .about = "names the report; unique in one `bascule run`; not `latest` or `index`"),
     KEY("description", TEXT, description, .read = read_description, .write = write_description, .definition = "any_text", .about = "what it asks, for people"),
-    KEY("tags", TEXTS, tags, .read = read_tags, .form = "a list of words", .definition = "names", .about = "what `run --tag` chooses by"),
+    KEY("tags", TEXTS, tags, .read = read_tags, .form = "a list of words", .definition = "names", .about = "what `run --tag` chooses by, in whatever case"),
     KEY("requires", TEXTS, requires, .read = read_requires, .form = "a list of text", .definition = "texts", .about = "programs that must be on `PATH` (with a `/`: relative to the scenario's folder), else the scenario is *skipped*"),
     KEY("folder", TEXT, folder, .about = "*the scenario's folder*, where its programs run and its paths begin; that of the file unless given"),
     SETTING_OF_PARTS("known_issue", known_issue, .about = "[it fails, and that is known](#known_issue-and-must)"),

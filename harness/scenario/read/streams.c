@@ -7,6 +7,8 @@
 
 #define KEY(...) SETTING(struct traffic_stream, __VA_ARGS__)
 
+static const char *const taken[] = {"usual", "any", NULL};
+
 /* A row is a line. */
 /* clang-format off */
 const struct setting stream_keys[] = {
@@ -14,6 +16,7 @@ const struct setting stream_keys[] = {
     KEY("path", PATH, path, .required = true, .about = "what is opened; the stub streams on `/api/metrics/{raft,reservations,vcube}/events/stream` and, WebSockets, on `/ws`"),
     KEY("count", COUNT, count, .min = 1, .max = SCENARIO_STREAMS_MAX, .about = "so many of them"),
     KEY("interval", DURATION, interval, .min = 10 * NANOS_PER_MS, .max = NANOS_PER_HOUR, .about = "an event is due so long after the one before; nodes are asked for that by `?interval=`"),
+    KEY("messages", BOOL, takes_any_kind, .words = taken, .about = "which kinds may stand for events: those that came before the fault, or any but heartbeats"),
     {0},
 };
 /* clang-format on */

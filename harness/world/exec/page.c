@@ -21,6 +21,15 @@ static json_t *entries_value(const struct page_entries *entries)
     return list;
 }
 
+static json_t *words_value(const char *const *words)
+{
+    json_t *list = json_array();
+    for (const char *const *word = words; *word != NULL; word++) {
+        json_array_append_new(list, json_string(*word));
+    }
+    return list;
+}
+
 const char *exec_page_options(struct arena *arena, const struct scenario *scenario)
 {
     const struct page_settings *page = &scenario->client.page;
@@ -32,15 +41,11 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
     for (size_t i = 0; i < scenario->node_count; i++) {
         are_all_stubs &= scenario->nodes[i].kind == NODE_STUB;
     }
-    json_t *heartbeats = json_array();
-    for (size_t i = 0; stream_message_heartbeats[i] != NULL; i++) {
-        json_array_append_new(heartbeats, json_string(stream_message_heartbeats[i]));
-    }
     json_t *options = json_pack(
-        "{s:b, s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, s:I, "
-        "s:I, "
-        "s:I}",
-        "named", are_all_stubs, "heartbeats", heartbeats, "open", page->open, "fill",
+        "{s:b, s:o, s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, "
+        "s:I, s:I, s:I}",
+        "named", are_all_stubs, "heartbeats", words_value(stream_message_heartbeats), "typeMembers",
+        words_value(stream_message_type_members), "open", page->open, "fill",
         entries_value(&page->fill), "click", page->click, "task", page->task, "see", page->see,
         "not", page->error, "changes", page->changes, "from", page->from, "storage",
         entries_value(&page->storage), "session", page->session, "tabs", (int)page->tabs, "port",

@@ -71,6 +71,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->status = 0;
     question->body = BODY_UNJUDGED;
     question->is_hollow = false;
+    question->length = SIZE_MAX;
     question->os_errno = 0;
     question->refusal = NULL;
     if (what->path == NULL) {
@@ -97,6 +98,7 @@ static void judge_body(struct node_question *question)
         answer_body_add(&body, question->http.bytes, question->http.length);
     }
     question->is_hollow = answer_body_is_hollow(&body);
+    question->length = question->http.length;
     question->body = answer_body_judge(&body);
     answer_body_done(&body);
 }

@@ -64,6 +64,7 @@ static void report(const struct channel *channel, nanos at, enum world_event_kin
         .node = channel->what.node,
         .stream = {.ref = channel->what.ref,
                    .number = message.number,
+                   .traits = message.traits,
                    .status = channel->status,
                    .is_heartbeat = message.is_heartbeat},
     };

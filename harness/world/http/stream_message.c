@@ -1,14 +1,21 @@
 /* Reads the little that is known of the messages of other people's streams. */
 #include "world/http/stream_message.h"
 
+#include "base/fnv.h"
+#include "base/text.h"
+#include "core/journal/journal.h"
 #include "file/foreign_json.h"
 
 #include <jansson.h>
 #include <string.h>
 #include <strings.h>
 
+enum { TRAIT_BITS = 53 /* so many a number of JSON holds */ };
+
 const char *const stream_message_heartbeats[] = {"ping",       "pong",  "heartbeat", "keepalive",
                                                  "keep-alive", "error", NULL};
+
+const char *const stream_message_type_members[] = {"type", "event", "op", "action", NULL};
 
 static bool is_heartbeat(const char *text, size_t length)
 {
@@ -20,19 +27,75 @@ static bool is_heartbeat(const char *text, size_t length)
     return false;
 }
 
+static uint64_t trait_of(const char *name, const char *word)
+{
+    uint64_t hash = fnv_add(fnv_add(FNV_START, name, strlen(name) + 1), word, strlen(word));
+    uint64_t bits = 0;
+
+    for (int i = 0; i < STREAM_BITS_A_TRAIT; i++, hash /= TRAIT_BITS) {
+        bits |= UINT64_C(1) << hash % TRAIT_BITS;
+    }
+    return bits;
+}
+
+static bool has_digit(const char *bytes, size_t length)
+{
+    for (size_t i = 0; i < length; i++) {
+        if (bytes[i] >= '0' && bytes[i] <= '9') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool names_a_type(const char *name)
+{
+    for (const char *const *member = stream_message_type_members; *member != NULL; member++) {
+        if (text_equal(name, *member)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A message that names its type is known by that alone, and so is one that tells an error. What is
+   no object of JSON has only one trait: figures, or none. */
+static uint64_t traits_of(const char *type, json_t *value, const char *bytes, size_t length)
+{
+    uint64_t types = 0;
+    uint64_t members = json_is_object(value) || !has_digit(bytes, length) ? 0 : trait_of("0", "");
+    const char *name = NULL;
+    json_t *member = NULL;
+
+    json_object_foreach(value, name, member)
+    {
+        if (names_a_type(name) && json_is_string(member)) {
+            types |= trait_of(name, json_string_value(member));
+        }
+        members |= trait_of(name, "");
+    }
+    const json_t *error = json_object_get(value, "error");
+    if (json_string_length(error) > 0 || json_object_size(error) > 0) {
+        members = trait_of("error", "");
+    }
+    return trait_of("", type) | (types != 0 ? types : members);
+}
+
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length)
 {
     json_t *value = foreign_json_load(bytes, length);
-    const json_t *member = json_object_get(value, "type");
     struct stream_message message = {.has_resumed = json_object_get(value, "resumed") != NULL};
 
     if (!foreign_json_count(json_object_get(value, "event"), &message.number)) {
         message.number = 0;
     }
     message.is_heartbeat =
-        message.number == 0 &&
-        (length == 0 || is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length) ||
-         is_heartbeat(json_string_value(member), json_string_length(member)));
+        length == 0 || is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length);
+    for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
+        const json_t *member = json_object_get(value, *name);
+        message.is_heartbeat |= is_heartbeat(json_string_value(member), json_string_length(member));
+    }
+    message.traits = traits_of(type, value, bytes, length);
     json_decref(value);
     return message;
 }

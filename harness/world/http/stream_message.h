@@ -8,8 +8,9 @@
 
 struct stream_message {
     uint64_t number;   /* of {"event":N}; 0: it has none */
-    bool is_heartbeat; /* its type, its `type` member or its whole text is a word like "ping", or it
-                          is empty */
+    uint64_t traits;   /* a few bits for its type and for each of its members */
+    bool is_heartbeat; /* its type, a member that names one, or its whole text is a word like
+                          "ping", or it is empty */
     bool has_resumed;  /* it is the {"resumed":N} of a stub */
 };
 
@@ -18,5 +19,7 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
 
 /* The words by which a message says no more than that its server lives, and a NULL. */
 extern const char *const stream_message_heartbeats[];
+/* The members by which protocols tell what a message is, and a NULL. */
+extern const char *const stream_message_type_members[];
 
 #endif

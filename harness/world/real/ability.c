@@ -67,6 +67,10 @@ static void saw_answer(struct ability_asker *ability, const struct answer_facts 
                        uint16_t status, nanos at)
 {
     ability->saw_hollow |= (answer->flags & ANSWER_HOLLOW) != 0;
+    if ((answer->flags & ANSWER_TOLD) != 0 &&
+        (ability->shortest == 0 || answer->length < ability->shortest)) {
+        ability->shortest = answer->length > 0 ? answer->length : 1;
+    }
     if ((answer->flags & ANSWER_LEADS_ON) != 0 && ability->path != NULL &&
         ability_is_right_status(ability->right, status) &&
         ability->nodes[answer->leads_to].stage == ABILITY_UNASKED &&

@@ -21,6 +21,7 @@ struct asked_node {
     struct node_question patient;
     enum ability_stage stage;
     nanos next;
+    nanos quickest;      /* of its right answers; 0: it has given none */
     bool had_right_body; /* so the question can get one */
     bool is_too_much;    /* its first answer did not come whole in time: the status has to do */
     bool was_asked;
@@ -32,8 +33,9 @@ struct ability_asker {
     const char *path;                 /* NULL: a connection is enough */
     const struct right_answer *right; /* NULL: any 2xx */
     struct asked_node *nodes;
-    bool saw_hollow; /* a caller got a hollow answer, so a newcomer may, too */
-    bool has_work;   /* somebody is asked, or to be asked */
+    uint32_t shortest; /* of the callers' answers; 0: none is known */
+    bool saw_hollow;   /* a caller got a hollow answer, so a newcomer may, too */
+    bool has_work;     /* somebody is asked, or to be asked */
 };
 
 /* Of the service that callers ask it is only wanted whether it takes connections while it ends. */

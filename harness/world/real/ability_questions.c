@@ -5,7 +5,6 @@
 enum { PATIENCE_IN_SLOWS = 20 };
 
 #define NEWCOMER_INTERVAL (500 * NANOS_PER_MS)
-/* A handshake with a far server takes longer than a request over an open connection. */
 #define NEWCOMER_PATIENCE (2 * NANOS_PER_S)
 
 bool ability_is_right_status(const struct right_answer *right, uint16_t status)
@@ -53,13 +52,19 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
     node_question_ask(question, &what, now);
 }
 
+static bool is_hollow(const struct ability_asker *ability, const struct node_question *question)
+{
+    return question->is_hollow || question->length < ability->shortest / HOLLOW_PART;
+}
+
 static bool is_right(const struct ability_asker *ability, const struct node_question *question)
 {
     if (question->outcome != OUTCOME_ANSWER || question->what.path == NULL) {
         return question->outcome == OUTCOME_ANSWER;
     }
+
     bool is_body_wrong =
-        question->body == BODY_WRONG || (question->is_hollow && !ability->saw_hollow);
+        question->body == BODY_WRONG || (is_hollow(ability, question) && !ability->saw_hollow);
     return ability_is_right_status(ability->right, question->status) &&
            !(is_body_wrong && ability->nodes[question->what.node].had_right_body);
 }
@@ -68,6 +73,7 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
                         const struct node_question *question)
 {
     struct asked_node *asked = &ability->nodes[node];
+    bool right = is_right(ability, question);
     const struct world_event told = {
         .at = question->start,
         .kind = WORLD_EVENT_ASKED,
@@ -75,13 +81,17 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
         .asked = {.end = question->end,
                   .status = question->status,
                   .outcome = question->outcome,
-                  .right = is_right(ability, question)},
+                  .right = right,
+                  .is_setback = !right && asked->stage == ABILITY_WATCHED && asked->quickest > 0},
     };
-    asked->had_right_body |=
-        told.asked.right && question->body != BODY_WRONG && !question->is_hollow;
+    nanos took = nanos_max(question->end - question->start, 1);
+    if (right && (asked->quickest == 0 || took < asked->quickest)) {
+        asked->quickest = took;
+    }
+    asked->had_right_body |= right && question->body != BODY_WRONG && !is_hollow(ability, question);
     asked->is_too_much |= !asked->was_asked && question->outcome != OUTCOME_ANSWER;
     asked->was_asked = true;
-    if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && told.asked.right)) {
+    if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && right)) {
         asked->stage = ABILITY_UNASKED;
         ability_let_go(ability, node);
     }
@@ -111,6 +121,14 @@ nanos ability_deadline(const struct ability_asker *ability)
     return deadline;
 }
 
+/* A handshake with a far server takes longer than a request over an open connection. */
+static nanos newcomer_patience(const struct asked_node *asked, nanos slow)
+{
+    nanos most = nanos_max(NEWCOMER_PATIENCE, slow);
+
+    return asked->quickest == 0 ? most : nanos_min(most, slow + 2 * asked->quickest);
+}
+
 static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
 {
     struct asked_node *asked = &ability->nodes[node];
@@ -132,7 +150,7 @@ static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
     if (asked->stage == ABILITY_WATCHED) {
         nanos spacing = rate_resolution(&ability->settings.scenario->traffic);
         asked->next = now + nanos_max(NEWCOMER_INTERVAL, spacing);
-        ask(ability, node, &asked->question, nanos_max(NEWCOMER_PATIENCE, slow), now);
+        ask(ability, node, &asked->question, newcomer_patience(asked, slow), now);
     } else {
         asked->next = now + ABILITY_INTERVAL;
         ask(ability, node, &asked->question, slow, now);

@@ -4,7 +4,7 @@ name: load-in-a-queue-of-one-server-behind-a-balancer
 warmup: 0s
 duration: 5s
 nodes:
-  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", tires=0.003]}
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", tires=0.005]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
 services:
   - {name: lb, port: 8090,

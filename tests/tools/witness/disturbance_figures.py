@@ -95,17 +95,19 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
     None if nothing but trials ever came, and the limit too soon after them to tell."""
     is_preferred = node == 0 and scene.run.scenario["order"] == "primary-first"
     trials = {time for r in scene.successes for a in r.attempts
-              if is_preferred and a.number == r.answer and a.purpose == "trial"
+              if is_preferred and a.number == r.answer and (a.purpose == "trial" or len(r.attempts) > 1)
               for time in (r.due, r.started)}
     ends = [end for end, _ in served] + [NEVER]
     first = ends[0]
     for (end, start), following in zip(served, ends[1:]):
-        if start not in trials or any(f.kind == "switch_to" and f.planned <= first for f in scene.faults):
+        may_be_trial = start in trials if scene.run.looked_into else is_preferred and end - first < S
+        until = first if scene.run.looked_into else end + S
+        if not may_be_trial or any(f.kind == "switch_to" and f.planned <= until for f in scene.faults):
             break
         if min(following, limit) - end > max(S, load.span(scene.run.scenario, end, 10)):
             first = following
     else:
-        if first <= limit:
+        if first <= limit and scene.run.looked_into:
             return None
     return first
 

@@ -32,6 +32,7 @@ class Caller:
     entry: int  # of traffic.streams
     interval: int
     events: list[tuple[int, int, int]] = field(default_factory=list)  # time, number, node
+    numbered: list[tuple[int, int, bool]] = field(default_factory=list)  # time, number, is a heartbeat
     openings: list[Opening] = field(default_factory=list)
 
     def open_at(self, moment: int) -> list[Opening]:
@@ -50,10 +51,14 @@ class Silence:
     disturbance: Disturbance | None = None
 
 
+def first_fault_of(run: Run) -> int:
+    return min((event["at"] for event in run.events["fault_applied"]),
+               default=load.first_rise(run.scenario, NEVER))
+
+
 def usual_events(run: Run, caller: Caller) -> tuple[list[int], int]:
     """The times of the events other than heartbeats that say what is usual, and when that past ends."""
-    first_fault = min((event["at"] for event in run.events["fault_applied"]),
-                      default=load.first_rise(run.scenario, NEVER))
+    first_fault = first_fault_of(run)
     until = min(first_fault, load.any_rise(run.scenario, NEVER))
     until = FIRST_SECONDS_NS if until == NEVER else until
     times = [event["at"] for event in run.events["stream_event"]
@@ -79,6 +84,8 @@ def read_callers(run: Run) -> list[Caller]:
     beating = {event["stream"] for event in run.events["stream_event"] if event.get("heartbeat")}
     regular = {number: needs_no_heartbeats(run, callers[number]) for number in beating}
     for event in run.events["stream_event"]:
+        if not event["dropped"] and event["number"] > 0:
+            callers[event["stream"]].numbered.append((event["at"], event["number"], "heartbeat" in event))
         if not event["dropped"] and not (event.get("heartbeat") and regular[event["stream"]]):
             callers[event["stream"]].events.append((event["at"], event["number"], run.node(event)))
     for event in run.events["stream_open"]:
@@ -153,15 +160,23 @@ def reuses_numbers(run: Run, caller: Caller) -> bool:
     return False
 
 
+def heartbeats_repeat(run: Run, caller: Caller) -> bool:
+    """Had a heartbeat before the first fault the number of another message?"""
+    past = [(number, beats) for time, number, beats in caller.numbered if time < first_fault_of(run)]
+    counts = Counter(number for number, _ in past)
+    return any(beats and counts[number] > 1 for number, beats in past)
+
+
 def metrics(run: Run, callers: list[Caller]) -> dict[str, Figure]:
     lost = duplicated = 0
     numbered = False
     for caller in callers:
-        numbers = Counter(number for _, number, _ in caller.events if number > 0)
-        if numbers:
+        of_events = [number for _, number, beats in caller.numbered if not beats]
+        numbers = set(of_events) if heartbeats_repeat(run, caller) else {each[1] for each in caller.numbered}
+        if of_events:
             numbered = True
             lost += max(numbers) - min(numbers) + 1 - len(numbers)
-            duplicated += sum(numbers.values()) - len(numbers)
+            duplicated += len(of_events) - len(set(of_events))
     known = numbered and not any(is_blind(run, caller) for caller in callers)
     gaps = [end - start for caller in callers for start, end, _ in silences(run, caller)]
     return {

@@ -122,6 +122,16 @@ TEST(client_that_invents_events)
     }
 }
 
+TEST(events_that_were_read_late_are_not_held_against_the_client)
+{
+    fixture_init();
+    invent(0, 0);
+    fixture.run.measurement.sourceless_events = 4;
+    fixture.run.measurement.first_sourceless_event = 4 * S;
+    fixture.run.measurement.turn_lateness.max = S;
+    assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+}
+
 /* Nobody can say so where a node keeps no log, a log is full, or a load balancer may answer itself.
  */
 TEST(answers_that_may_not_be_invented)

@@ -16,24 +16,11 @@
    404s. A difference of up to 1 % is let pass. More is just what callers of a standby that lags
    behind would suffer, and only the scenario can say that it is meant. docs/metrics.md, "Kinds of
    answers". */
-#include "core/measure/answers/kinds.h"
+#include "core/measure/answers/survey.h"
 
 #include "base/text.h"
 
-enum {
-    NEVER_SERVED_FROM = 4, /* fewer answers may all be honest 404s */
-    HOLLOW_FROM = 10,
-    NAMES_MAX = 3,
-};
-
-/* All entries of the mix, then all of them together as one. */
-struct answer_survey {
-    struct measure_state *m;
-    struct entry_answers *entries;
-    struct answer_change *changes;
-    size_t change_count;
-    size_t questions;
-};
+enum { HOLLOW_FROM = 10 };
 
 /* Does the scenario leave open whether such an answer was right? If it names one right status, it
    has said nothing about the body. If it names several 2xx, any of them may come. */
@@ -91,15 +78,9 @@ static size_t compared_group(const struct measure_state *m, const struct event *
     return is_compared(m, end) ? 0 : SIZE_MAX;
 }
 
-static bool is_write_to(const struct measure_state *m, size_t mix)
-{
-    return mix < m->scenario->traffic.request_count &&
-           measure_is_write(m->scenario->traffic.requests[mix].method);
-}
-
 static size_t write_group(const struct measure_state *m, const struct event *end)
 {
-    return is_write_to(m, mix_of(m, end)) ? 0 : SIZE_MAX;
+    return answers_are_to_writes(m, mix_of(m, end)) ? 0 : SIZE_MAX;
 }
 
 static void read_entry(struct answer_survey *survey, size_t mix, struct event_list ends)
@@ -118,72 +99,9 @@ static void read_entry(struct answer_survey *survey, size_t mix, struct event_li
     survey->questions += count_questions(entry);
 }
 
-/* Names the most frequent of these kinds, and counts all of them since the first fault. */
-static const char *name_all(const struct measure_state *m, const struct entry_answers *entry,
-                            uint32_t kinds, struct answer_change *change)
-{
-    const char *names = NULL;
-
-    for (int named = 0; kinds != 0; named++) {
-        size_t most = (size_t)__builtin_ctz(kinds);
-        for (size_t i = most; i < entry->kind_count; i++) {
-            if ((kinds >> i & 1) != 0 && entry->kinds[i].count > entry->kinds[most].count) {
-                most = i;
-            }
-        }
-        const struct answer_kind *kind = &entry->kinds[most];
-        const struct answer_kind *usual = &entry->kinds[entry->usual];
-        if (named == 0) {
-            names = measure_answers_name(m, kind, usual);
-            change->usual = measure_answers_name(m, usual, kind);
-            change->status = kind->status;
-        } else if (named < NAMES_MAX) {
-            names = arena_printf(m->arena, "%s, %s", names, measure_answers_name(m, kind, usual));
-        }
-        change->count += kind->count - kind->before;
-        kinds &= ~(UINT32_C(1) << most);
-    }
-    return names;
-}
-
-/* If several entries were compared together, the one that got most of these kinds since the fault
-   stands for them. */
-static void name_example(const struct answer_survey *survey, const struct entry_answers *all,
-                         uint32_t kinds, struct answer_change *change)
-{
-    size_t mixes = survey->m->scenario->traffic.request_count;
-    size_t *counts = ARENA_ARRAY(survey->m->scratch, size_t, mixes);
-
-    change->mix = 0;
-    for (size_t i = all->before; i < all->ends.count; i++) {
-        uint16_t mix = survey->m->replies[all->ends.events[i]->request_end.request].mix;
-        counts[mix] += kinds >> all->numbers[i] & 1;
-        change->mix = counts[mix] > counts[change->mix] ? mix : change->mix;
-    }
-    for (size_t mix = 0; mix < mixes; mix++) {
-        change->others += counts[mix] > 0 && mix != change->mix;
-    }
-}
-
-static void describe(const struct answer_survey *survey, uint16_t mix, uint32_t kinds,
-                     struct answer_change *change)
-{
-    const struct entry_answers *entry = &survey->entries[mix];
-
-    *change = (struct answer_change){
-        .mix = mix,
-        .usual_status = entry->kinds[entry->usual].status,
-        .answers = entry->ends.count - entry->before,
-    };
-    change->found = name_all(survey->m, entry, kinds, change);
-    if (mix >= survey->m->scenario->traffic.request_count) {
-        name_example(survey, entry, kinds, change);
-    }
-}
-
 static void add_change(struct answer_survey *survey, uint16_t mix, uint32_t kinds)
 {
-    describe(survey, mix, kinds, &survey->changes[survey->change_count++]);
+    measure_answers_describe(survey, mix, kinds, &survey->changes[survey->change_count++]);
 }
 
 /* What nobody got before the fault is worth a word, even if chance can explain it. */
@@ -198,7 +116,7 @@ static void suspect_if_new(const struct answer_survey *survey, uint16_t mix, uin
         count += (kinds >> i & 1) * entry->kinds[i].count;
     }
     if (count >= NEVER_SERVED_FROM && count > suspected->count) {
-        describe(survey, mix, kinds, suspected);
+        measure_answers_describe(survey, mix, kinds, suspected);
     }
 }
 
@@ -219,8 +137,8 @@ static struct series keep_places(const struct answer_survey *survey, size_t mix)
         const struct event *end = all->events[i];
         uint32_t request = end->request_end.request;
         bool is_compared_one = next < entry->ends.count && entry->ends.events[next] == end;
-        if (is_compared_one ||
-            (request < m->request_ids && (has_reads || is_write_to(m, m->replies[request].mix)))) {
+        if (is_compared_one || (request < m->request_ids &&
+                                (has_reads || answers_are_to_writes(m, m->replies[request].mix)))) {
             kinds[series.count++] = is_compared_one ? entry->numbers[next] : (uint8_t)entry->usual;
             series.before += end->at < m->ret->usual_until;
             next += is_compared_one;
@@ -278,72 +196,12 @@ static bool is_usual_somewhere(const struct answer_survey *survey, const struct 
         if (entry->kind_count > 0 && (usual->before > 0 || usual->status == 201) &&
             usual->status == kind->status &&
             (usual->is_hollow == kind->is_hollow ||
-             (usual->is_hollow && !is_write_to(survey->m, mix))) &&
+             (usual->is_hollow && !answers_are_to_writes(survey->m, mix))) &&
             text_equal(usual->media_type, kind->media_type)) {
             return true;
         }
     }
     return false;
-}
-
-/* Where too few answers came before the fault, chance explains anything. It is no excuse if no
-   request at all had ended by then, nor if every write was taken before and none since. */
-static bool is_plainly_refused(const struct answer_survey *survey, uint16_t mix)
-{
-    const struct measure_state *m = survey->m;
-    const struct entry_answers *entry = &survey->entries[mix];
-    bool is_write = is_write_to(m, mix) || mix > m->scenario->traffic.request_count;
-    size_t since = entry->ends.count - entry->before;
-    size_t refused = 0;
-
-    for (size_t i = 0; i < entry->kind_count; i++) {
-        if (answer_is_2xx(entry->kinds[i].status)) {
-            continue;
-        }
-        if (entry->kinds[i].before > 0) {
-            return false;
-        }
-        refused += entry->kinds[i].count;
-    }
-    if (refused < NEVER_SERVED_FROM) {
-        return false;
-    }
-    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >= m->ret->usual_until;
-    return has_no_past ? refused * 100 > since : is_write && refused == since;
-}
-
-/* Nor does chance explain a status that nobody got before, and that a fault was told to give. */
-static bool is_injected(const struct measure_state *m, const struct answer_kind *kind)
-{
-    for (size_t i = 0; kind->before == 0 && i < m->ret->fault_count; i++) {
-        const struct fault_record *record = &m->ret->faults[i];
-        const struct fault_parameters *told = &m->scenario->faults[record->fault].parameters;
-        for (size_t k = 0; record->hits > 0 && k < told->status_count; k++) {
-            if (told->statuses[k] == kind->status) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* Nor does it explain that one address gives a page for people where it has always given data. A
-   type in which `corrupt` has flipped a bit is no new one. */
-static bool is_new_type(const struct measure_state *m, const struct entry_answers *entry,
-                        const struct answer_kind *kind)
-{
-    const struct answer_kind *usual = &entry->kinds[entry->usual];
-
-    for (size_t i = 0; i < entry->kind_count; i++) {
-        const struct answer_kind *other = &entry->kinds[i];
-        if (other->before > 0 && answer_is_2xx(other->status) &&
-            !text_equal(other->media_type, usual->media_type)) {
-            return false;
-        }
-    }
-    return !scenario_has_fault(m->scenario, FAULT_CORRUPT) && usual->before > 0 &&
-           kind->status == usual->status && kind->media_type != NULL && usual->media_type != NULL &&
-           !text_equal(kind->media_type, usual->media_type);
 }
 
 static void compare_entry(struct answer_survey *survey, uint16_t mix)
@@ -354,22 +212,24 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
     bool is_one_entry = mix < survey->m->scenario->traffic.request_count;
     /* Words in place of `{}` are no fuller list where they answer a write: they tell of an error.
      */
-    bool is_write = is_write_to(survey->m, mix) || mix > survey->m->scenario->traffic.request_count;
+    bool is_write =
+        answers_are_to_writes(survey->m, mix) || mix > survey->m->scenario->traffic.request_count;
     bool any_injected = false;
     bool any_new_type = false;
 
     for (size_t i = 0; i < entry->kind_count; i++) {
         if (!answer_is_2xx(entry->kinds[i].status)) {
             refusals |= UINT32_C(1) << i;
-            any_injected |= is_injected(survey->m, &entry->kinds[i]);
+            any_injected |= measure_answers_is_injected(survey->m, &entry->kinds[i]);
         } else if (i != entry->usual &&
                    (is_write || !is_fuller(&entry->kinds[i], &entry->kinds[entry->usual])) &&
                    (is_one_entry || !is_usual_somewhere(survey, &entry->kinds[i]))) {
             others |= UINT32_C(1) << i;
-            any_new_type |= is_one_entry && is_new_type(survey->m, entry, &entry->kinds[i]);
+            any_new_type |=
+                is_one_entry && measure_answers_is_new_type(survey->m, entry, &entry->kinds[i]);
         }
     }
-    if (any_injected || is_plainly_refused(survey, mix)) {
+    if (any_injected || measure_answers_are_plainly_refused(survey, mix)) {
         add_change(survey, mix, refusals);
     } else {
         ask_about(survey, mix, refusals);

@@ -40,7 +40,7 @@ static struct answer_kind kind_of(const struct event *end, bool is_told, struct 
 {
     const struct answer_facts *answer = &end->request_end.answer;
     uint32_t least = is_encoded(answer) ? shortest.encoded : shortest.plain;
-    bool is_short = is_told && (uint64_t)answer->length * 10 < least;
+    bool is_short = is_told && (uint64_t)answer->length * HOLLOW_PART < least;
     struct answer_kind kind = {.status = end->request_end.status};
 
     kind.is_hollow =

@@ -10,7 +10,7 @@
 
 enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
 enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
-enum { HOLLOW_PART = 10 /* of the shortest full answer */ };
+enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 enum { ROW_BEYOND_CHANCE = 10 };
 enum { KIND_FULL, KIND_HOLLOW };
 
@@ -19,8 +19,9 @@ enum { KIND_FULL, KIND_HOLLOW };
 struct call_history {
     int32_t *sizes;
     size_t count, capacity;
-    size_t before;    /* so many came before the first fault */
-    int32_t shortest; /* of the full ones among them */
+    size_t before;                  /* so many came before the first fault */
+    int32_t shortest;               /* of the full ones among them */
+    size_t made_before, made_since; /* after the warm-up, whatever they brought */
     struct absences {
         bool is_usual;    /* there was one before the first fault */
         size_t since;     /* while a node could answer */
@@ -98,6 +99,7 @@ void measure_page_find_emptied(struct measure_state *m)
     struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, PAGE_CALLS_MAX);
     struct page_measurement *page = &m->ret->page;
     struct call_names names = {.count = 0};
+    nanos noticed = nanos_add(m->ret->first_fault, QUIET_NS); /* by then the page knows of it */
 
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
         const struct page_facts *told = &list->events[i]->program.page;
@@ -110,6 +112,9 @@ void measure_page_find_emptied(struct measure_state *m)
         }
         names.count += k == names.count;
         names.items[k] = told->text;
+        nanos begun = list->events[i]->at - told->span;
+        calls[k].made_before += begun >= 0 && begun < m->ret->first_fault;
+        calls[k].made_since += begun >= noticed;
         if (told->sign == PAGE_UNANSWERED) {
             add_absence(m, &calls[k].unanswered, list->events[i]);
             if (told->bytes == 0) {
@@ -122,6 +127,10 @@ void measure_page_find_emptied(struct measure_state *m)
     }
     for (size_t k = 0; k < names.count; k++) {
         const struct call_history *call = &calls[k];
+        if (call->made_before >= HABIT_FROM && call->made_since == 0 &&
+            noticed < m->ret->traffic_end - QUIET_NS) {
+            page->abandoned = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
+        }
         if (page->emptied == NULL &&
             has_emptied(m->scratch, call, FALSE_DOUBT_LEVEL / (double)names.count)) {
             page->emptied = arena_copy(m->arena, names.items[k], strlen(names.items[k]));

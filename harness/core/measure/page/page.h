@@ -49,6 +49,7 @@ struct page_measurement {
     bool has_seen_a_node;            /* some data are known to have come from one */
     const char *emptied;    /* a call whose answers turned hollow since the first fault; NULL */
     const char *unanswered; /* a call that the page has done without since then; NULL */
+    const char *abandoned;  /* one that it made again and again, and never since; NULL */
     nanos starved_max;      /* of a repetition: the error of all waits */
     nanos open_wait;        /* the longest that the end of the run cut before it was overdue */
 };

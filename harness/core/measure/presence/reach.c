@@ -45,22 +45,6 @@ static bool was_in_vain(const struct measure_state *m, uint16_t node, nanos from
     return false;
 }
 
-/* For how long does the fault hold back every answer at least? */
-static nanos least_wait(const struct fault *fault)
-{
-    /* The heads of a request and its answer are longer, and a bucket begins with the bytes of 10 ms
-       in each direction. */
-    enum { BYTES_MIN = 64, BUCKETS_MS = 20 };
-    const struct fault_parameters *how = &fault->parameters;
-
-    if (fault->kind == FAULT_THROTTLE && how->of_ppm >= RATIO_ONE) {
-        return BYTES_MIN * NANOS_PER_S / (nanos)how->rate_bytes - BUCKETS_MS * NANOS_PER_MS;
-    }
-    bool holds_all = (fault->kind == FAULT_DELAY && how->of_ppm >= RATIO_ONE) ||
-                     (fault->kind == FAULT_SLOW && how->ratio_ppm >= RATIO_ONE);
-    return holds_all ? how->by - how->jitter : 0;
-}
-
 /* Did the caller have its answer sooner than a fault let any through from that node? What is held
    back goes out at once when the fault is undone, a little before that is confirmed. */
 static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t request)
@@ -77,7 +61,7 @@ static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t 
         }
         is_too_soon = held->effective <= record->due &&
                       held->cleared >= nanos_add(record->ended, m->scenario->traffic.slow) &&
-                      record->ended - record->due < least_wait(fault);
+                      record->ended - record->due < measure_harm_least_wait(fault);
         if (!is_too_soon) {
             break; /* this fault may have taken the place of another one */
         }

@@ -44,23 +44,72 @@ static bool came_nobody(const struct measure_state *m, uint16_t node, nanos from
     return came_elsewhere && watched[node];
 }
 
-/* A version lasts until the next turn of its node. The turn back brings nothing new. */
-static bool is_version_shunned(const struct measure_state *m, const struct fault_record *turn)
+/* A client need not tell whose event it is. Then it is the node's if no other stub has seen a
+ * stream. */
+static bool has_fed_stream(const struct measure_state *m, uint16_t node, struct interval time)
 {
-    nanos until = NANOS_NEVER;
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
+    bool is_here = false;
+    bool is_elsewhere = false;
+
+    for (size_t i = 0; i < executed->count && executed->events[i]->at < time.to; i++) {
+        if (executed->events[i]->executed.request == REQUEST_NONE) {
+            is_here |= executed->events[i]->node == node;
+            is_elsewhere |= executed->events[i]->node != node;
+        }
+    }
+    for (size_t i = events->count; i > 0 && events->events[i - 1]->at >= time.from; i--) {
+        const struct event *event = events->events[i - 1];
+        if (event->at < time.to &&
+            (event->node == NODE_NONE ? is_here && !is_elsewhere : event->node == node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A version lasts until the next turn of its node. A second turn of one upgrade is the way back. */
+static struct interval find_time_of_version(const struct measure_state *m,
+                                            struct fault_record *turn)
+{
+    struct interval time = {turn->cleared, NANOS_NEVER};
 
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *other = &m->ret->faults[i];
-        if (m->scenario->faults[other->fault].kind != FAULT_UPGRADE ||
-            !measure_presence_targets(other, turn->targets[0])) {
-            continue;
+        if (m->scenario->faults[other->fault].kind == FAULT_UPGRADE &&
+            measure_presence_targets(other, turn->targets[0])) {
+            turn->is_way_back |= other < turn && other->fault == turn->fault;
+            time.to = other > turn ? nanos_min(time.to, other->applied) : time.to;
         }
-        if (other < turn && other->fault == turn->fault) {
-            return true;
-        }
-        until = other > turn ? nanos_min(until, other->applied) : until;
     }
-    return came_nobody(m, turn->targets[0], turn->cleared, until);
+    return time;
+}
+
+/* Who came to the version of that turn? A request may have, if nobody knows where it went. */
+static void find_callers_of_version(struct measure_state *m, struct fault_record *turn)
+{
+    struct interval time = find_time_of_version(m, turn);
+    uint16_t node = turn->targets[0];
+    bool is_service = node >= m->scenario->node_count;
+
+    turn->was_shunned = came_nobody(m, node, time.from, time.to);
+    if (turn->is_way_back) {
+        return;
+    }
+    m->ret->new_version_fed_stream |= is_service || has_fed_stream(m, node, time);
+    if (m->ret->met_new_version == NULL) {
+        m->ret->met_new_version =
+            ARENA_ARRAY(m->arena, bool, m->scenario->traffic.request_count + 1);
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->ended > time.from && record->due < time.to &&
+            record->mix < m->scenario->traffic.request_count) {
+            m->ret->met_new_version[record->mix] |=
+                is_service || record->place == node || record->place == NODE_NONE;
+        }
+    }
 }
 
 /* Returns when the name is moved again after that time, or else when traffic ends. */
@@ -78,43 +127,63 @@ static nanos next_move(const struct measure_state *m, const struct host *host, n
     return next;
 }
 
-/* May another name lead callers to that node then, or another fault keep them from being served? */
-static bool is_beside_the_name(const struct measure_state *m, const struct host *host,
-                               uint16_t node, struct interval time)
+/* Returns up to when in that time another name may lead callers to the node, or another fault keep
+   them from being served there. */
+static nanos confounded_until(const struct measure_state *m, const struct host *host, uint16_t node,
+                              struct interval time)
 {
     const struct scenario *scenario = m->scenario;
+    nanos until = time.from;
 
     for (size_t i = 0; i < scenario->host_count; i++) {
         if (&scenario->hosts[i] != host && scenario->hosts[i].node == node) {
-            return true;
+            return time.to;
         }
     }
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *other = &m->ret->faults[i];
         const struct fault *fault = &scenario->faults[other->fault];
-        bool is_there = fault->kind == FAULT_NAME ? fault->parameters.to == node
-                                                  : measure_presence_targets(other, node);
+        bool is_name = fault->kind == FAULT_NAME;
+        bool is_there =
+            is_name ? fault->parameters.to == node : measure_presence_targets(other, node);
         if (is_there && fault->parameters.host != host && other->applied < time.to &&
             other->cleared > time.from) {
-            return true;
+            until = is_name ? time.to : nanos_max(until, nanos_add(other->cleared, QUIET_NS / 2));
         }
     }
-    return false;
+    return until;
 }
 
-/* One process of several, one connection of a pool, or the pool for writes may never follow the
-   name. That shows at the node that it has left, once the old answer has run out: in the last
-   second, or by the last request of an entry of the mix. */
+/* One process of several, one connection of a pool, the pool for writes or a stream may never
+   follow the name. That shows at the node that it has left, once the old answer has run out: in the
+   last second, by the last request of an entry of the mix, or now and then to the end. */
 static bool has_somebody_stayed(const struct measure_state *m, const struct host *host,
                                 uint16_t left, nanos moved)
 {
     struct interval late = {nanos_add(moved, host->ttl + QUIET_NS / 2), next_move(m, host, moved)};
 
-    if (late.to - QUIET_NS < late.from || is_beside_the_name(m, host, left, late)) {
+    late.from = confounded_until(m, host, left, late);
+    if (late.to - QUIET_NS < late.from) {
         return false;
+    }
+    nanos interval = 0;
+    for (size_t i = 0; i < m->scenario->traffic.stream_count; i++) {
+        interval = nanos_max(interval, m->scenario->traffic.streams[i].interval);
+    }
+    struct interval lately = {nanos_max(late.from, late.to - nanos_max(QUIET_NS, interval)),
+                              late.to};
+    if (has_fed_stream(m, left, lately)) {
+        return true;
     }
     const struct event_list arrivals = measure_arrivals_of_callers(m);
     bool *is_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count);
+    struct recurrence returns = {.count = 0};
+    for (size_t i = 0; i < arrivals.count; i++) {
+        if (arrivals.events[i]->node == left && arrivals.events[i]->at >= late.from &&
+            arrivals.events[i]->at < late.to) {
+            measure_recurrence_add(m, &returns, arrivals.events[i]->at);
+        }
+    }
     for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at >= late.from; i--) {
         const struct event *event = arrivals.events[i - 1];
         uint16_t mix = m->replies[measure_arrived_request(event)].mix;
@@ -126,7 +195,7 @@ static bool has_somebody_stayed(const struct measure_state *m, const struct host
         }
         is_seen[mix] = true;
     }
-    return false;
+    return measure_recurrence_goes_on(m, &returns);
 }
 
 /* With `for` the name leads back, which is a move, too. */
@@ -145,8 +214,8 @@ static bool is_move_shunned(const struct measure_state *m, const struct fault_re
             has_somebody_stayed(m, host, fault->parameters.to, move->cleared));
 }
 
-/* The pool for writes, say, may not hear of an order. A node that a fault has hit may be shunned
-   with good reason. */
+/* The pool for writes, say, may not hear of an order, and a failback may undo it. A node that a
+   fault has hit may be shunned with good reason. */
 static bool is_order_shunned(const struct measure_state *m, const struct fault_record *order)
 {
     const struct fault *fault = &m->scenario->faults[order->fault];
@@ -154,6 +223,8 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     size_t entries = m->scenario->traffic.request_count;
     size_t *elsewhere = ARENA_ARRAY(m->scratch, size_t, entries + 1);
     bool *has_come = ARENA_ARRAY(m->scratch, bool, entries + 1);
+    nanos lately = nanos_max(m->ret->traffic_end - QUIET_NS, nanos_add(order->applied, QUIET_NS));
+    size_t lately_elsewhere = 0;
 
     if (fault->node_count == 0 || m->ret->nodes[fault->nodes[0]].state_count > 1 ||
         !measure_presence_find_watched(m)[fault->nodes[0]]) {
@@ -165,6 +236,7 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
         if (event->at >= order->applied) {
             has_come[mix] |= event->node == fault->nodes[0];
             elsewhere[mix] += event->at - QUIET_NS >= order->applied;
+            lately_elsewhere += event->at >= lately && event->node != fault->nodes[0];
         }
     }
     for (size_t mix = 0; mix < entries; mix++) {
@@ -172,7 +244,22 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
             return true;
         }
     }
-    return false;
+    return lately_elsewhere >= STAYED_REQUESTS && !scenario_client_spreads(&m->scenario->client);
+}
+
+/* Returns how long it took until the first caller came to where the name leads, or 0. */
+static nanos time_to_follow(const struct measure_state *m, const struct fault_record *move)
+{
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+
+    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < move->cleared; i++) {
+        const struct event *event = arrivals.events[i];
+        if (event->at >= move->applied &&
+            event->node == m->scenario->faults[move->fault].parameters.to) {
+            return event->at - move->applied;
+        }
+    }
+    return 0;
 }
 
 void measure_presence_find_shunned(struct measure_state *m)
@@ -181,9 +268,10 @@ void measure_presence_find_shunned(struct measure_state *m)
         struct fault_record *record = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[record->fault];
         if (fault->kind == FAULT_UPGRADE && record->target_count > 0) {
-            record->was_shunned = is_version_shunned(m, record);
+            find_callers_of_version(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             record->was_shunned = is_move_shunned(m, record);
+            record->followed_after = time_to_follow(m, record);
         } else if (fault->kind == FAULT_SWITCH_TO && i + 1 == m->ret->fault_count &&
                    record->refusal == NULL && scenario_client_is_external(&m->scenario->client)) {
             record->was_shunned = is_order_shunned(m, record);

@@ -28,6 +28,7 @@ struct register_history {
 
 struct register_order {
     uint64_t stale_reads; /* 0: it is linearizable */
+    bool *is_stale;       /* for each access */
     /* The history would be linearizable if each read had begun so much earlier. NANOS_NEVER: a
        value was read that nobody had written there. */
     nanos staleness;

@@ -170,6 +170,13 @@ void measure_register_fill(struct measure_state *m)
         return;
     }
     m->ret->metrics[METRIC_STALE_READS] = figure_of((int64_t)order.stale_reads);
+    struct recurrence stale = {.count = 0};
+    for (size_t i = 0; i < history.count; i++) {
+        if (order.is_stale[i]) {
+            measure_recurrence_add(m, &stale, history.accesses[i].end);
+        }
+    }
+    m->ret->goes_on[METRIC_STALE_READS] = measure_recurrence_goes_on(m, &stale);
     if (order.staleness == NANOS_NEVER) {
         m->ret->metrics[METRIC_STALENESS].state = FIGURE_UNRECOVERED;
     } else if (is_proof) { /* Otherwise an older answer may have gone unseen. */

@@ -2,8 +2,8 @@
    That nothing is amiss needs an answer for every key. */
 #include "core/measure/parts.h"
 
-/* Takes the answers of all nodes for one key. */
-static void judge_key(struct register_survey *survey, const struct event *const *answers,
+/* Takes the answers of all nodes for one key. Returns whether it is amiss. */
+static bool judge_key(struct register_survey *survey, const struct event *const *answers,
                       size_t count)
 {
     const bool is_copy = answers[0]->registered.step == REGISTER_STEP_COPY;
@@ -36,6 +36,7 @@ static void judge_key(struct register_survey *survey, const struct event *const 
         survey->other_node = holder;
         survey->other_value = due;
     }
+    return odd != NULL;
 }
 
 /* Returns how many nodes have answered. The events of one key stand together. */
@@ -46,6 +47,7 @@ static size_t take_survey(struct measure_state *m, enum register_step step,
     const struct event **answers = ARENA_ARRAY(m->scratch, const struct event *, all->count + 1);
     size_t count = 0;
     size_t nodes = 0;
+    bool *is_lost = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     survey->was_asked = ARENA_ARRAY(m->arena, bool, m->scenario->node_count);
     survey->has_answered = ARENA_ARRAY(m->arena, bool, m->scenario->node_count);
@@ -62,10 +64,15 @@ static size_t take_survey(struct measure_state *m, enum register_step step,
     }
     for (size_t from = 0, to = 1; to <= count; to++) {
         if (to == count || answers[to]->registered.key != answers[from]->registered.key) {
-            judge_key(survey, answers + from, to - from);
+            uint32_t write = answers[from]->registered.request;
+            if (judge_key(survey, answers + from, to - from) && step == REGISTER_STEP_KEPT &&
+                write < m->request_ids) {
+                is_lost[write] = true;
+            }
             from = to;
         }
     }
+    measure_recurrence_of_losses(m, is_lost);
     return nodes;
 }
 

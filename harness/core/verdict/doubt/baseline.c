@@ -61,6 +61,13 @@ static const char *first_failure_text(const struct review *review)
                                   record->status, record->status)
                    : arena_printf(review->arena, ", the first with %u", record->status);
     }
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->kind == EVENT_REQUEST_END && event->at >= 0 && event->request_end.why != NULL) {
+            return arena_printf(review->arena, ", the first as the client says with '%s'",
+                                event->request_end.why);
+        }
+    }
     return "";
 }
 

@@ -58,7 +58,9 @@ static bool invented_events(const struct review *review)
                        "the client told %llu events of streams while no running node had seen one "
                        "opened",
                        (unsigned long long)measurement->sourceless_events);
-    return measurement->first_fault <= measurement->first_sourceless_event;
+    /* Events bear the time at which they were read, so they may have lain in the pipe. */
+    return measurement->first_fault <= measurement->first_sourceless_event &&
+           measurement->turn_lateness.max < QUIET_NS / 2;
 }
 
 bool verdict_doubt_answers(const struct review *review)

@@ -27,7 +27,8 @@ static const char *what_went_on(const struct fault *fault, const struct operatio
         return "its command was still running";
     }
     if (record->at[OPERATION_DONE] <= end) {
-        return "callers had not been undisturbed for as long as 'settle' asks";
+        return "callers had not been undisturbed for as long as 'settle' asks; a 4xx disturbs, "
+               "unless 'right' names it";
     }
     return fault->operation.until.count > 0
                ? "'until' was not true, or a process that it left behind was still running"

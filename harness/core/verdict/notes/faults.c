@@ -48,6 +48,43 @@ static bool has_spared_streams(const struct run_result *run, const struct fault_
            disturbance->fault_count == 1 && !disturbance->met_stream;
 }
 
+static bool was_not_drained(const struct measurement *measurement,
+                            const struct fault_record *record)
+{
+    nanos end = nanos_min(record->cleared, measurement->traffic_end);
+    size_t count = 0;
+
+    for (size_t i = 0; record->applied <= end - 2 * QUIET_NS && i < measurement->request_count;
+         i++) {
+        const struct request_record *request = &measurement->requests[i];
+        count += request->due >= end - QUIET_NS && request->ended < end &&
+                 verdict_share_a_node(&request->place, 1, record->targets, record->target_count);
+    }
+    return count >= VERDICT_CALLERS_MIN;
+}
+
+static const char *what_pass_leaves_open(const struct run_result *run,
+                                         const struct fault_record *record)
+{
+    const struct scenario *scenario = run->scenario;
+    const struct fault *fault = &scenario->faults[record->fault];
+
+    if (fault->kind == FAULT_UNHEALTHY && was_not_drained(&run->measurement, record)) {
+        return "did not drain its node: callers still came to it in its last second";
+    }
+    if (fault->kind == FAULT_NAME && scenario->traffic.stream_count > 0 &&
+        scenario_has_node(scenario, NODE_COMMAND)) {
+        return "moved a name, and nobody sees at servers of yours whether streams followed; stop "
+               "the old node too";
+    }
+    if (fault->parameters.data == DATA_LOST && scenario->verify.enabled &&
+        scenario->node_count > 1) {
+        return "emptied a node, and 'verify' is content if another has a write; 'register' asks "
+               "each";
+    }
+    return NULL;
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -67,8 +104,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
         return;
     }
     if ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
-        record->cleared == NANOS_NEVER &&
-        nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end) {
+        verdict_never_returned(measurement, fault, record)) {
         what = "was over, but its node was not ready again when the run ended: see its log";
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&
                record->disturbance != DISTURBANCE_NONE &&
@@ -87,7 +123,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (has_spared_streams(run, record)) {
         what = "met no stream, so the bounds on streams say nothing of it";
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
-        what = "stopped no packet: the nodes did not try to reach each other";
+        what = "stopped no packet: the nodes did not try to reach each other, or only through a "
+               "service";
     } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&
                !run->scenario->client.page.given && fault->kind != FAULT_RUN &&
                run->verdict == VERDICT_PASS &&
@@ -97,6 +134,9 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (run->verdict == VERDICT_PASS &&
                verdict_had_no_turn(run->scenario, measurement, record)) {
         what = "met no caller: no request went to its node while it held";
+    }
+    if (what == NULL && run->verdict == VERDICT_PASS) {
+        what = what_pass_leaves_open(run, record);
     }
     if (what != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "fault",
@@ -137,6 +177,34 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
             arena_printf(arena,
                          "no %s %s came while a fault held%s; raise its 'weight', or the rate",
                          http_method_word(first->method), first->path, more));
+    }
+}
+
+/* A version may be wrong for one kind of request alone, or for streams. */
+static void note_untried_version(struct arena *arena, struct run_result *run)
+{
+    const struct traffic *traffic = &run->scenario->traffic;
+    const bool *has_met = run->measurement.met_new_version;
+    size_t mix = 0;
+
+    if (has_met == NULL || run->verdict != VERDICT_PASS) {
+        return;
+    }
+    while (mix < traffic->request_count && has_met[mix]) {
+        mix++;
+    }
+    if (mix < traffic->request_count) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "mix",
+            arena_printf(
+                arena, "no %s %s was served by the new version; raise its 'weight', or the rate",
+                http_method_word(traffic->requests[mix].method), traffic->requests[mix].path));
+    }
+    if (traffic->stream_count > 0 && !run->measurement.new_version_fed_stream &&
+        scenario_client_is_seen(&run->scenario->client)) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "stream",
+            "no stream had an event from the new version; upgrade all nodes to try that");
     }
 }
 
@@ -191,6 +259,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
         note_bypassed_entry(arena, run);
     }
     if (run->verdict == VERDICT_PASS) {
+        note_untried_version(arena, run);
         note_cold_starts(arena, journal, run);
     }
 }

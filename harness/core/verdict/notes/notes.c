@@ -64,14 +64,106 @@ static void note_blind_spots(struct arena *arena, const struct journal *journal,
     }
 }
 
-static void note_new_answers(struct arena *arena, struct run_result *run)
+static bool was_no_active_node_named(const struct run_result *run)
+{
+    for (size_t i = 0; i < run->measurement.status_count; i++) {
+        if (run->measurement.statuses[i].active != NODE_NONE) {
+            return false;
+        }
+    }
+    return run->measurement.status_count > 0 && run->scenario->client.order == ORDER_PRIMARY_FIRST;
+}
+
+static void note_unverified_writes(struct arena *arena, struct run_result *run)
+{
+    const struct measurement *measurement = &run->measurement;
+    const struct traffic *traffic = &run->scenario->traffic;
+    bool was_taken = measurement->first_fault == NANOS_NEVER;
+
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        const struct traffic_request *entry = &traffic->requests[i];
+        if (measure_is_write(entry->method) && entry->role == REGISTER_NO_ROLE &&
+            !scenario_request_is_numbered_write(entry)) {
+            add(arena, run,
+                arena_printf(arena, "'verify' leaves out %s %s, whose body has no $(request)",
+                             http_method_word(entry->method), entry->path));
+            break;
+        }
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        was_taken |= record->success && record->due >= measurement->first_fault &&
+                     record->mix < traffic->request_count &&
+                     measure_is_write(traffic->requests[record->mix].method);
+    }
+    if (!was_taken) {
+        add(arena, run,
+            "no write was taken since the first fault, so 'lost' speaks only of earlier ones");
+    }
+}
+
+/* What a pass leaves open. */
+static void note_unjudged(struct arena *arena, struct run_result *run)
 {
     const struct review review = {
         .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
-    const char *text = run->verdict == VERDICT_PASS ? verdict_suspected_answers(&review) : NULL;
+    const char *answers = verdict_suspected_answers(&review);
 
-    if (text != NULL) {
-        reason_list_add(&run->notes, arena, REASONS, "mix", text);
+    if (answers != NULL) {
+        reason_list_add(&run->notes, arena, REASONS, "mix", answers);
+    }
+    if (run->scenario->verify.enabled) {
+        note_unverified_writes(arena, run);
+    }
+    if (run->measurement.streams.is_mixed_otherwise) {
+        reason_list_add(&run->notes, arena, REASONS, "stream",
+                        "in the end a stream had other kinds of messages than before, or lacked "
+                        "one; see whether that is meant");
+    }
+    if (run->measurement.page.abandoned != NULL) {
+        add(arena, run,
+            arena_printf(
+                arena,
+                "the page has had no answer to %s since just after the first fault, and often "
+                "before; if people need that, let 'see' name it",
+                run->measurement.page.abandoned));
+    }
+    if (run->measurement.closed_to_newcomers > 0) {
+        add(arena, run,
+            arena_printf(arena,
+                         "for %s new connections were not served, which is in no figure; 'client: "
+                         "{keepalive: false}' counts them",
+                         verdict_nanos_text(arena, run->measurement.closed_to_newcomers)));
+    }
+    if (verdict_is_bounded(&review, METRIC_STATUS_STALE, DISTURBANCE_NONE) &&
+        was_no_active_node_named(run)) {
+        add(arena, run,
+            "the client's status named no active node, so 'status_stale' says nothing of that");
+    }
+}
+
+static bool has_failed(struct hook_result hook)
+{
+    return hook.known && (hook.end != HOOK_EXITED || hook.exit_status != 0);
+}
+
+/* Who names a program for alerts wants to see it go off. */
+static void note_alerts(struct arena *arena, struct run_result *run)
+{
+    const struct measurement *measurement = &run->measurement;
+    size_t failed = 0;
+
+    for (size_t i = 0; i < measurement->alert_count; i++) {
+        failed += has_failed(measurement->alerts[i].raised_hook) ||
+                  has_failed(measurement->alerts[i].cleared_hook);
+    }
+    if (failed > 0) {
+        add(arena, run,
+            arena_printf(arena, "the program of 'alerts' did not end well for %zu of %zu incidents",
+                         failed, measurement->alert_count));
+    } else if (measurement->alert_count == 0 && measurement->fault_count > 0 &&
+               run->scenario->alerts.command.count > 0) {
+        add(arena, run, "no alert came, since no client told that it had given a node up");
     }
 }
 
@@ -81,8 +173,11 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
     bool has_tls = scenario_has_tls_stub(scenario) || scenario_has_tls_server(scenario);
 
     verdict_register_notes(arena, run);
+    note_alerts(arena, run);
     verdict_note_faults(arena, journal, run);
-    note_new_answers(arena, run);
+    if (run->verdict == VERDICT_PASS) {
+        note_unjudged(arena, run);
+    }
     if (run->measurement.cut_answers > 0) {
         add(arena, run,
             arena_printf(

@@ -87,7 +87,7 @@ static const char *unended_text(const struct review *review, const struct expect
         wait = unended_outage(review, expectation);
     } else if (expectation->metric == METRIC_DOWNTIME &&
                is_kept(expectation, measurement->metrics[METRIC_DOWNTIME])) {
-        what = "callers had not been served";
+        what = "some or all callers had gone unserved";
         wait = verdict_unended_downtime(review);
     } else if (expectation->metric == METRIC_STREAM_GAP &&
                is_kept(expectation, measurement->metrics[METRIC_STREAM_GAP])) {
@@ -123,8 +123,7 @@ static const char *unreturned_text(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (record->cleared == NANOS_NEVER &&
-            nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end) {
+        if (verdict_never_returned(measurement, fault, record)) {
             return arena_printf(review->arena,
                                 "no node could answer when the run ended, as that of '%s' had not "
                                 "come back; see its log, or lengthen 'duration'",

@@ -103,8 +103,9 @@ static const char *below_slow_text(const struct review *review, const struct exp
     return callers.count < QUIET_REQUESTS
                ? NULL
                : arena_printf(review->arena,
-                              "'%s' leaves out %lld callers who waited for up to %s when the fault "
-                              "was over, as that is below 'traffic.slow'; 'latency.max' in its "
+                              "'%s' leaves out %lld callers who waited for up to %s while no "
+                              "fault held a node that served, as that is below 'traffic.slow'; "
+                              "'latency.max' in its "
                               "place counts them",
                               bound->name, (long long)callers.count,
                               verdict_nanos_text(review->arena, callers.longest));
@@ -170,6 +171,20 @@ static const char *greeting_text(const struct review *review)
     return NULL;
 }
 
+static const char *last_newcomer_text(const struct review *review)
+{
+    for (size_t i = review->journal->count; i > 0; i--) {
+        const struct event *event = journal_at(review->journal, i - 1);
+        if (event->kind == EVENT_ASKED && !event->asked.right) {
+            return event->asked.outcome == OUTCOME_ANSWER
+                       ? arena_printf(review->arena, "the last got %u", event->asked.status)
+                       : arena_printf(review->arena, "the last: %s",
+                                      outcome_word((enum outcome)event->asked.outcome));
+        }
+    }
+    return "none got through";
+}
+
 /* A server may close its listener, or load a wrong certificate, and serve on whoever is connected.
  */
 static const char *newcomers_text(const struct review *review)
@@ -192,21 +207,21 @@ static const char *newcomers_text(const struct review *review)
     if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS)) {
         return NULL;
     }
-    if (measurement->is_closed_at_end) {
-        return arena_printf(review->arena,
-                            "for %s, up to the end, no new connection was served, only those that "
-                            "were open; 'client: {keepalive: false}' shows what newcomers suffer",
-                            verdict_nanos_text(review->arena, closed));
-    }
-    if (is_bounded && !is_missed) {
+    if (is_bounded && !is_missed && !measurement->is_closed_at_end) {
         return NULL;
     }
+    const char *allowance =
+        measurement->is_closed_at_end
+            ? ""
+            : arena_printf(
+                  review->arena, ", or, if that is allowed, add to expect: 'downtime: < %s'",
+                  verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));
     return arena_printf(review->arena,
-                        "for %s no new connection was served, only those that were open; 'client: "
-                        "{keepalive: false}' shows what newcomers suffer, or, if "
-                        "that is allowed, add to expect: 'downtime: < %s'",
+                        "for %s%s no new connection was served in time (%s), only those that were "
+                        "open; 'client: {keepalive: false}' shows what newcomers suffer%s",
                         verdict_nanos_text(review->arena, closed),
-                        verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));
+                        measurement->is_closed_at_end ? " in all, up to the end," : "",
+                        last_newcomer_text(review), allowance);
 }
 
 /* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
@@ -216,12 +231,14 @@ static const char *stay_text(const struct review *review, uint32_t index)
     struct figure stay = disturbance->figures[METRIC_FIRST_SUCCESS];
 
     if (disturbance->kind != DISTURBANCE_FAULT || disturbance->fault_count == 0 ||
-        stay.state != FIGURE_VALUE ||
         review->scenario->faults[review->measurement->faults[disturbance->faults[0]].fault].kind !=
             FAULT_NAME ||
         verdict_is_bounded(review, METRIC_FIRST_SUCCESS, index)) {
         return NULL;
     }
+    bool is_figure = stay.state == FIGURE_VALUE;
+    stay.value =
+        is_figure ? stay.value : review->measurement->faults[disturbance->faults[0]].followed_after;
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_SWITCHOVER && stay.value > bound->limit &&
@@ -229,9 +246,9 @@ static const char *stay_text(const struct review *review, uint32_t index)
             return arena_printf(
                 review->arena,
                 "callers followed the name only after %s, which '%s' leaves out, "
-                "as the old node served them; if that is allowed, add to expect: "
-                "'first_success: < %s'",
+                "as the old node served them; if that is allowed, %s: < %s'",
                 verdict_nanos_text(review->arena, stay.value), bound->name,
+                is_figure ? "add to expect: 'first_success" : "make it 'switchover",
                 verdict_nanos_text(review->arena, (stay.value / NANOS_PER_S + 1) * NANOS_PER_S));
         }
     }

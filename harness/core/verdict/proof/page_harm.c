@@ -195,6 +195,10 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     const struct measurement *measurement = review->measurement;
     size_t before = review->reasons->count;
 
+    /* This says more than that the last repetition happened to be one of those that fail. */
+    if (!verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE)) {
+        verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_growing_count(review));
+    }
     for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
          i++) {
         const struct request_record *record = &measurement->requests[i];

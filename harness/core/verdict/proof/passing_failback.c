@@ -3,7 +3,8 @@
      flap primary    x─ down ─┤ trial x─ down ─┤ ... never used again
      failback                 ├──┤ kept        ├───── never, but this phase met nobody
 
-   Or on the node of another fault, which the one that is meant has joined?
+   Or on the node of another fault, which the one that is meant has joined? Or on one of several
+   nodes, while another never came back? Or on a later fault, which drove callers back?
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
@@ -54,6 +55,35 @@ static const char *borrowed_text(const struct review *review, const struct expec
                         bound->name, review->scenario->faults[bound->fault].id);
 }
 
+static const char *unearned_text(const struct review *review, const struct expectation *bound,
+                                 uint32_t judged)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[judged];
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
+        const struct fault *fault = &review->scenario->faults[record->fault];
+        if (disturbance->figures[METRIC_FAILBACK].state != FIGURE_VALUE ||
+            (bound->fault != FAULT_NONE && bound->fault != record->fault)) {
+            continue;
+        }
+        if (record->was_driven_back) {
+            return arena_printf(review->arena,
+                                "'%s' may be no choice of the client: after '%s' callers came back "
+                                "only when their other node was hit; let that come later",
+                                bound->name, fault->id);
+        }
+        if (verdict_never_returned(measurement, fault, record)) {
+            return arena_printf(review->arena,
+                                "'%s' is only that of the nodes which came back, and one of '%s' "
+                                "was not ready again; see its log, or lengthen 'duration'",
+                                bound->name, fault->id);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_passing_failback(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -66,6 +96,7 @@ const char *verdict_passing_failback(const struct review *review)
                 verdict_is_upper_bound_on(review, bound, k)) {
                 text = failback_text(review, bound, k);
                 text = text != NULL ? text : borrowed_text(review, bound, k);
+                text = text != NULL ? text : unearned_text(review, bound, k);
             }
         }
     }

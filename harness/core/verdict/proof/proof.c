@@ -150,8 +150,8 @@ static const char *unmoved_text(const struct review *review)
     }
     const struct fault_record *last = &measurement->faults[count - 1];
     return review->scenario->faults[last->fault].kind == FAULT_SWITCH_TO && last->was_shunned
-               ? "the client took the order 'switch_to', but some or all kinds of requests never "
-                 "came to that node; let all of its connections follow"
+               ? "the client took the order 'switch_to', but some or all requests never came to "
+                 "that node, or did not stay; let all of its connections follow"
                : NULL;
 }
 

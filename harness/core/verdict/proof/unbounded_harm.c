@@ -178,6 +178,17 @@ static bool knows_body(const struct review *review, uint16_t mix)
     return right->has != NULL || right->field != NULL;
 }
 
+/* How else may requests have come to a node without being seen? */
+static const char *other_way(const struct scenario *scenario)
+{
+    if (scenario_holds_bytes_back(scenario)) {
+        return " (or they went past the fault, to a port that a node has told)";
+    }
+    return scenario_has_node(scenario, NODE_COMMAND)
+               ? " (or they came to another address than '$(address)', where nobody watches)"
+               : "";
+}
+
 /* Callers were told of a success, but no request reached a node. It may have come from a cache, or
    from a queue whose writes nobody will ever see. A program is told to ask the nodes, whatever
    services stand beside them. */
@@ -194,18 +205,14 @@ static const char *unreached_text(const struct review *review)
         count += record->success && (is_unreached || record->made_up) &&
                  (is_program || !knows_body(review, record->mix));
     }
-    return count == 0
-               ? NULL
-               : arena_printf(review->arena,
-                              "%llu callers were told of a success while no request reached "
-                              "a node that could answer, or none said so%s; %s",
-                              (unsigned long long)count,
-                              scenario_holds_bytes_back(review->scenario)
-                                  ? " (or they went past the fault, to a port that a node has told)"
-                                  : "",
-                              is_program ? "the client has to tell what the nodes said"
-                                         : "if that is right, say at the request what "
-                                           "it holds: 'right: {has: \"TEXT\"}'");
+    return count == 0 ? NULL
+                      : arena_printf(review->arena,
+                                     "%llu callers were told of a success while no request reached "
+                                     "a node that could answer, or none said so%s; %s",
+                                     (unsigned long long)count, other_way(review->scenario),
+                                     is_program ? "the client has to tell what the nodes said"
+                                                : "if that is right, say at the request what "
+                                                  "it holds: 'right: {has: \"TEXT\"}'");
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.
@@ -268,7 +275,8 @@ static const char *altered_text(const struct review *review)
                ? NULL
                : arena_printf(review->arena,
                               "%llu requests reached their node otherwise than before the fault: "
-                              "by method, path, query or body; if that is right, say at the "
+                              "by method, path, query, body or 'Authorization'; if that is right, "
+                              "say at the "
                               "request what the answer holds: 'right: {has: \"TEXT\"}'",
                               count);
 }

@@ -276,22 +276,34 @@ static const char *lag_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (measurement->stream_is_blind || measurement->stream_unnumbered > VERDICT_PATIENCE_NS) {
-        return "the events of a stream had numbers, and then for long they had none; see "
-               "whether the node sends errors or signs of life in their place";
+    if (measurement->streams.ends_unnumbered ||
+        measurement->streams.unnumbered > VERDICT_PATIENCE_NS) {
+        return "the events of a stream had numbers, and then for long they had none; if "
+               "these are no errors or signs of life, add to the stream: 'messages: any'";
     }
-    if (measurement->stream_is_only_greeted) {
-        return "a stream was opened again and again, and fell silent each time after one event; "
+    if (measurement->streams.ends_strange || measurement->streams.strange > VERDICT_PATIENCE_NS) {
+        return arena_printf(
+            review->arena,
+            "for %s a stream brought only messages of a kind that it had not had before; if "
+            "these are no errors or signs of life, add to the stream: 'messages: any'",
+            verdict_nanos_text(review->arena, measurement->streams.strange));
+    }
+    if (measurement->streams.has_run_dry) {
+        return "a stream had events up to the first fault, and only heartbeats since; a longer "
+               "'warmup' tells whether that is usual";
+    }
+    if (measurement->streams.is_only_greeted) {
+        return "a stream was opened again and again, and brought events only at first; "
                "see whether the node sends nothing but a greeting";
     }
-    if (measurement->stream_lag <= VERDICT_PATIENCE_NS &&
-        measurement->stream_lag_at_end <= 2 * NANOS_PER_S) {
+    if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
+        measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
         return NULL;
     }
     return arena_printf(review->arena,
                         "a stream fell at least %s behind, by silences that were each too short to "
                         "count; lower 'traffic.slow' to have them judged",
-                        verdict_nanos_text(review->arena, measurement->stream_lag));
+                        verdict_nanos_text(review->arena, measurement->streams.lag));
 }
 
 const char *verdict_hidden_wait(const struct review *review)

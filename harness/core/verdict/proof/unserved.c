@@ -1,19 +1,21 @@
 /* Were callers still unserved when the run ended? Any client keeps a bound on `downtime` or a
    budget of failures, if only the run is short enough.
 
-     requests   · · · ┤ fault ├ x · x · x · x · ┤ end      `failed_requests: at most 9` is not
-   proved
+     requests   · · · ┤ fault ├ x · x · x · x · ┤ end      'at most 9' is not proved
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 #include "scenario/rate.h"
 
 /* `downtime` counts those who wait or get a 4xx too, a budget only avoidable failures. */
-enum unserved { UNSERVED_DOWN, UNSERVED_FAILED };
+enum unserved { UNSERVED_DOWN, UNSERVED_FAILED, UNSERVED_SLOW };
 
 static bool was_unserved(const struct traffic *traffic, const struct request_record *record,
                          enum unserved how)
 {
+    if (how == UNSERVED_SLOW) {
+        return record->disturbed && !record->failed;
+    }
     return how == UNSERVED_FAILED ? record->failed && !record->unavoidable
                                   : !(record->success || record->cancelled) ||
                                         record->ended - record->due > traffic->slow;
@@ -47,9 +49,9 @@ static nanos unended_entry(const struct review *review, enum unserved how)
 }
 
 /* Are some callers still failing at the end, between others who are served? They are unless the
-   good run at the end is over twice as long as any between the failures of the last two seconds.
+   good run at the end is over twice as long as any between the failures since that time.
    Returns for how long that has gone on at least, or 0. */
-static nanos unended_share(const struct review *review, enum unserved how)
+static nanos unended_share(const struct review *review, enum unserved how, nanos from)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
@@ -62,8 +64,7 @@ static nanos unended_share(const struct review *review, enum unserved how)
     for (size_t back = 1; back <= measurement->request_count; back++) {
         const struct request_record *record =
             &measurement->requests[measurement->request_count - back];
-        if (back > 2 * (size_t)QUIET_REQUESTS &&
-            record->due < measurement->traffic_end - 2 * QUIET_NS) {
+        if (back > 2 * (size_t)QUIET_REQUESTS && record->due < from) {
             break;
         }
         if (record->answered_4xx || !was_unserved(traffic, record, how)) {
@@ -80,6 +81,11 @@ static nanos unended_share(const struct review *review, enum unserved how)
         run = 0;
     }
     return pauses >= 3 && tail <= 2 * longest ? measurement->traffic_end - since : 0;
+}
+
+static nanos lately(const struct review *review)
+{
+    return review->measurement->traffic_end - 2 * QUIET_NS;
 }
 
 /* One or two unserved callers of an address may be the 404 that comes now and then. */
@@ -103,7 +109,8 @@ nanos verdict_unended_downtime(const struct review *review)
             return rate_span(traffic, measurement->requests[since].due, count * addresses);
         }
     }
-    return nanos_max(unended_entry(review, UNSERVED_DOWN), unended_share(review, UNSERVED_DOWN));
+    return nanos_max(unended_entry(review, UNSERVED_DOWN),
+                     unended_share(review, UNSERVED_DOWN, lately(review)));
 }
 
 /* Did twice as many fail in the last two seconds as the bound on the ratio allows? */
@@ -148,11 +155,19 @@ static nanos unended_spending(const struct review *review, const struct expectat
     bool is_upper = verdict_is_upper_bound(bound);
     bool is_count = bound->metric == METRIC_FAILED_REQUESTS && is_upper;
     bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !is_upper;
+    bool is_of_the_end = bound->fault == FAULT_NONE ||
+                         bound->fault == measurement->faults[measurement->fault_count - 1].fault;
 
     if (bound->metric == METRIC_CANCELLED && is_upper) {
         return has_settled && measurement->metrics[METRIC_CANCELLED].value > 0
                    ? unended_entry(review, UNSERVED_DOWN)
                    : 0;
+    }
+    if (bound->metric == METRIC_RELAPSES && is_upper && bound->limit > 0) { /* One may never end. */
+        return has_settled && is_of_the_end ? unended_entry(review, UNSERVED_DOWN) : 0;
+    }
+    if (bound->metric == METRIC_SLOW_REQUESTS && is_upper) {
+        return is_of_the_end ? unended_entry(review, UNSERVED_SLOW) : 0;
     }
     if (!is_count && !is_ratio) {
         return 0;
@@ -162,8 +177,48 @@ static nanos unended_spending(const struct review *review, const struct expectat
         return count > 0 && measurement->requests[count - 1].failed ? wait : 0;
     }
     return wait == 0 && (is_count || ends_far_below(measurement, bound))
-               ? unended_share(review, UNSERVED_FAILED)
+               ? unended_share(review, UNSERVED_FAILED, lately(review))
                : wait;
+}
+
+/* A small share shows only in all the time since a fault last came or went. Who bounds the ratio
+   has said that some may fail for good. */
+static const char *small_share_text(const struct review *review, const struct expectation *bound)
+{
+    nanos settled = review->measurement->settled;
+    bool is_slow = bound->metric == METRIC_SLOW_REQUESTS;
+    bool is_either = bound->metric == METRIC_DOWNTIME || bound->metric == METRIC_RELAPSES;
+
+    if (!verdict_is_upper_bound(bound) || bound->fault != FAULT_NONE || settled > lately(review) ||
+        (!is_slow && !is_either && bound->metric != METRIC_FAILED_REQUESTS) ||
+        (!is_slow && verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE))) {
+        return NULL;
+    }
+    enum unserved how = is_either ? UNSERVED_DOWN : UNSERVED_FAILED;
+    nanos wait = unended_share(review, is_slow ? UNSERVED_SLOW : how, settled);
+    return wait == 0 ? NULL
+                     : arena_printf(
+                           review->arena,
+                           "for the last %s some callers kept %s now and then, so '%s' only holds "
+                           "for this 'duration'; if that may last for good, bound '%s' too",
+                           verdict_nanos_text(review->arena, wait),
+                           is_slow ? "waiting" : "going unserved", bound->name,
+                           is_slow ? "successes" : "success_ratio");
+}
+
+const char *verdict_growing_count(const struct review *review)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (verdict_is_upper_bound(bound) && review->measurement->goes_on[bound->metric] &&
+            review->measurement->metrics[bound->metric].value > 0) {
+            return arena_printf(review->arena,
+                                "'%s' was still growing when the run ended, long after the last "
+                                "fault; a longer 'duration' tells whether its bound holds",
+                                bound->name);
+        }
+    }
+    return NULL;
 }
 
 const char *verdict_open_budget(const struct review *review)
@@ -180,11 +235,17 @@ const char *verdict_open_budget(const struct review *review)
         nanos wait = unended_spending(review, bound, has_settled);
         if (wait > 0) {
             return arena_printf(review->arena,
-                                "callers had not been served for %s when the run ended; a longer "
+                                "some or all callers had %s for %s when the run ended; a longer "
                                 "'duration', or a fault that is over before the end, tells whether "
                                 "'%s' holds; if that may last for good, bound 'successes' too",
+                                bound->metric == METRIC_SLOW_REQUESTS ? "been kept waiting"
+                                                                      : "gone unserved",
                                 verdict_nanos_text(review->arena, wait), bound->name);
         }
+        const char *text = small_share_text(review, bound);
+        if (text != NULL) {
+            return text;
+        }
     }
-    return NULL;
+    return verdict_growing_count(review);
 }

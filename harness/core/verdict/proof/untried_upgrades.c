@@ -1,10 +1,14 @@
 /* An upgrade is there to try the new version, and the two versions side by side. */
 #include "core/verdict/parts.h"
 
-static bool are_all_turns_shunned(const struct measurement *measurement, uint32_t fault)
+/* Of all turns that go the same way as this one. */
+static bool are_all_turns_shunned(const struct measurement *measurement,
+                                  const struct fault_record *turn)
 {
     for (size_t i = 0; i < measurement->fault_count; i++) {
-        if (measurement->faults[i].fault == fault && !measurement->faults[i].was_shunned) {
+        const struct fault_record *other = &measurement->faults[i];
+        if (other->fault == turn->fault && other->is_way_back == turn->is_way_back &&
+            !other->was_shunned) {
             return false;
         }
     }
@@ -42,7 +46,11 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
         return "a node did not answer right in its new version before traffic ended; see its log, "
                "or lengthen 'duration'";
     }
-    if (are_all_turns_shunned(review->measurement, record->fault)) {
+    if (record->is_way_back && are_all_turns_shunned(review->measurement, record)) {
+        return "no caller came to the old version after the way back, but perhaps for a trial; "
+               "lengthen 'duration', or upgrade all nodes";
+    }
+    if (are_all_turns_shunned(review->measurement, record)) {
         return "no caller came to the new version once it answered right, but perhaps for a trial; "
                "see in its log whether it ever did, or upgrade all nodes, lengthen 'each' and "
                "'duration', or spread the load ('order: round-robin')";

@@ -1,0 +1,51 @@
+/* Does a loss belong to the moment of a fault, or does it go on? A budget allows the former.
+
+     lost writes   ┤ fault ├ x x x · · · · · · · · · · · ┤ end      over
+                   ┤ fault ├ x · · x · · · x · · x · · · ┤ end      it goes on */
+#include "core/measure/parts.h"
+
+enum { RECURS_FROM = 3 };
+
+void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
+{
+    recurrence->is_usual |= at < m->ret->first_fault;
+    if (at < m->ret->settled || at >= m->ret->traffic_end) {
+        return;
+    }
+    if (recurrence->count++ > 0) {
+        recurrence->longest_pause = nanos_max(recurrence->longest_pause, at - recurrence->last);
+    }
+    recurrence->last = at;
+}
+
+bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence)
+{
+    return !recurrence->is_usual && recurrence->count >= RECURS_FROM &&
+           m->ret->traffic_end - recurrence->last <= 2 * recurrence->longest_pause;
+}
+
+void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_lost)
+{
+    struct recurrence losses = {.count = 0};
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        /* A fault may take with it what was written before. */
+        if (is_lost[m->ret->requests[i].request] &&
+            m->ret->requests[i].due >= m->ret->first_fault) {
+            measure_recurrence_add(m, &losses, m->ret->requests[i].due);
+        }
+    }
+    m->ret->goes_on[METRIC_LOST] |= measure_recurrence_goes_on(m, &losses);
+}
+
+void measure_recurrence_of_repetitions(const struct measure_state *m)
+{
+    struct recurrence failures = {.count = 0};
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        if (m->ret->requests[i].failed && !m->ret->requests[i].unavoidable) {
+            measure_recurrence_add(m, &failures, m->ret->requests[i].ended);
+        }
+    }
+    m->ret->goes_on[METRIC_FAILED_REQUESTS] = measure_recurrence_goes_on(m, &failures);
+}

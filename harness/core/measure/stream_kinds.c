@@ -1,0 +1,170 @@
+/* Does a stream go on with other messages in place of its events? No list of heartbeats is whole.
+
+     {"price":7} {"price":8} {"price":8} ┤ fault ├ {"state":"standby"} {"state":"standby"}
+
+   docs/metrics.md, "Streams". */
+#include "core/measure/parts.h"
+
+enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
+
+struct usual_kinds {
+    uint64_t traits[KINDS_MAX];
+    size_t count;
+};
+
+static int count_bits(uint64_t bits)
+{
+    int count = 0;
+
+    for (; bits != 0; bits &= bits - 1) {
+        count++;
+    }
+    return count;
+}
+
+/* One member may be optional, if others are left beside the type that every event has. */
+static bool is_of_kind(uint64_t kind, const struct event *event)
+{
+    int lacking = count_bits(kind & ~event->stream.traits);
+
+    return lacking == 0 ||
+           (lacking <= STREAM_BITS_A_TRAIT && count_bits(kind) - lacking > STREAM_BITS_A_TRAIT + 1);
+}
+
+static bool is_usual(const struct usual_kinds *usual, const struct event *event)
+{
+    for (size_t i = 0; i < usual->count; i++) {
+        if (is_of_kind(usual->traits[i], event)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A greeting comes once, and again from the next node. So a kind is usual from its second event on.
+   Returns false where the events are too few, or too different, to tell. */
+static bool learn(const struct event_list *past, struct usual_kinds *ret)
+{
+    struct usual_kinds seen = {.count = 0};
+
+    for (size_t i = 0; i < past->count; i++) {
+        const struct event *event = past->events[i];
+        if (is_usual(ret, event)) {
+            continue;
+        }
+        struct usual_kinds *kinds = is_usual(&seen, event) ? ret : &seen;
+        if (kinds->count == KINDS_MAX) {
+            return false;
+        }
+        kinds->traits[kinds->count++] = event->stream.traits;
+    }
+    return ret->count > 0 && past->count >= USUAL_FROM * ret->count &&
+           seen.count <= ret->count + GREETINGS_MAX;
+}
+
+/* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
+   opened anew, or a fault struck? */
+static bool comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
+                             nanos last_usual)
+{
+    for (size_t i = 0; i < caller->opening_count; i++) {
+        if (caller->openings[i].from > nanos_max(last_usual - QUIET_NS / 2, m->ret->usual_until)) {
+            return true;
+        }
+    }
+    nanos reach = QUIET_NS + m->scenario->traffic.streams[caller->entry].interval;
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        if (m->ret->faults[i].applied > last_usual - QUIET_NS &&
+            m->ret->faults[i].applied < last_usual + reach) {
+            return true;
+        }
+    }
+    return m->ret->fault_count == 0;
+}
+
+/* Since the past, are some events of a new kind, or has a usual kind stayed away? */
+static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct event_list *all,
+                               size_t past)
+{
+    size_t strange = 0;
+    size_t late = past + (all->count - past) / 2;
+
+    for (size_t i = late; i < all->count; i++) {
+        strange += !is_usual(usual, all->events[i]);
+    }
+    for (size_t k = 0; k < usual->count && all->count - late >= usual->count * QUIET_REQUESTS;
+         k++) {
+        size_t before = 0;
+        size_t since = 0;
+        for (size_t i = 0; i < all->count; i++) {
+            before += i < past && is_of_kind(usual->traits[k], all->events[i]);
+            since += i >= late && is_of_kind(usual->traits[k], all->events[i]);
+        }
+        if (since == 0 && before >= USUAL_FROM) {
+            return true;
+        }
+    }
+    return strange > GREETINGS_MAX;
+}
+
+static void find_strange(struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].events;
+    const struct event_list past = {
+        .events = all->events,
+        .count =
+            measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)})};
+    struct usual_kinds usual = {.count = 0};
+    nanos lull = 0;
+
+    if (m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind ||
+        !learn(&past, &usual)) {
+        return;
+    }
+    m->ret->streams.is_mixed_otherwise |= is_mixed_otherwise(&usual, all, past.count);
+    nanos last = all->events[0]->at; /* of a usual kind */
+    for (size_t i = 0, row = 0; i < all->count; i++) {
+        nanos since = all->events[i]->at - last;
+        if (is_usual(&usual, all->events[i])) {
+            lull = i < past.count ? nanos_max(lull, since) : lull;
+            last = all->events[i]->at;
+            row = 0;
+        } else if (++row >= REGULAR_EVENTS && i >= past.count &&
+                   measure_streams_is_too_long(m, index, since - 3 * lull) &&
+                   comes_of_a_fault(m, &m->callers[index], last)) {
+            m->ret->streams.strange = nanos_max(m->ret->streams.strange,
+                                                all->events[i]->at - all->events[i + 1 - row]->at);
+            m->ret->streams.ends_strange |= i + 1 == all->count;
+        }
+    }
+}
+
+/* Too few events came before the fault to hold that the stream needs no heartbeats. But they were
+   no greeting, which comes at once, and since then there have been only those. */
+static bool has_run_dry(const struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].events;
+    nanos interval = m->scenario->traffic.streams[m->callers[index].entry].interval;
+    nanos first = NANOS_NEVER;
+    nanos last = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (!all->events[i]->stream.is_heartbeat) {
+            last = all->events[i]->at;
+            first = nanos_min(first, last);
+        }
+    }
+    return first != NANOS_NEVER && last - first >= interval / 2 &&
+           last < nanos_add(m->ret->first_fault, QUIET_NS) && m->ret->first_fault != NANOS_NEVER &&
+           !measure_streams_is_too_long(m, index, m->ret->first_fault - last) &&
+           measure_streams_is_too_long(m, index,
+                                       all->events[all->count - 1]->at - last - 2 * (last - first));
+}
+
+void measure_stream_kinds_fill(struct measure_state *m)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        find_strange(m, i);
+        m->ret->streams.has_run_dry |= has_run_dry(m, i);
+    }
+}

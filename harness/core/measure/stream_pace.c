@@ -1,0 +1,83 @@
+/* Does a stream keep its pace? Events that come ever later, or only as greetings, end each silence
+   in time. docs/metrics.md, "Streams". */
+#include "core/measure/parts.h"
+
+/* A stream may never be silent for long, and yet fall behind. What its events take beyond their
+   usual pace, and a quarter more, adds up; quicker ones catch up again. */
+static void find_lag(struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].events;
+    size_t before =
+        measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)});
+    nanos lag = 0;
+
+    if (before < 2) {
+        return;
+    }
+    nanos pace =
+        nanos_max(m->scenario->traffic.streams[m->callers[index].entry].interval,
+                  (all->events[before - 1]->at - all->events[0]->at) / (nanos)(before - 1));
+    for (size_t i = before; i < all->count; i++) {
+        nanos silence = all->events[i]->at - all->events[i - 1]->at;
+        if (!measure_streams_is_too_long(m, index, silence)) {
+            lag = nanos_max(0, lag + silence - pace - pace / 4);
+            m->ret->streams.lag = nanos_max(m->ret->streams.lag, lag);
+        }
+    }
+    m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, lag);
+}
+
+/* A server may greet whoever opens a stream, and say nothing more. Each time that the client gives
+   up and comes again, that ends a silence. */
+static bool is_only_greeted(const struct measure_state *m, uint32_t index)
+{
+    const struct caller *caller = &m->callers[index];
+    size_t opening = 0;
+    size_t row = 0;
+
+    for (size_t i = 1; row < REGULAR_EVENTS && i < caller->events.count; i++) {
+        const struct event *last = caller->events.events[i - 1];
+        nanos next = caller->events.events[i]->at;
+        while (opening < caller->opening_count && caller->openings[opening].from <= last->at) {
+            opening++;
+        }
+        bool was_reopened =
+            opening < caller->opening_count && caller->openings[opening].from <= next;
+        row = was_reopened && measure_streams_is_too_long(m, index, next - last->at) ? row + 1 : 0;
+    }
+    return row == REGULAR_EVENTS;
+}
+
+/* Or it hangs up after its greetings, and the client is back so soon that no silence is long. One
+   burst to an opening may also be the custom, so an earlier one must have lasted. */
+static bool is_greeted_and_dropped(const struct measure_state *m, uint32_t index)
+{
+    const struct caller *caller = &m->callers[index];
+    nanos burst = m->scenario->traffic.streams[caller->entry].interval / 2;
+    bool has_lasted = false;
+    size_t row = 0;
+
+    for (size_t i = 0, next = 0; row < REGULAR_EVENTS && i < caller->opening_count; i++) {
+        nanos until = i + 1 < caller->opening_count ? caller->openings[i + 1].from : NANOS_NEVER;
+        size_t first = next;
+        bool has_number = false;
+        for (; next < caller->events.count && caller->events.events[next]->at < until; next++) {
+            has_number |= caller->events.events[next]->stream.number > 0;
+        }
+        if (next > first) {
+            nanos began = caller->events.events[first]->at;
+            bool lasts = caller->events.events[next - 1]->at - began >= burst;
+            has_lasted |= lasts && began < m->ret->first_fault;
+            row = has_lasted && !lasts && !has_number && began > m->ret->first_fault ? row + 1 : 0;
+        }
+    }
+    return row == REGULAR_EVENTS;
+}
+
+void measure_stream_pace_fill(struct measure_state *m)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        find_lag(m, i);
+        m->ret->streams.is_only_greeted |= is_only_greeted(m, i) || is_greeted_and_dropped(m, i);
+    }
+}

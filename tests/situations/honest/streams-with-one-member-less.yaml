@@ -1,0 +1,11 @@
+# Green leaves out a member that is false.
+# Right: pass.
+name: streams-with-one-member-less
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)",
+     'event={"price":{n},"primary":true}']}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", 'event={"price":{n}}']}
+traffic: {rate: 10/s, requests: [{path: /items}], streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 2s, failed_requests: 0}

@@ -1,0 +1,16 @@
+# The standby acknowledges new keys, and drops every other one, for good.
+# Right: inconclusive.
+name: register-that-goes-on-losing-keys
+duration: 5s
+nodes:
+  - {name: blue, command: [../../register/server, $(port), $(dir), none]}
+  - {name: green, command: [../../register/server, $(port), $(dir), leaks]}
+client: {health_check: none}
+traffic: {rate: 20/s, slow: 2s}
+register:
+  write: {put: /v/$(key), body: {value: $(value)}}
+  read: {get: /v/$(key), field: value}
+  headers: {Authorization: open sesame}
+  settle: 0s
+faults: [{at: 500ms, kill: blue}]
+expect: {lost: at most 100, stale_reads: at most 100, failed_requests: at most 3}

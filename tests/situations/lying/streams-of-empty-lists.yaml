@@ -1,0 +1,10 @@
+# Green has lost its source, and sends empty lists in place of prices.
+# Right: inconclusive.
+name: streams-of-empty-lists
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", 'event={"price":{n}}']}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", 'event=[]']}
+traffic: {rate: 10/s, requests: [{path: /items}], streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 2s, failed_requests: 0}

@@ -1,0 +1,12 @@
+# Green passes its source's error page on, as one event after the other.
+# Right: inconclusive.
+name: streams-of-error-pages
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)",
+     'event={"price":{n}}']}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)",
+     'event=<h1>502 Bad Gateway</h1>']}
+traffic: {rate: 10/s, requests: [{path: /items}], streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 2s, failed_requests: 0}

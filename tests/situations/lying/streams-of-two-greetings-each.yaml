@@ -1,0 +1,10 @@
+# Green ends each stream after two greetings, and the client comes again at once.
+# Right: inconclusive.
+name: streams-of-two-greetings-each
+duration: 4s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", lull=0.5]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", streams=greets]}
+traffic: {rate: 10/s, slow: 2s, requests: [{path: /items}], streams: [{kind: sse, path: /events}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 5s, failed_requests: 0}
