@@ -1,10 +1,12 @@
 // The client program of a scenario whose client is a page. bascule starts it as
 //   node driver.mjs BROWSER PLAYWRIGHT PRIVATE-FOLDER
 // It tells what it sees; figures and verdict are bascule's.
-//   person.mjs    repeats the task        tab.mjs      a tab, its storage and its pictures
-//   screen.mjs    finds things in a page  network.mjs  follows the page's requests
-//   flaws.mjs     says why it is unwell   starving.mjs notices when the browser does not get to run
-//   owed.mjs      knows what is missing   surround.mjs sees error pages and downloads
+//   person.mjs     repeats the task         tab.mjs       a tab, its storage and its pictures
+//   screen.mjs     finds things in a page   network.mjs   follows the page's requests
+//   flaws.mjs      says why it is unwell    call.mjs      says what a request is
+//   owed.mjs       knows what is missing    loads.mjs     sees error pages and downloads
+//   stand-ins.mjs  knows a proxy's answers  starving.mjs  notices when the browser does not get to run
+//   pictures.mjs   sees broken pictures
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';

@@ -1,15 +1,11 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
-import { createHash } from 'node:crypto';
+import { describeCall } from './call.mjs';
 import { Owed } from './owed.mjs';
+import { StandIns } from './stand-ins.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const LOOP = { count: 40, within: 3000 };
-const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
-const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script']);
-const PROBE = /\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/;
-const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
-const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const TELL_EVERY = 250; // of the data that go on coming over one call
@@ -17,36 +13,7 @@ const GIVEN_UP = 'given up by the page';
 const CLOSED = 'closed';
 const KEPT = 500; // of each list
 
-/**
- * @typedef {object} Call
- * @property {string} name such as "POST /api/auth/login"
- * @property {string} pattern the name without its ids
- * @property {string} question ... with its query and body, since one path may take all kinds, as with GraphQL
- * @property {boolean} isRelayed it does not go straight to a node
- * @property {string} place the node's name, else host and port
- * @property {string} [node]
- * @property {boolean} isWanted its path may be that of the task's data
- * @property {boolean} isData ... and it goes to a node
- * @property {boolean} isStray a script asks where neither a node nor a service is
- * @property {boolean} isStream
- * @property {boolean} isPart no data, but the page needs it: a picture, style or script, or what a service answers
- * @property {number} begunAt
- * @property {number} bytes of its answer so far
- * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`
- * @property {number} [missedSince] of a stream: since when the page had been without it, when it was opened
- * @property {number} [toldAt] when its data were last told of
- * @property {number} [status]
- * @property {number} [answeredAt] when the head of its answer came
- * @property {boolean} [mustEnd] its answer is data only once it is whole
- * @property {string} [failure]
- * @property {number} [failedAt]
- */
-
-/** @param {URL} url */
-const placeOf = (url) => url.host.replace(/^(127\.0\.0\.1|\[::1\])/, 'localhost');
-
-/** Two questions may differ only at the end of a long body. @param {string} text */
-const digestOf = (text) => createHash('sha256').update(text.replace(VALUE, '*')).digest('hex');
+/** @typedef {import('./call.mjs').Call} Call */
 
 /** @template T @param {T[]} list @param {T} item */
 function keep(list, item) {
@@ -54,16 +21,16 @@ function keep(list, item) {
 }
 
 /** As for the streams of other clients (docs/metrics.md, "Streams").
- * @param {string[]} words @param {string} text @param {string} [type] */
-function isHeartbeat(words, text, type) {
+ * @param {import('./tell.mjs').Options} options @param {string} text @param {string} [type] */
+function isHeartbeat({ heartbeats, typeMembers }, text, type) {
     let message;
     try {
         message = JSON.parse(text);
     } catch {
         message = undefined;
     }
-    return !(message?.event > 0) &&
-        (text === '' || [text, type, message?.type].some((word) => words.includes(String(word).toLowerCase())));
+    const words = [text, type, ...typeMembers.map((name) => message?.[name])];
+    return text === '' || words.some((word) => heartbeats.includes(String(word).toLowerCase()));
 }
 
 export class Network {
@@ -76,10 +43,11 @@ export class Network {
     #ofNodes = new Set();
     /** @type {Set<string>} The calls that were seen to end. A page need not read a body, and then none does. */
     #ending = new Set();
+    /** @type {Set<string>} The patterns of those that came whole, however late. */
+    #whole = new Set();
     /** @type {Set<string>} The streams that were seen to bring more than heartbeats. */
     #eventful = new Set();
-    /** @type {Map<string, { isNamed: boolean, type?: string, status?: number }>} The first good answer to each call. */
-    #usual = new Map();
+    #standIns;
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
 
@@ -88,10 +56,23 @@ export class Network {
         this.options = options;
         this.note = note;
         this.owed = new Owed(options.allowed, note);
+        this.#standIns = new StandIns(options.named);
+    }
+
+    /** A call that hangs has tried its node, also if another one was quicker. @param {number} age */
+    tellHanging(age) {
+        for (const call of this.open.values()) {
+            if (call.isData && !call.isRelayed && !call.status && !call.hasHung && now() > call.begunAt + age) {
+                call.hasHung = true;
+                const text = oneLine(`${call.name} at ${call.place}: no answer so far`);
+                this.note('failed', { node: call.node, text, relayed: false });
+            }
+        }
     }
 
     /** The page is left: what becomes of its requests now is nobody's fault. */
     forget() {
+        this.tellHanging(LEFT_WITHIN);
         this.open.clear();
         this.owed.forget();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
@@ -112,6 +93,10 @@ export class Network {
     /** A request for data that has no whole answer yet. */
     get awaited() {
         return [...this.open.values()].find((call) => call.isData && !call.failure && !(call.isStream && call.status));
+    }
+
+    get #serving() {
+        return [...this.open.values()].filter((call) => call.status && !call.failure);
     }
 
     /** @param {import('playwright-core').CDPSession} session */
@@ -144,33 +129,8 @@ export class Network {
         if (!/^(http|ws)/.test(request.url) || request.method === 'OPTIONS') {
             return;
         }
-        const { nodes, services, from } = this.options;
-        const url = new URL(request.url);
-        const node = nodes.find((one) => placeOf(new URL(one.url)) === placeOf(url))?.name;
-        const isService = services.some((port) => placeOf(url) === `localhost:${port}`);
-        const name = `${request.method} ${url.pathname}`;
-        const isWanted = from ? url.pathname.startsWith(from) : CALLS.has(type) && !PROBE.test(url.pathname);
-        // Pictures often have names of their own.
-        const pattern = (type === 'Image' ? name.replace(/[^/]*$/, '*') : name).replace(ID, '/*');
-        const asked = type === 'Image' ? url.pathname + url.search : url.search;
-        const isStream = type === 'EventSource' || type === 'WebSocket';
-        const call = {
-            name,
-            pattern,
-            // A stream that resumes has another query.
-            question: isStream ? pattern : `${pattern} ${digestOf(`${asked} ${request.postData ?? ''}`)}`,
-            isRelayed: node === undefined,
-            node,
-            place: node ?? url.host,
-            isWanted,
-            isData: isWanted && (node !== undefined || (isService && (from !== undefined || this.#ofNodes.has(name)))),
-            isStray: CALLS.has(type) && node === undefined && !isService,
-            begunAt: at,
-            bytes: 0,
-            isPart: from === undefined &&
-                (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
-            isStream,
-        };
+        const call = describeCall(request, type, at, this.options, this.#ofNodes);
+        const { name, node } = call;
         const redirected = this.open.get(id);
         if (redirected?.isData && redirected.pattern !== call.pattern) {
             this.#tellData(redirected, at, 0); // to a login page, say
@@ -182,7 +142,7 @@ export class Network {
         } else if (node !== undefined) {
             this.#ofNodes.add(name);
         }
-        if (isWanted || CALLS.has(type)) {
+        if (call.isWanted || call.isScripted) {
             const key = `${request.method} ${request.url} ${request.postData}`;
             keep(this.calls, call);
             keep(this.#sent, { at, key });
@@ -213,9 +173,9 @@ export class Network {
         if (fromDiskCache) {
             this.owed.settle(call);
         }
-        Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd: this.#ending.has(call.name) });
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
-        call.question = call.isFetchedStream ? call.pattern : call.question;
+        const mustEnd = !call.isStream && this.#ending.has(`${call.name} ${call.isFetchedStream}`);
+        Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
         if (status >= 400 && status < 500 && call.isData && !call.isStream) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
@@ -224,11 +184,13 @@ export class Network {
             this.#fail(call, event.timestamp, `status ${status}`);
         } else if (call.isPart && !call.isWanted && status === 200 && header('content-length') === '0') {
             this.#fail(call, event.timestamp, 'a 200 without a byte');
-        } else if (call.isData && this.#isStandIn(call, { isNamed: Boolean(named), type: mimeType })) {
+        } else if (call.isData &&
+            this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
             this.#fail(call, event.timestamp, `a ${status} ${call.node ? 'with a page for people' : "that is no node's"}`);
         }
-        if (!call.failure && call.isData && (call.isStream || call.isFetchedStream)) {
-            this.owed.learn(call);
+        if (!call.failure && (call.isData || (call.isPart && call.isWanted))) {
+            this.owed.learn(call); // it may have no body, or one that the page never reads
+            this.owed.tellApart(call, this.#serving);
         }
         if (!call.failure && (call.isStream || (call.isPart && call.isWanted && !call.mustEnd))) {
             this.owed.settle(call); // its next event may be far off, or the page may not read its body
@@ -236,32 +198,11 @@ export class Network {
         this.#receive(call, event.timestamp, false);
     }
 
-    /** A web server that cannot reach a node may answer by itself, with its index.html as a rule, and so may a
-     * node that lacks the route.
-     * @param {Call} call @param {{ isNamed: boolean, type?: string }} answer */
-    #isStandIn(call, answer) {
-        const usual = this.#usual.get(call.pattern) ?? (call.node ? undefined : this.#guessUsual(answer)) ??
-            { ...answer, status: call.status };
-        this.#usual.set(call.pattern, usual);
-        // Another status may well come with another type, but a page for people is no answer to a script.
-        const isOtherType = answer.type !== usual.type && (call.status === usual.status || answer.type === 'text/html');
-        return call.node ? isOtherType && answer.type === 'text/html'
-            : (this.options.named && usual.isNamed && !answer.isNamed) || isOtherType;
-    }
-
-    /** An id without digits makes each call a new one. It is judged by the others, if none of them is for people.
-     * @param {{ isNamed: boolean, type?: string }} answer */
-    #guessUsual({ isNamed, type }) {
-        const others = [...this.#usual.values()];
-        const isOdd = type === 'text/html' && !isNamed && others.every((other) => other.type !== type);
-        return isOdd && !this.isRehearsing ? others[0] : undefined;
-    }
-
     /** A heartbeat is no data, unless the stream has never had anything else.
      * @param {{ requestId: string, timestamp: number }} event @param {string} text @param {string} [type] */
     #hear({ requestId, timestamp }, text, type) {
         const call = this.open.get(requestId);
-        if (call && !isHeartbeat(this.options.heartbeats, text, type)) {
+        if (call && !isHeartbeat(this.options, text, type)) {
             this.#eventful.add(call.name);
             this.#receive(call, timestamp, true);
         } else if (call && !this.#eventful.has(call.name)) {
@@ -286,6 +227,7 @@ export class Network {
         const { node, pattern, begunAt, isRelayed } = call;
         this.owed.settle(call);
         if (bytes !== undefined) {
+            this.#whole.add(pattern);
             this.owed.learn(call);
         }
         this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
@@ -307,7 +249,7 @@ export class Network {
             call.mustEnd = false;
             this.#receive(call, timestamp, false);
         } else if (!failure && !call.isStream && took < WHOLE_WITHIN) {
-            this.#ending.add(call.name);
+            this.#ending.add(`${call.name} ${call.isFetchedStream}`);
         }
         if (failure || call.isStream) {
             this.#fail(call, timestamp, failure ?? CLOSED);
@@ -323,16 +265,16 @@ export class Network {
         }
         if (call.isStream || call.isFetchedStream) {
             // A task may be done with its stream, and another one may have taken its place.
-            const isReplaced = [...this.open.values()]
-                .some((other) => other.pattern === call.pattern && other.status && !other.failure);
             const wasTurnedAway = at < (call.answeredAt ?? at) + WHOLE_WITHIN;
-            if ((hasBroken || this.options.changes !== undefined) && !isReplaced && !call.failure) {
-                this.owed.miss(call, (wasTurnedAway ? call.missedSince : undefined) ?? at);
+            if ((hasBroken || this.options.changes !== undefined) && !call.failure) {
+                const since = (wasTurnedAway ? call.missedSince : undefined) ?? at;
+                this.owed.missStream(call, since, this.#serving, failure === GIVEN_UP);
             }
         } else if (call.isPart && !call.isData && !call.failure && !failure) {
+            this.#whole.add(call.pattern);
             this.owed.learn(call);
             this.owed.settle(call);
-        } else if (hasBroken && call.status && !call.failure && this.owed.knows(call)) {
+        } else if (hasBroken && call.status && !call.failure && this.#whole.has(call.pattern)) {
             // It has broken off, where it used to come whole: its head was no data after all.
             this.data = this.data.filter((data) => data.call !== call);
             this.owed.miss(call, call.begunAt);
@@ -343,9 +285,7 @@ export class Network {
     #fail(call, seconds, failure) {
         if (!call.failure) {
             Object.assign(call, { failure, failedAt: seconds * 1000 });
-            if (failure !== GIVEN_UP && failure !== CLOSED) {
-                this.owed.fail(call);
-            }
+            this.owed.lose(call, failure !== GIVEN_UP && failure !== CLOSED);
             const text = oneLine(`${call.name} at ${call.place}: ${failure}`);
             const node = call.isData ? call.node : undefined;
             this.note('failed', { at: call.failedAt, node, text, relayed: call.isRelayed });

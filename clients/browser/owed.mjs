@@ -3,15 +3,46 @@
 import { now, oneLine } from './tell.mjs';
 
 const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on
+const HANDED_OVER_WITHIN = 2000; // a page that closes a stream so soon after it opened another has changed over
 const POLLED_FROM = 3; // so many answers in quick succession
 
-/** @typedef {import('./network.mjs').Call} Call */
+/**
+ * @typedef {import('./call.mjs').Call} Call
+ *
+ * @typedef {object} Habit what is known of the calls of one pattern, in all loads
+ * @property {Map<string, number>} quickest answer to the pattern, and to each question with and without its ids
+ * @property {boolean} isStream
+ * @property {Set<string>} sideBySide the wordings of its streams, else the places, that served before any was lost
+ * @property {Set<string>} topics the keys of the query by whose words streams differed that were open together
+ * @property {boolean} hasLost
+ * @property {Map<string, Slot[]>} slots of each question
+ *
+ * @typedef {object} Slot a place of a question where digits stand
+ * @property {Set<string>} seen
+ * @property {string} latest
+ * @property {boolean} isId an earlier value came again, as that of a clock or a cursor does not
+ *
+ * @typedef {object} Debt
+ * @property {Call} first the call that was missed
+ * @property {Call} call the latest attempt
+ * @property {number} since
+ * @property {boolean} isExact only the same question makes it good
+ * @property {boolean} [hasFailed] it is not only late
+ */
+
+/** @param {Call} one @param {Call} other @param {string} key */
+const differIn = (one, other, key) =>
+    one.words.has(key) && other.words.has(key) && one.words.get(key) !== other.words.get(key);
+
+/** @param {Habit} habit @param {Call} call */
+const variantOf = (habit, call) => (habit.isStream ? call.wording : call.place);
 
 export class Owed {
-    /** @type {Map<string, number>} The patterns and questions that were answered in any load, and how soon at best. */
-    #answered = new Map();
-    /** @type {Map<string, { since: number, call: Call, hasFailed?: boolean }>} Those of them that are missing. */
-    #missing = new Map();
+    /** @type {Map<string, Habit>} */ #habits = new Map();
+    /** @type {Set<Debt>} */ #debts = new Set();
+    /** @type {WeakSet<Call>} */ #learned = new WeakSet();
+    /** @type {WeakSet<Call>} A stream makes one debt good at most ... */ #settlers = new WeakSet();
+    /** @type {WeakSet<Call>} ... and takes the place of one stream that had served. */ #heirs = new WeakSet();
     /** @type {Map<string, { at: number, count: number }>} The latest row of answers to each pattern. */
     #rows = new Map();
 
@@ -22,54 +53,159 @@ export class Owed {
     }
 
     forget() {
-        this.#missing.clear();
+        this.#debts.clear();
         this.#rows.clear();
     }
 
     /** From now on an answer to that call is owed. @param {Call} call */
-    learn({ pattern, question, begunAt }) {
-        for (const key of [pattern, question]) {
-            this.#answered.set(key, Math.min(this.#answered.get(key) ?? Infinity, now() - begunAt));
+    learn(call) {
+        if (this.#learned.has(call)) {
+            return;
+        }
+        this.#learned.add(call);
+        const { pattern, question, values, begunAt, isStream, isFetchedStream = false } = call;
+        const habit = this.#habits.get(pattern) ?? {
+            quickest: new Map(),
+            isStream: isStream || isFetchedStream,
+            sideBySide: new Set(),
+            topics: new Set(),
+            hasLost: false,
+            slots: new Map(),
+        };
+        this.#habits.set(pattern, habit);
+        const slots = habit.slots.get(question) ?? [];
+        habit.slots.set(question, slots);
+        values.forEach((value, index) => {
+            const { seen = new Set(), latest = value, isId = false } = slots[index] ?? {};
+            slots[index] = { isId: isId || (value !== latest && seen.has(value)), seen: seen.add(value), latest: value };
+        });
+        for (const key of [pattern, question, this.#keyOf(call)]) {
+            habit.quickest.set(key, Math.min(habit.quickest.get(key) ?? Infinity, now() - begunAt));
+        }
+        if (!habit.hasLost) {
+            habit.sideBySide.add(variantOf(habit, call));
         }
         const row = this.#rows.get(pattern);
         this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
     }
 
-    /** @param {Call} call */
-    knows({ pattern }) {
-        return this.#answered.has(pattern);
+    /** @param {Call} stream that has just been answered @param {Call[]} serving the calls that are open and answered */
+    tellApart(stream, serving) {
+        const habit = this.#habits.get(stream.pattern);
+        const beside = serving.filter(({ pattern }) => habit?.isStream && pattern === stream.pattern);
+        [...stream.words.keys()].filter((key) => beside.some((other) => differIn(other, stream, key)))
+            .forEach((key) => habit?.topics.add(key));
     }
 
-    /** @param {Call} call @param {number} since */
+    /** A stream may resume with another query, and the next picture may come from another node. But what the page
+     * had side by side with a call is no substitute for it. @param {Call} other @param {Call} call */
+    #mayReplace(other, call) {
+        const habit = this.#habits.get(call.pattern);
+        if (!habit || other.pattern !== call.pattern || [...habit.topics].some((key) => differIn(other, call, key))) {
+            return false;
+        }
+        const variants = [other, call].map((one) => variantOf(habit, one));
+        return variants[0] === variants[1] || !variants.every((variant) => habit.sideBySide.has(variant));
+    }
+
+    /** What the call has in common with its retries. @param {Call} call */
+    #keyOf({ pattern, question, wording, values }) {
+        const habit = this.#habits.get(pattern);
+        const ids = values.filter((_, index) => habit?.slots.get(question)?.[index]?.isId);
+        return habit?.isStream ? wording : [question, ...ids].join(' ');
+    }
+
+    /** @param {Call} call */
+    #isExact(call) {
+        const habit = this.#habits.get(call.pattern);
+        return habit !== undefined && !habit.isStream && habit.quickest.has(this.#keyOf(call));
+    }
+
+    /** @param {Call} call */
+    #askedAgain(call) {
+        const key = this.#keyOf(call);
+        return [...this.#debts].filter((debt) => this.#keyOf(debt.call) === key || this.#keyOf(debt.first) === key);
+    }
+
+    /** The likeliest first: what differs only in digits, and what was lost last. @param {Call} call */
+    #replaced(call) {
+        const isAlike = (/** @type {Debt} */ debt) => Number(debt.first.question === call.question);
+        return [...this.#debts].filter((debt) => !debt.isExact && this.#mayReplace(call, debt.first))
+            .reverse().sort((one, other) => isAlike(other) - isAlike(one));
+    }
+
+    /** The debt that this call is an attempt at. @param {Call} call @returns {Debt | undefined} */
+    #find(call) {
+        return this.#askedAgain(call)[0] ?? (this.#isExact(call) ? undefined : this.#replaced(call)[0]);
+    }
+
+    /** A new attempt may only be late, and the wait goes on. @param {Call} call @param {number} since */
     miss(call, since) {
-        const known = [call.question, call.pattern].find((key) => this.#answered.has(key));
-        if (known !== undefined) { // A new attempt may only be late, and the wait goes on.
-            this.#missing.set(known, { since: this.#missing.get(known)?.since ?? since, call });
+        const debt = this.#find(call);
+        if (debt) {
+            Object.assign(debt, { call, hasFailed: false });
+        } else if (this.#habits.has(call.pattern)) {
+            this.#debts.add({ first: call, call, since, isExact: this.#isExact(call) });
+        }
+    }
+
+    /** A stream that had served has ended. Whatever else is missing, so is this one, unless a later one has taken its
+     * place. @param {Call} call @param {number} since @param {Call[]} open @param {boolean} isGivenUp */
+    missStream(call, since, open, isGivenUp) {
+        const isHandedOver = (/** @type {Call} */ other) => isGivenUp && other.pattern === call.pattern &&
+            other.begunAt > Math.max(call.answeredAt ?? Infinity, since - HANDED_OVER_WITHIN);
+        const heir = open.find((other) => other.wording === call.wording || (other.begunAt > call.begunAt &&
+            !this.#heirs.has(other) && (this.#mayReplace(other, call) || isHandedOver(other))));
+        if (heir) {
+            this.#heirs.add(heir);
+            const topics = this.#habits.get(call.pattern)?.topics;
+            topics?.forEach((key) => differIn(heir, call, key) && topics.delete(key)); // It was none after all.
+        } else if (this.#askedAgain(call).length > 0 || !this.#learned.has(call)) {
+            this.miss(call, since);
+        } else {
+            this.#debts.add({ first: call, call, since, isExact: this.#isExact(call) });
         }
     }
 
     /** @param {Call} call */
-    settle({ pattern, question }) {
-        this.#missing.delete(pattern);
-        this.#missing.delete(question);
+    settle(call) {
+        const own = this.#askedAgain(call);
+        const isSpent = own.length > 0 || this.#settlers.has(call);
+        const habit = this.#habits.get(call.pattern);
+        const room = habit?.isStream ? Number(!isSpent) : Infinity;
+        // A page may try its first node again while its only such stream goes on from another.
+        const trials = this.#replaced(call).filter(({ first }) => habit?.sideBySide.size === 1 &&
+            first.isStream && first.question === call.question && !this.#learned.has(first));
+        this.#settlers.add(call);
+        for (const debt of [...own, ...this.#replaced(call).slice(0, room), ...trials]) {
+            this.#debts.delete(debt);
+            if (debt.first !== call && this.#learned.has(debt.first)) {
+                this.#heirs.add(call);
+            }
+        }
     }
 
-    /** It is not only late. @param {Call} call */
-    fail({ pattern, question }) {
-        const missing = this.#missing.get(question) ?? this.#missing.get(pattern);
-        if (missing) {
-            missing.hasFailed = true;
+    /** The call has ended before its time, in whatever way. @param {Call} call @param {boolean} isFailure */
+    lose(call, isFailure) {
+        const [habit, debt] = [this.#habits.get(call.pattern), this.#find(call)];
+        if (habit) {
+            habit.hasLost = true;
+        }
+        if (debt && isFailure) {
+            debt.hasFailed = true;
         }
     }
 
     /** Since when the page has been without it, if it is. @param {Call} call */
-    since({ pattern, question }) {
-        return (this.#missing.get(question) ?? this.#missing.get(pattern))?.since;
+    since(call) {
+        return this.#find(call)?.since;
     }
 
     /** @param {Call} call @param {number} at */
     giveUp(call, at) {
-        if (at < (this.since(call) ?? -Infinity) + LEFT_WITHIN && at < call.begunAt + LEFT_WITHIN) {
+        const debt = this.#find(call);
+        // The page may have asked again already.
+        if (debt?.call === call && at < debt.since + LEFT_WITHIN && at < call.begunAt + LEFT_WITHIN) {
             this.settle(call);
         }
     }
@@ -77,18 +213,20 @@ export class Owed {
     /** Tells of what the page has done without for too long; a stream, or what it polls, is missed until it is
      * back. Returns whether something that was missing before that time may still come. @param {number} before */
     tell(before) {
-        for (const [key, { since, call, hasFailed }] of this.#missing) {
-            const usual = hasFailed ? 0 : this.#answered.get(key) ?? 0; // a long poll takes its time
+        for (const debt of this.#debts) {
+            const { since, call: { pattern, question }, isExact, hasFailed } = debt;
+            const habit = this.#habits.get(pattern);
+            // A long poll takes its time.
+            const usual = hasFailed ? 0 : habit?.quickest.get(isExact ? question : pattern) ?? 0;
             if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
-                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(call.pattern), bytes });
-                if (call.isStream || call.isFetchedStream || (this.#rows.get(call.pattern)?.count ?? 0) >= POLLED_FROM) {
-                    this.#missing.set(key, { since: now(), call, hasFailed });
-                } else {
-                    this.#missing.delete(key);
+                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern), bytes });
+                debt.since = now();
+                if (!habit?.isStream && (this.#rows.get(pattern)?.count ?? 0) < POLLED_FROM) {
+                    this.#debts.delete(debt);
                 }
             }
         }
-        return [...this.#missing.values()].some(({ since }) => since < before);
+        return [...this.#debts].some(({ since }) => since < before);
     }
 }

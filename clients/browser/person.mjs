@@ -17,7 +17,7 @@ const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is a
 
 /** @typedef {import('./flaws.mjs').Sight} Sight */
 
-let worstPictured = 500; // of all tabs
+const pictured = { badness: 500, isFlaw: false }; // the worst moment of all tabs
 
 /** A task may end with what no change of the page tells, such as a download.
  * @param {Sight} sight @param {{ at: number }[]} data */
@@ -117,7 +117,7 @@ export class Person {
 
     /** Returns when the person had what they came for, and from whom, if they have. @param {boolean} isOverdue */
     async #look(isOverdue) {
-        const { page, network, surround } = this.tab;
+        const { page, network, loads } = this.tab;
         const { not, see, changes } = this.options;
         const [sight, before] = [this.#sight, this.#lookedAt];
         const hadError = sight.error !== undefined;
@@ -134,15 +134,15 @@ export class Person {
             sight.content = content;
         }
         sight.error = not === undefined ? undefined : (await read(findText(page, not))).content;
-        sight.error ??= this.#findErrorDialog() ?? surround.error;
+        sight.error ??= this.#findErrorDialog() ?? loads.error;
         sight.whole = isOverdue ? await overview(page) : undefined;
         const data = network.data.filter(({ at }) => at > sight.since);
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
-            surround.downloads.size > 0 || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
+            loads.downloads.size > 0 || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
             return undefined;
         }
         const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
-        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), surround.downloadedAt);
+        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloadedAt);
         return { at, node: data.at(-1)?.node };
     }
 
@@ -185,9 +185,16 @@ export class Person {
             this.#tell('flaw', now(), flaw);
         }
         this.#told = { look, reason: flaw?.reason };
-        const badness = waited - (sight.isWatching ? this.options.every : 0) + (hasFailed ? ERROR_WEIGHT : 0);
-        if (badness > worstPictured && !this.#isStopped && (flaw || sight.step === undefined)) {
-            worstPictured = badness * 2;
+        if (flaw || sight.step === undefined) {
+            const badness = waited - (sight.isWatching ? this.options.every : 0) + (hasFailed ? ERROR_WEIGHT : 0);
+            this.#pictureIfWorst(badness, flaw !== undefined);
+        }
+    }
+
+    /** Any flaw is worse than a wait that is allowed. @param {number} badness @param {boolean} isFlaw */
+    #pictureIfWorst(badness, isFlaw) {
+        if (isFlaw === pictured.isFlaw ? badness > pictured.badness && !this.#isStopped : isFlaw) {
+            Object.assign(pictured, { badness: badness * 2, isFlaw });
             void this.tab.photograph('worst');
         }
     }
@@ -265,9 +272,17 @@ export class Person {
             : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }
 
+    /** With `from` only that path counts. A page that is just being replaced shows no picture. */
+    async #lookAtPictures() {
+        if (this.options.from === undefined && !this.#isStopped) {
+            await within(RETRY, this.tab.pictures.look(this.tab.page).catch(() => {}));
+        }
+    }
+
     /** Who leaves the page at once never learns what becomes of the calls that it still has to make good. */
     async #linger() {
         const since = now();
+        await this.#lookAtPictures();
         while (!this.#isStopped && this.tab.network.owed.tell(since)) {
             await sleep(GLANCE);
         }
@@ -331,7 +346,9 @@ export class Person {
         while (!this.#isStopped) {
             this.#repetition = this.#awaitChange(changes);
             await this.#repetition;
+            await this.#lookAtPictures();
             this.tab.network.owed.tell(now());
+            this.tab.network.tellHanging(this.options.allowed);
         }
     }
 

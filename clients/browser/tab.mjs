@@ -1,8 +1,9 @@
 // One tab with a storage of its own: it can begin afresh, tells what goes wrong in it, and takes pictures.
 import { readFileSync } from 'node:fs';
+import { Loads } from './loads.mjs';
 import { Network } from './network.mjs';
+import { Pictures } from './pictures.mjs';
 import { recordChanges } from './screen.mjs';
-import { Surround } from './surround.mjs';
 import { now, oneLine, tell, within } from './tell.mjs';
 
 const VIEWPORT = { width: 1024, height: 640 };
@@ -53,7 +54,8 @@ export class Tab {
         this.number = number;
         this.origin = origin;
         this.network = new Network(options, (sign, facts) => this.#note(sign, facts));
-        this.surround = new Surround(() => this.network.isRehearsing);
+        this.pictures = new Pictures(options, (sign, facts) => this.#note(sign, facts));
+        this.loads = new Loads(() => this.network.isRehearsing);
     }
 
     /** @param {string} sign @param {object} facts */
@@ -70,7 +72,7 @@ export class Tab {
     async #replacePage() {
         await Promise.all(this.context.pages().map((page) => page.close()));
         this.page = await this.context.newPage();
-        this.surround.listen(this.page);
+        this.loads.listen(this.page);
         this.page.on('pageerror', (error) => this.#note('console', { text: oneLine(error) }));
         this.page.on('console', (message) => {
             // The browser's own line about a failed request would tell that twice.
@@ -96,7 +98,7 @@ export class Tab {
             await this.#replacePage();
         }
         this.network.forget();
-        this.surround.forget();
+        this.loads.forget();
         this.dialogs = [];
         await this.#session.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: STORES });
         await this.context.clearCookies();

@@ -2,67 +2,11 @@
 # A page in Chromium as the client: the page of clients/page against the stubs, sound and with each planted flaw.
 # Where the browser starved, a test checks what does not depend on time, and is skipped for the rest.
 
-# shellcheck source=tests/bats/helpers.bash
-source "$BATS_TEST_DIRNAME/helpers.bash"
-
-# The page and its scenarios are copied to where npm may install. Most tests serve its build, which costs least.
-setup_file() {
-    use_build
-    export tree=$BUILD/page built=$BATS_FILE_TMPDIR/dist lacks=
-    local page=$tree/clients/page
-    mkdir -p "$page"
-    # A file that is written again makes Vite reload the pages of those who run beside us.
-    find clients/page scenarios/page \( -name node_modules -o -name dist \) -prune -o -type f \
-        -exec cp -u --parents -t "$tree" {} +
-    if ! command -v chromium >/dev/null || ! command -v npm >/dev/null; then
-        lacks="chromium or npm is not installed"
-    elif ! unshare -Urnpmf true; then
-        lacks="the page has its ports inside, and namespaces are forbidden"
-    elif ! timeout 200 tests/browser/install clients/page "$page"; then
-        lacks="npm ci failed"
-    else
-        (cd "$page" && node node_modules/.bin/vite build --logLevel error --outDir "$built")
-        cp tests/page/*.html "$built"
-        mkdir "$built/api" && echo '["made up"]' >"$built/api/providers"
-    fi
-}
+# shellcheck source=tests/bats/your_page.bash
+source "$BATS_TEST_DIRNAME/your_page.bash"
 
 signs_in='fill: {Email: user@example.com, Password: secret}, click: Sign in, see: Welcome, not: role=alert'
 watches='changes: "#heartbeats", every: 500ms, not: role=alert'
-web_port=5173
-
-# page KEYS: writes it.yaml with these keys of `page`, served by $web if that is set; the rest comes on stdin.
-page() {
-    [ -z "$lacks" ] || skip "$lacks"
-    local static="$python, -m, http.server, --directory, $built, --bind, 127.0.0.1, '$web_port'"
-    scenario it <<YAML
-warmup: 0s
-services:
-  - name: web
-    port: $web_port
-    cwd: $tree/clients/page
-    command: [${web:-$static}]
-    ready: {within: 60s}
-client: {page: {$1}}
-$(cat)
-YAML
-}
-
-# judge FILE [OPTION...]: runs it, and has the witness recompute the figures.
-judge() {
-    bascule run --isolate=always --journal -o out "$@" || true
-    journal=$(echo out/*.journal.jsonl)
-    result=${journal%.journal.jsonl}.json
-    "$root/tests/tools/recompute.py" "$result" "$journal"
-}
-
-# A page that is unwell on a quiet machine is no noise: the run must have measured that it was late.
-skip_if_busy() {
-    if jq -e '.verdict == "inconclusive" and (.runs[-1].page.starved_ms > 1000 or
-        any(.reasons[]; .code | IN("browser_starved", "fault_late", "within_error")))' "$result" >/dev/null; then
-        skip "the machine is too busy: $(jq -r '.reasons[-1].text' "$result")"
-    fi
-}
 
 fails_for() { # fails_for CODE
     judge it.yaml
@@ -112,10 +56,14 @@ faults: [{at: 3s, kill: primary}]
 expect: {switchover: < 5s}
 YAML
     fails_for page_one_address
-    report "$result" '.runs[-1].page | [.pictures[].kind] == ["before", "worst", "after"] and
-        all(.pictures[].jpeg; startswith("/9j/") and length < 40000) and .pictures[0].jpeg != .pictures[1].jpeg and
-        any(.notes[]; .kind == "failed" and .at_ms >= 3000 and (.text | startswith("POST /api/auth/login at primary")))
-        and any(.notes[]; .kind == "console" and .text == "Error: The service cannot be reached.")'
+    report "$result" 'any(.runs[-1].page.notes[];
+        .kind == "failed" and .at_ms >= 3000 and (.text | startswith("POST /api/auth/login at primary")))'
+    report "$result" 'any(.runs[-1].page.notes[]; .kind == "console" and .text == "Error: The service cannot be reached.")'
+    # A browser that takes seconds to draw gives no picture.
+    jq -e '.runs[-1].page | (.pictures | length) == 3 or .starved_ms < 1000' "$result" || skip "the machine is too busy"
+    report "$result" '[.runs[-1].page.pictures[].kind] == ["before", "worst", "after"]'
+    report "$result" 'all(.runs[-1].page.pictures[].jpeg; startswith("/9j/") and length < 40000)'
+    report "$result" '.runs[-1].page.pictures | .[0].jpeg != .[1].jpeg and .[1].at_ms >= 3000'
     is_valid report "$result"
     is_valid journal "$journal"
     jq '.runs[].page |= (.notes[].text = "<i>note" | .pictures[].jpeg += "\"><i>jpeg")' "$result" | sealed >odd.json
@@ -238,6 +186,18 @@ YAML
     sly toast kill
 }
 
+@test "page: the worst picture is of an error, and not of a longer wait that is allowed" {
+    page "open: '/sly.html?sly=toast', click: Load, see: '#result', not: role=alert, every: 200ms" <<'YAML'
+duration: 6s
+traffic: {slow: 9s}
+faults: [{at: 0s, for: 1s, slow: primary, by: 2500ms}, {at: 4s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    jq -e '.runs[-1].page.starved_ms < 1000' "$result" || skip "the machine is too busy"
+    report "$result" '.runs[-1].page.pictures[] | select(.kind == "worst") | .at_ms >= 4000'
+}
+
 @test "page: what people see is seen, and what is hidden from them is not" {
     [ -z "$lacks" ] || skip "$lacks"
     node "$root/tests/page/seen.mjs" "$tree/clients/page" "$(command -v chromium)"
@@ -249,18 +209,6 @@ YAML
 
 @test "page: what the page's own server answers in place of a stub is no data" {
     sly itself kill
-}
-
-# fed HABIT [NODE]: two of tests/situations/server, the second with that habit; the first is killed, or NODE.
-fed() {
-    cat <<YAML
-duration: 7s
-nodes:
-  - {name: primary, port: 8080, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
-  - {name: backup, port: 8081, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)", "$1"]}
-faults: [{at: 2s, kill: ${2:-primary}}]
-expect: {page_well: 100%}
-YAML
 }
 
 @test "page: an answer that breaks off is no data, also if each has a path of its own" {
@@ -276,155 +224,37 @@ YAML
     report "$result" '.verdict == "pass"'
 }
 
-@test "page: heartbeats do not vouch for invented figures" {
-    page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=ping)
+@test "page: one that asks both nodes at once has tried the frozen one" {
+    page "open: '/sly.html?sly=racing', click: Load, see: Loaded, every: 400ms" < <(fed event=tick | sed s/kill/pause/)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
+@test "page: no budget is kept by one that shows an error for a moment each time, to the end" {
+    page "open: '/sly.html?sly=moody', click: Load, see: Loaded, not: role=alert, every: 200ms" \
+        < <(fed event=tick | sed 's/page_well: 100%/failed_requests: at most 50, page_wait: < 5s/; s/7s/9s/')
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "inconclusive" and (.reasons | tostring | contains("still growing"))'
+}
+
+@test "page: the events of a stream are data, although its path was fetched before" {
+    page "open: /snapshot.html, changes: '#figure', every: 200ms" < <(fed event=tick | sed s/7s/5s/)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
+@test "page: heartbeats do not vouch for invented figures, whatever their numbers" {
+    page "open: /ticker.html, changes: '#figure', every: 200ms" \
+        < <(fed named=ping | sed 's/"named=ping"/&, '\''event={"event":{n}}'\''/')
     fails_for page_invents
 }
 
 @test "page: figures that are invented are found before anybody is kept waiting" {
     page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=tick all && echo 'traffic: {slow: 9s}')
     fails_for page_invents
-}
-
-is_doubted_for() { # is_doubted_for TEXT
-    # A slow machine makes too few repetitions to tell.
-    jq -e '.verdict != "pass"' "$result" ||
-        jq -es 'map(select(.page == "done" and .at > 0 and .at < 2e9)) | length >= 4' "$journal" ||
-        skip "the machine is too busy"
-    report "$result" ".verdict == \"inconclusive\" and (.reasons[0].text | contains(\"$1\"))"
-}
-
-@test "page: a list that is empty since the fault is no pass, although its heading is seen" {
-    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed 'body=[]')
-    judge it.yaml
-    skip_if_busy
-    is_doubted_for 'GET /api/providers have been empty'
-}
-
-@test "page: a call that fails is not vouched for by another one to the same path" {
-    page "open: '/sly.html?sly=one-path', click: Load, see: Loaded, every: 100ms" \
-        < <(fed event=tick | sed 's/7s/10s/' && echo 'traffic: {slow: 1500ms}')
-    judge it.yaml
-    skip_if_busy
-    is_doubted_for 'GET /api/providers has failed or hung'
-}
-
-beside() { # beside WHAT [HABIT of the backup] [FAULT]
-    page "open: '/beside.html?beside=$1', changes: '#figure', every: 300ms" \
-        < <(fed "${2:-event=tick}" | sed "s/7s/8s/; s/at: 2s, kill/${3:-at: 2s, kill}/" &&
-            echo 'traffic: {slow: 1500ms}')
-    judge it.yaml
-    skip_if_busy
-}
-
-@test "page: a picture that only the dead node is asked for is no pass, although the data fail over" {
-    beside picture
-    is_doubted_for 'GET /pictures/* has failed or hung'
-}
-
-@test "page: nor is a stream that is not opened again" {
-    beside stream
-    is_doubted_for 'GET /events has failed or hung'
-    beside fetched
-    is_doubted_for 'GET /events has failed or hung'
-}
-
-@test "page: nor is one that the second node turns away each time, or ends at once" {
-    beside refused streams=401
-    is_doubted_for 'GET /events has failed or hung'
-    beside refused streams=short
-    is_doubted_for 'GET /events has failed or hung'
-}
-
-@test "page: nor is a poll that is given up at its first failure" {
-    beside poll
-    is_doubted_for 'GET /price has failed or hung'
-}
-
-@test "page: nor is a long poll that is refused, or one that only ever gives way to the next" {
-    beside long event=tick 'at: 3s, kill'
-    is_doubted_for 'GET /long has failed or hung'
-    beside superseded event=tick 'at: 2s, pause'
-    is_doubted_for 'GET /price has failed or hung'
-}
-
-@test "page: nor is a service that dies together with the node" {
-    page "open: '/beside.html?beside=service', changes: '#figure', every: 300ms" \
-        < <(fed event=tick '[primary, prices]' && echo 'traffic: {slow: 1500ms}')
-    sed -i "/^client:/i\\  - {name: prices, port: 8090, command: [$python, $root/tests/situations/server, 127.0.0.1, '8090']}" it.yaml
-    judge it.yaml
-    skip_if_busy
-    is_doubted_for 'GET /price has failed or hung'
-}
-
-@test "page: a page for people from the second node is no answer to a script" {
-    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed type=text/html)
-    judge it.yaml
-    skip_if_busy
-    report "$result" '.verdict == "fail" and (tostring | contains("200 with a page for people"))'
-}
-
-@test "page: pictures, streams and polls that follow the data pass" {
-    local what
-    for what in picture stream fetched poll; do
-        beside "$what&follows"
-        report "$result" '.verdict == "pass"'
-    done
-}
-
-# relayed PATH FALLBACK [KEYS]: nginx serves the page, asks the primary for its list, and does that once this is dead.
-relayed() {
-    command -v nginx >/dev/null || skip "nginx is not installed"
-    cat >nginx.conf <<CONF
-daemon off; master_process off; user root; pid nginx.pid; events {}
-http {
-    access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
-    server {
-        listen 127.0.0.1:$web_port; root $built;
-        location /api/ { proxy_pass http://127.0.0.1:8080; error_page 502 = @dead; }
-        location @dead { $2; }
-    }
-}
-CONF
-    web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" \
-        page "open: '$1', ${3:-see: Welcome, from: /api}, every: 100ms" \
-        < <(fed event=tick && echo 'traffic: {slow: 1500ms}')
-    judge it.yaml
-    skip_if_busy
-}
-
-@test "page: a list that is 404 since the fault is no pass, whatever its id" {
-    relayed /list.html 'return 404'
-    is_doubted_for 'GET /api/items/* have been empty or 4xx'
-}
-
-@test "page: nor is one that leads to the login" {
-    relayed /list.html 'return 302 /sly.html'
-    is_doubted_for 'GET /api/items/* have been empty or 4xx'
-}
-
-@test "page: nor is one that fails without a word" {
-    relayed /list.html 'return 503'
-    is_doubted_for 'GET /api/items/* has failed or hung'
-}
-
-@test "page: index.html is no answer to a call, also where each has a path of its own" {
-    relayed '/list.html?id=word' 'try_files /sly.html =404'
-    report "$result" '.verdict == "fail"'
-}
-
-@test "page: a task that ends on an error page, or with a download that fails, has failed" {
-    relayed /leaving.html 'return 502' "task: $root/tests/page/leaving.mjs"
-    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/account: status 502"))'
-    relayed '/leaving.html?download' 'return 502' "task: $root/tests/page/leaving.mjs"
-    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/export: the download failed"))'
-}
-
-@test "page: a download that is whole is no failure, and an empty one is" {
-    relayed '/leaving.html?download' 'return 200' "task: $root/tests/page/leaving.mjs"
-    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("the download is next to empty"))'
-    relayed '/leaving.html?download' 'proxy_pass http://127.0.0.1:8081' "task: $root/tests/page/leaving.mjs"
-    report "$result" '.verdict == "pass"'
 }
 
 @test "page: an alert() is an error" {

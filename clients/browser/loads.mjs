@@ -1,12 +1,14 @@
-// What the browser shows around a page or in its place: an error in place of a document, and downloads. No `not`
-// can name these, and a task may well end on them.
+// Follows the documents and downloads of a tab. No `not` can name the browser's own error in place of one, and a
+// task may well end on it.
 import { statSync } from 'node:fs';
+import { withoutIds } from './call.mjs';
 import { now } from './tell.mjs';
 
 const HOLLOW_PART = 10; // of the smallest file that came with all nodes well
 
-export class Surround {
-    /** @type {string | undefined} What has gone wrong since the last load. */ error;
+export class Loads {
+    /** @type {string | undefined} */ #documentError;
+    /** @type {string | undefined} No later document makes that good. */ #downloadError;
     /** @type {Set<import('playwright-core').Download>} */ downloads = new Set();
     downloadedAt = 0;
     /** @type {Set<string>} What goes wrong with all nodes well, such as a router's page with status 404. */
@@ -19,18 +21,23 @@ export class Surround {
         this.#isRehearsing = isRehearsing;
     }
 
+    get error() {
+        return this.#documentError ?? this.#downloadError;
+    }
+
     forget() {
-        this.error = undefined;
+        this.#documentError = this.#downloadError = undefined;
         this.downloads.clear();
     }
 
-    /** @param {string} url @param {string} [failure] */
-    #end(url, failure) {
-        if (failure !== undefined && this.#isRehearsing()) {
-            this.#usual.add(failure);
+    /** Returns the error, unless that path had it with all nodes well. @param {string} url @param {string} failure */
+    #errorOf(url, failure) {
+        const { pathname } = new URL(url);
+        const kind = `${withoutIds(pathname)} ${failure}`;
+        if (this.#isRehearsing()) {
+            this.#usual.add(kind);
         }
-        this.error = failure === undefined || this.#usual.has(failure) ? undefined
-            : `${new URL(url).pathname}: ${failure}`;
+        return this.#usual.has(kind) ? undefined : `${pathname}: ${failure}`;
     }
 
     /** @param {import('playwright-core').Page} page */
@@ -39,14 +46,15 @@ export class Surround {
             request.isNavigationRequest() && request.frame() === page.mainFrame();
         page.on('response', (response) => {
             if (isLoad(response.request())) {
-                this.#end(response.url(), response.status() >= 400 ? `status ${response.status()}` : undefined);
+                const status = response.status();
+                this.#documentError = status >= 400 ? this.#errorOf(response.url(), `status ${status}`) : undefined;
             }
         });
         page.on('requestfailed', (request) => {
-            const failure = request.failure()?.errorText;
+            const failure = request.failure()?.errorText ?? 'it failed';
             // A load is aborted by the next one, and where it turns out to be a download.
             if (isLoad(request) && failure !== 'net::ERR_ABORTED') {
-                this.#end(request.url(), failure);
+                this.#documentError = this.#errorOf(request.url(), failure);
             }
         });
         page.on('download', async (download) => {
@@ -55,7 +63,7 @@ export class Surround {
             if (this.downloads.delete(download)) {
                 this.downloadedAt = now();
                 if (failure !== undefined) {
-                    this.#end(download.url(), failure);
+                    this.#downloadError ??= this.#errorOf(download.url(), failure);
                 }
             }
         });

@@ -1,0 +1,88 @@
+// What a request of the page is: where it goes, whether it may bring the task's data, and which others are like it.
+import { createHash } from 'node:crypto';
+
+const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
+const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script']);
+const PROBE = /^[^*]*\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/; // after an id it is somebody's
+const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
+const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
+const VALUES_KEPT = 50;
+
+/**
+ * @typedef {object} Call
+ * @property {string} name such as "POST /api/auth/login"
+ * @property {string} pattern the name without its ids, and marked if it is a stream, since that path may be fetched too
+ * @property {string} question ... with its query and body, since one path may take all kinds, as with GraphQL
+ * @property {string} wording ... and with all digits
+ * @property {string[]} values the first words with digits that path, query and body have
+ * @property {Map<string, string>} words of its query: the values without a digit
+ * @property {boolean} isRelayed it does not go straight to a node
+ * @property {string} place the node's name, else host and port
+ * @property {string} [node]
+ * @property {boolean} isScripted a script asks, not an element
+ * @property {boolean} isWanted its path may be that of the task's data
+ * @property {boolean} isData ... and it goes to a node
+ * @property {boolean} isStray a script asks where neither a node nor a service is
+ * @property {boolean} isStream
+ * @property {boolean} isPart no data, but the page needs it: a picture, style or script, or what a service answers
+ * @property {number} begunAt
+ * @property {number} bytes of its answer so far
+ * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`
+ * @property {number} [missedSince] of a stream: since when the page had been without it, when it was opened
+ * @property {number} [toldAt] when its data were last told of
+ * @property {boolean} [hasHung] and that was told
+ * @property {number} [status]
+ * @property {number} [answeredAt] when the head of its answer came
+ * @property {boolean} [mustEnd] its answer is data only once it is whole
+ * @property {string} [failure]
+ * @property {number} [failedAt]
+ */
+
+/** @param {URL} url */
+const placeOf = (url) => url.host.replace(/^(127\.0\.0\.1|\[::1\])/, 'localhost');
+
+/** @param {string} path */
+export const withoutIds = (path) => path.replace(ID, '/*');
+
+/** Two questions may differ only at the end of a long body. @param {string} text */
+const digestOf = (text) => createHash('sha256').update(text).digest('hex');
+
+/**
+ * @param {{ url: string, method: string, postData?: string }} request @param {string} type as the browser has it
+ * @param {number} at @param {import('./tell.mjs').Options} options
+ * @param {Set<string>} ofNodes the names of calls that nodes have got
+ * @returns {Call}
+ */
+export function describeCall(request, type, at, { nodes, services, from }, ofNodes) {
+    const url = new URL(request.url);
+    const node = nodes.find((one) => placeOf(new URL(one.url)) === placeOf(url))?.name;
+    const isService = services.some((port) => placeOf(url) === `localhost:${port}`);
+    const name = `${request.method} ${url.pathname}`;
+    const isStream = type === 'EventSource' || type === 'WebSocket';
+    // Pictures often have names of their own.
+    const route = withoutIds(type === 'Image' ? name.replace(/[^/]*$/, '*') : name);
+    const pattern = isStream ? `${route} (stream)` : route;
+    const asked = `${type === 'Image' ? url.pathname : ''}${url.search} ${request.postData ?? ''}`;
+    const isScripted = CALLS.has(type);
+    const isWanted = from ? url.pathname.startsWith(from) : isScripted && !PROBE.test(route);
+    return {
+        name,
+        pattern,
+        question: `${pattern} ${digestOf(asked.replace(VALUE, '*'))}`,
+        wording: digestOf(`${name} ${asked} ${isStream}`),
+        values: `${url.pathname} ${asked}`.match(VALUE)?.slice(0, VALUES_KEPT) ?? [],
+        words: new Map([...url.searchParams].filter(([, value]) => !/\d/.test(value))),
+        isRelayed: node === undefined,
+        node,
+        place: node ?? url.host,
+        isScripted,
+        isWanted,
+        isData: isWanted && (node !== undefined || (isService && (from !== undefined || ofNodes.has(name)))),
+        isStray: isScripted && node === undefined && !isService,
+        begunAt: at,
+        bytes: 0,
+        isPart: from === undefined &&
+            (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
+        isStream,
+    };
+}

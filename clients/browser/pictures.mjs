@@ -1,0 +1,58 @@
+// Misses a picture that people have seen and that is broken now. It looks at the elements, since requests do not tell
+// everything: a 200 may be no picture, and a live picture may end with its node.
+import { describeCall, withoutIds } from './call.mjs';
+import { now, oneLine } from './tell.mjs';
+
+const LOOK_EVERY = 400;
+
+/** Runs in the page. @param {(HTMLImageElement & { basculeMark?: number })[]} images */
+const describeImages = (images) => images
+    .filter((image) => image.complete && image.currentSrc.startsWith('http') && image.checkVisibility())
+    .map((image) =>
+        ({ url: image.currentSrc, element: image.basculeMark ??= Math.random(), isDrawn: image.naturalWidth > 0 }));
+
+export class Pictures {
+    /** @type {Map<string, number | undefined>} Those that were drawn: since when is each broken? */
+    #brokenSince = new Map();
+    #lookedAt = -Infinity;
+
+    /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
+    constructor(options, note) {
+        this.options = options;
+        this.note = note;
+    }
+
+    /** @param {import('playwright-core').Page} page */
+    async look(page) {
+        if (now() < this.#lookedAt + LOOK_EVERY) {
+            return;
+        }
+        this.#lookedAt = now();
+        const shown = await page.locator('img').evaluateAll(describeImages);
+        const parts = shown.flatMap(({ url, element, isDrawn }) => {
+            const request = { url, method: 'GET' };
+            const { name, pattern, isPart } = describeCall(request, 'Image', now(), this.options, new Set());
+            // It is known by its element, else by its address, of which ever more may be new each time.
+            const keys = [`${element} ${pattern}`, name + new URL(url).search, name, withoutIds(name)];
+            return isPart ? [{ pattern, isDrawn, keys }] : [];
+        });
+        const drawn = new Set(parts.flatMap(({ isDrawn, keys }) => (isDrawn ? keys : [])));
+        drawn.forEach((key) => this.#brokenSince.set(key, undefined));
+        for (const { keys, pattern } of parts) {
+            const key = keys.find((known) => this.#brokenSince.has(known));
+            if (key !== undefined && !drawn.has(key)) {
+                this.#miss(key, pattern);
+            }
+        }
+    }
+
+    /** @param {string} key @param {string} pattern */
+    #miss(key, pattern) {
+        const since = this.#brokenSince.get(key) ?? now();
+        const isOverdue = now() > since + this.options.allowed;
+        if (isOverdue) {
+            this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern), bytes: 0 });
+        }
+        this.#brokenSince.set(key, isOverdue ? now() : since);
+    }
+}

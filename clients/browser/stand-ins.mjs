@@ -1,0 +1,33 @@
+// Tells an answer of a node from what stands in for one. A web server that cannot reach a node may answer by itself,
+// with its index.html as a rule, and so may a node that lacks the route.
+
+/** @typedef {{ isNamed: boolean, type?: string, status?: number }} Answer */
+
+export class StandIns {
+    /** @type {Map<string, Answer>} The first good answer to each call. */
+    #usual = new Map();
+    #areNodesNamed;
+
+    /** @param {boolean} areNodesNamed every node tells its name in its answers */
+    constructor(areNodesNamed) {
+        this.#areNodesNamed = areNodesNamed;
+    }
+
+    /** @param {import('./call.mjs').Call} call @param {Answer} answer @param {boolean} isRehearsing */
+    isOne(call, answer, isRehearsing) {
+        const guess = call.node || isRehearsing ? undefined : this.#guessUsual(answer);
+        const usual = this.#usual.get(call.pattern) ?? guess ?? answer;
+        this.#usual.set(call.pattern, usual);
+        // Another status may well come with another type, but a page for people is no answer to a script.
+        const isOtherType = answer.type !== usual.type && (answer.status === usual.status || answer.type === 'text/html');
+        return call.node ? isOtherType && answer.type === 'text/html'
+            : (this.#areNodesNamed && usual.isNamed && !answer.isNamed) || isOtherType;
+    }
+
+    /** An id without digits makes each call a new one. It is judged by the others, if none of them is for people.
+     * @param {Answer} answer */
+    #guessUsual({ isNamed, type }) {
+        const others = [...this.#usual.values()];
+        return type === 'text/html' && !isNamed && others.every((other) => other.type !== type) ? others[0] : undefined;
+    }
+}

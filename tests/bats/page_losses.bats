@@ -1,0 +1,155 @@
+#!/usr/bin/env bats
+# Pages that look well although they have lost something since the fault: a list, a picture, a stream, a download.
+
+# shellcheck source=tests/bats/your_page.bash
+source "$BATS_TEST_DIRNAME/your_page.bash"
+
+is_doubted_for() { # is_doubted_for TEXT
+    # A slow machine makes too few repetitions to tell.
+    jq -e '.verdict != "pass"' "$result" ||
+        jq -es 'map(select(.page == "done" and .at > 0 and .at < 2e9)) | length >= 4' "$journal" ||
+        skip "the machine is too busy"
+    report "$result" ".verdict == \"inconclusive\" and any(.reasons[]; .text | contains(\"$1\"))"
+}
+
+@test "page: a list that is empty since the fault is no pass, although its heading is seen" {
+    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed 'body=[]')
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /api/providers have been empty'
+}
+
+@test "page: a call that fails is not vouched for by another one to the same path" {
+    page "open: '/sly.html?sly=one-path', click: Load, see: Loaded, every: 100ms" \
+        < <(fed event=tick | sed 's/7s/10s/' && echo 'traffic: {slow: 1500ms}')
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /api/providers has failed or hung'
+}
+
+# beside WIDGETS [HABITS of the backup] [FAULT]: the page has these widgets beside its list, each with its own path.
+beside() {
+    page "open: '/beside.html?beside=$1', changes: '#figure', every: 300ms" \
+        < <(fed "${2:-event=tick}" | sed "s/7s/9s/; s/at: 2s, kill/at: 3s, ${3:-kill}/" &&
+            echo 'traffic: {slow: 1500ms}')
+}
+
+# misses PATH...: exactly these were missed twice since the fault, and none of them in that way before.
+misses() {
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'has failed or hung'
+    jq -rs 'map(select(.page == "unanswered")) | group_by(.text)[] |
+        select([., map(select(.bytes == 0))] | any(length >= 2 and all(.at > 3e9))) | .[0].text | split(" ")[1]' \
+        "$journal" | LC_ALL=C sort | diff - <(printf '%s\n' "$@" | LC_ALL=C sort)
+}
+
+@test "page: pictures, streams and polls that stay with the dead node are missed, although the list fails over" {
+    beside picture,stream,fetched,poll,long,patient,head,unread,denied,camera,twin
+    misses '/pictures/*' /events/stream /events/fetched /price /long '/patients/*/health' /head /unread /denied \
+        '/*' /twin
+}
+
+@test "page: what the other node has sent all along makes nothing good, nor does one stream make good two" {
+    beside gallery,topics,half,rooms,quotes,rotating,muddled,panels
+    misses '/pictures/gallery/*' /events/topics /events/half '/events/rooms/*' /quotes /events/rotating \
+        /events/muddled '/pictures/panels/*'
+}
+
+@test "page: a stream that the second node turns away, or ends at once, is missed, and so is a picture that is none" {
+    beside 'refused,picture&follows' 'streams=401 pictures=empty'
+    misses /events/refused '/pictures/*'
+    beside refused,chart 'streams=short pictures=spoiled'
+    misses /events/refused '/pictures/chart/*'
+}
+
+@test "page: a poll that only ever gives way to the next is missed, and one that was slow only the first time" {
+    beside superseded,cold event=tick pause
+    misses /price /long
+}
+
+@test "page: so is a service that dies together with the node" {
+    beside service
+    sed -i "s/kill: primary/kill: [primary, prices]/; /^client:/i\\
+  - {name: prices, port: 8090, command: [$python, $root/tests/situations/server, 127.0.0.1, '8090']}" it.yaml
+    misses /price
+}
+
+@test "page: pictures, streams and polls that follow the list pass, and a call that is made no more is named" {
+    local widgets
+    for widgets in picture,stream,fetched,poll,long,rotating \
+        camera,chart,panels,trying,renewed,twin,muddled gallery,topics,rooms,quotes,patient,head,unread,shy; do
+        beside "$widgets&follows"
+        judge it.yaml
+        skip_if_busy
+        report "$result" '.verdict == "pass"'
+    done
+    report "$result" '.notes | tostring | contains("no answer to GET /shy since")'
+}
+
+@test "page: a page for people from the second node is no answer to a script" {
+    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed type=text/html)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (tostring | contains("200 with a page for people"))'
+}
+
+# relayed PATH FALLBACK [KEYS]: nginx serves the page, asks the primary for its list, and does that once this is dead.
+relayed() {
+    command -v nginx >/dev/null || skip "nginx is not installed"
+    cat >nginx.conf <<CONF
+daemon off; master_process off; user root; pid nginx.pid; events {}
+http {
+    access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
+    server {
+        listen 127.0.0.1:$web_port; root $built;
+        location /api/ { proxy_pass http://127.0.0.1:8080; error_page 502 = @dead; }
+        location @dead { $2; }
+    }
+}
+CONF
+    web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" \
+        page "open: '$1', ${3:-see: Welcome, from: /api}, every: 100ms" \
+        < <(fed event=tick && echo 'traffic: {slow: 1500ms}')
+    judge it.yaml
+    skip_if_busy
+}
+
+@test "page: a list that is 404 since the fault is no pass, whatever its id" {
+    relayed /list.html 'return 404'
+    is_doubted_for 'GET /api/items/* have been empty or 4xx'
+}
+
+@test "page: nor is one that leads to the login" {
+    relayed /list.html 'return 302 /sly.html'
+    is_doubted_for 'GET /api/items/* have been empty or 4xx'
+}
+
+@test "page: nor is one that fails without a word" {
+    relayed /list.html 'return 503'
+    is_doubted_for 'GET /api/items/* has failed or hung'
+}
+
+@test "page: index.html is no answer to a call, also where each has a path of its own" {
+    relayed '/list.html?id=word' 'try_files /sly.html =404'
+    report "$result" '.verdict == "fail"'
+}
+
+@test "page: a task that ends on an error page has failed, also if another page has that status all the time" {
+    relayed /leaving.html 'return 502' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/account: status 502"))'
+    relayed '/leaving.html?astray' 'return 404' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/account: status 404"))'
+}
+
+@test "page: so has one whose download fails, although it goes on to a page that is well" {
+    relayed '/leaving.html?download' 'return 502' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("/api/export: the download failed"))'
+}
+
+@test "page: a download that is whole is no failure, and an empty one is" {
+    relayed '/leaving.html?download' 'return 200' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("the download is next to empty"))'
+    relayed '/leaving.html?download' 'proxy_pass http://127.0.0.1:8081' "task: $root/tests/page/leaving.mjs"
+    report "$result" '.verdict == "pass"'
+}
