@@ -70,7 +70,6 @@ struct recent_arrival {
 /* The request that is still to be answered over a connection. */
 struct open_request {
     uint32_t request;
-    uint16_t node;
     bool is_open;
 };
 
@@ -87,8 +86,8 @@ struct arrival_reader {
     struct cut_line cut_lines[CUT_LINES_MAX];
     size_t next_cut;
     struct recent_arrival recent[RECENT_MAX]; /* by request */
-    struct open_request open[UINT16_MAX + 1]; /* by the client's port, mixed with the node */
-    uint32_t *hidden;                         /* by node: so many faults hide it */
+    struct open_request **open; /* by node, once it was called, and by the client's port */
+    uint32_t *hidden;           /* by node: so many faults hide it */
     nanos began;
     uint64_t packets;    /* to all nodes ... */
     bool any_number;     /* ... and did any of them bring the number of a request? */
@@ -218,7 +217,12 @@ static bool is_like_traffic(const struct scenario *scenario, const char *prefix,
 static struct open_request *open_request_of(struct arrival_reader *arrivals,
                                             const struct packet_flow *flow)
 {
-    return &arrivals->open[(uint16_t)(flow->port + flow->node * 4099U)];
+    struct open_request **of_node = &arrivals->open[flow->node];
+
+    if (*of_node == NULL) {
+        *of_node = ARENA_ARRAY(arrivals->settings.arena, struct open_request, UINT16_MAX + 1);
+    }
+    return &(*of_node)[flow->port];
 }
 
 /* Is it only the other header of a request that has arrived, or a packet that TCP sends again? If
@@ -235,8 +239,7 @@ static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow 
     }
     flow.sequence += (uint32_t)size;
     *recent = (struct recent_arrival){.flow = flow, .request = request};
-    *open_request_of(arrivals, &flow) =
-        (struct open_request){.request = request, .node = flow.node, .is_open = true};
+    *open_request_of(arrivals, &flow) = (struct open_request){.request = request, .is_open = true};
     return false;
 }
 
@@ -283,7 +286,7 @@ static void read_reply(struct arrival_reader *arrivals, const struct packet_flow
 {
     struct open_request *open = open_request_of(arrivals, flow);
 
-    if (open->is_open && open->node == flow->node && status >= 200) {
+    if (open->is_open && status >= 200) {
         open->is_open = false;
         arrivals->settings.report(
             arrivals->settings.context,
@@ -309,7 +312,9 @@ static void read_packet(struct arrival_reader *arrivals, const unsigned char *pa
     if (status != 0) {
         const struct packet_flow back = {.port = tcp.dest,
                                          .node = node_at(arrivals, ip.source, ntohs(tcp.source))};
-        read_reply(arrivals, &back, status, at);
+        if (back.node != NODE_NONE) {
+            read_reply(arrivals, &back, status, at);
+        }
         return;
     }
     uint16_t node = node_at(arrivals, ip.destination, ntohs(tcp.dest));
@@ -429,6 +434,8 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
     }
     struct arrival_reader *arrivals = ARENA_NEW(settings->arena, struct arrival_reader);
     arrivals->settings = *settings;
+    arrivals->open =
+        ARENA_ARRAY(settings->arena, struct open_request *, settings->scenario->node_count);
     arrivals->hidden = ARENA_ARRAY(settings->arena, uint32_t, settings->scenario->node_count);
     arrivals->nameless = ARENA_ARRAY(settings->arena, uint64_t, settings->scenario->node_count);
     arrivals->called = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);

@@ -25,7 +25,9 @@ static struct fixture {
     struct scenario scenario;
     struct node_places places;
     struct arrival_reader *arrivals;
+    int listeners[NODES];
     int clients[NODES];
+    int servers[NODES];
     struct world_event told[TOLD_MAX];
     size_t told_count;
 } fixture;
@@ -45,22 +47,33 @@ static void keep(void *context, const struct world_event *event)
     fixture.told[fixture.told_count++] = *event;
 }
 
-/* Returns a client's connection to a server that reads nothing. */
-static int connect_to(uint16_t port)
+static struct sockaddr_in on_loopback(uint16_t port)
 {
-    const int on = 1;
-    const struct sockaddr_in where = {
+    return (struct sockaddr_in){
         .sin_family = AF_INET,
         .sin_port = htons(port),
         .sin_addr.s_addr = htonl(INADDR_LOOPBACK),
     };
-    int listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    int client = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    WANT(bind(listener, (const struct sockaddr *)&where, sizeof where) == 0);
-    WANT(listen(listener, 8) == 0);
-    WANT(connect(client, (const struct sockaddr *)&where, sizeof where) == 0);
-    WANT(setsockopt(client, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) == 0);
-    return client;
+}
+
+static int socket_at(uint16_t port)
+{
+    const int on = 1;
+    const struct sockaddr_in where = on_loopback(port);
+    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    WANT(setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0);
+    WANT(setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on) == 0);
+    WANT(bind(fd, (const struct sockaddr *)&where, sizeof where) == 0);
+    return fd;
+}
+
+/* Gives the node a new connection from that port, or from any for 0. Its server reads nothing. */
+static void connect_to(size_t node, uint16_t from)
+{
+    const struct sockaddr_in where = on_loopback(fixture.nodes[node].port);
+    fixture.clients[node] = socket_at(from);
+    WANT(connect(fixture.clients[node], (const struct sockaddr *)&where, sizeof where) == 0);
+    fixture.servers[node] = accept(fixture.listeners[node], NULL, NULL);
 }
 
 static void open_fixture(void)
@@ -88,7 +101,9 @@ static void open_fixture(void)
     fixture.arrivals = arrivals_new(&settings);
     WANT(arrivals_tell_of(fixture.arrivals, FIRST) && !arrivals_tell_of(fixture.arrivals, STUB));
     for (size_t i = 0; i < NODES; i++) {
-        fixture.clients[i] = connect_to(fixture.nodes[i].port);
+        fixture.listeners[i] = socket_at(fixture.nodes[i].port);
+        WANT(listen(fixture.listeners[i], 8) == 0);
+        connect_to(i, 0);
     }
 }
 
@@ -173,6 +188,27 @@ static int packets_without_a_number(void)
     return 0;
 }
 
+/* A node passes a request on without its number before it answers. The two connections may come
+   from the same port, or from two that a hash of port and node would confuse. */
+static int answers_are_kept_apart(void)
+{
+    static const char answer[] = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
+    static const uint16_t ports[][2] = {{20000, 20000}, {20816, 20032}};
+    open_fixture();
+    for (size_t i = 0; i < sizeof ports / sizeof *ports; i++) {
+        connect_to(FIRST, ports[i][0]);
+        connect_to(SECOND, ports[i][1]);
+        say(FIRST, "GET / HTTP/1.1\r\nX-Request-Id: 2-1\r\n\r\n");
+        expect(FIRST, 1);
+        say(SECOND, "GET / HTTP/1.1\r\n\r\n");
+        WANT(send(fixture.servers[SECOND], answer, strlen(answer), 0) > 0);
+        WANT(send(fixture.servers[FIRST], answer, strlen(answer), 0) > 0);
+        expect(FIRST, 1);
+        WANT(fixture.told[fixture.told_count - 1].arrived.status == 200);
+    }
+    return 0;
+}
+
 static void pass_inside(int (*test)(void))
 {
     struct error error = {.text = ""};
@@ -196,6 +232,11 @@ TEST(requests_are_seen_on_their_way)
 TEST(packets_without_a_number)
 {
     pass_inside(packets_without_a_number);
+}
+
+TEST(answers_are_kept_apart)
+{
+    pass_inside(answers_are_kept_apart);
 }
 
 /* Stubs tell by themselves, and what leaves this machine is not on its loopback. */
