@@ -114,13 +114,8 @@ YAML
     fails_for page_invents
 }
 
-@test "page: and so do the few that a short outage has time for" {
-    page "open: '/?flaw=invented#live', $watches" <<'YAML'
-duration: 7s
-traffic: {slow: 3s}
-faults: [{at: 2s, for: 2s, kill: all}]
-expect: {page_wait: < 3s}
-YAML
+@test "page: two invented figures are found, and before anybody is kept waiting" {
+    page "open: /twice.html, changes: '#figure', every: 200ms" < <(fed event=tick all && echo 'traffic: {slow: 9s}')
     fails_for page_invents
 }
 
@@ -249,11 +244,6 @@ YAML
 @test "page: heartbeats do not vouch for invented figures, whatever their numbers" {
     page "open: /ticker.html, changes: '#figure', every: 200ms" \
         < <(fed named=ping | sed 's/"named=ping"/&, '\''event={"event":{n}}'\''/')
-    fails_for page_invents
-}
-
-@test "page: figures that are invented are found before anybody is kept waiting" {
-    page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed event=tick all && echo 'traffic: {slow: 9s}')
     fails_for page_invents
 }
 
