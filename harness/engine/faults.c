@@ -63,14 +63,32 @@ static void command_clients(struct engine *engine, uint32_t fault, uint16_t node
     record_fault(engine, EVENT_FAULT_EFFECTIVE, engine->ops->now(engine->world), node, fault);
 }
 
-static void undo_step(struct engine *engine, uint32_t fault, uint16_t node)
+void engine_undo_fault(struct engine *engine, uint32_t fault)
 {
-    if (engine->scenario->faults[fault].kind != FAULT_ISOLATE) {
-        engine->ops->clear_fault(engine->world, fault, node);
-        return;
+    struct fault_slot *slot = &engine->faults[fault];
+
+    slot->is_undone = true;
+    for (size_t i = 0; i < slot->count; i++) {
+        if (engine->scenario->faults[fault].kind == FAULT_ISOLATE) {
+            record_fault(engine, EVENT_FAULT_CLEARED, engine->ops->now(engine->world),
+                         slot->nodes[i], fault);
+            tell_clients(engine, INPUT_RELEASE, fault, slot->nodes[i]);
+        } else {
+            engine->ops->clear_fault(engine->world, fault, slot->nodes[i]);
+        }
     }
-    record_fault(engine, EVENT_FAULT_CLEARED, engine->ops->now(engine->world), node, fault);
-    tell_clients(engine, INPUT_RELEASE, fault, node);
+}
+
+bool engine_fault_has_struck(const struct engine *engine, uint32_t fault, uint16_t node)
+{
+    const struct fault_slot *slot = &engine->faults[fault];
+
+    for (size_t i = 0; slot->nodes != NULL && i < slot->count; i++) {
+        if (slot->nodes[i] == node) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void choose_nodes(struct engine *engine, uint32_t index, nanos planned)
@@ -145,14 +163,10 @@ void engine_do_faults(struct engine *engine)
         }
         engine->next_step++;
         engine->fault_at = nanos_min(engine->fault_at, engine->now);
-        if (!planned->undo) {
+        if (planned->undo) {
+            engine_undo_fault(engine, planned->fault);
+        } else {
             apply_step(engine, planned);
-            continue;
-        }
-        struct fault_slot *slot = &engine->faults[planned->fault];
-        slot->is_undone = true;
-        for (size_t i = 0; i < slot->count; i++) {
-            undo_step(engine, planned->fault, slot->nodes[i]);
         }
     }
 }

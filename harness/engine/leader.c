@@ -184,13 +184,11 @@ static enum struck how_struck(const struct engine *engine, uint16_t node)
 
     for (uint32_t i = 0; struck != STRUCK_STILL && i < engine->scenario->fault_count; i++) {
         const struct fault *fault = &engine->scenario->faults[i];
-        const struct fault_slot *slot = &engine->faults[i];
-        bool holds = !slot->is_undone && fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS;
-        for (size_t k = 0; slot->nodes != NULL && k < slot->count; k++) {
-            if (slot->nodes[k] == node &&
-                (fault->kind != FAULT_PARTITION || fault->target == TARGET_LEADER)) {
-                struck = holds ? STRUCK_STILL : STRUCK_BEFORE;
-            }
+        bool holds =
+            !engine->faults[i].is_undone && fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS;
+        if (engine_fault_has_struck(engine, i, node) &&
+            (fault->kind != FAULT_PARTITION || fault->target == TARGET_LEADER)) {
+            struck = holds ? STRUCK_STILL : STRUCK_BEFORE;
         }
     }
     return struck;

@@ -166,6 +166,8 @@ void engine_streams_end(struct engine *engine);
 
 /* faults.c: the steps of the plan that are due. */
 void engine_do_faults(struct engine *engine);
+void engine_undo_fault(struct engine *engine, uint32_t fault);
+bool engine_fault_has_struck(const struct engine *engine, uint32_t fault, uint16_t node);
 
 /* upgrade.c. The end of a fault of another kind has no turn waiting for it. */
 void engine_upgrade_turn_due(struct engine *engine, const struct plan_step *step);

@@ -105,32 +105,31 @@ static bool may_keep_old_writes(const struct scenario *scenario)
     return false;
 }
 
-static bool are_nodes_still_apart(const struct engine *engine)
+/* A leader that is cut off drops its writes only once it hears of the new one. */
+static void reunite_nodes(struct engine *engine)
 {
-    for (size_t i = 0; i < engine->scenario->fault_count; i++) {
+    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
         if (scenario_fault_is_between_nodes(&engine->scenario->faults[i]) &&
             !engine->faults[i].is_undone) {
-            return true;
+            engine_undo_fault(engine, i);
         }
     }
-    return false;
 }
 
 /* A node that is let go may still pass on what it alone has, which callers would never get. But
-   `corrupt` would spoil the answers, and a leader that is cut off drops its writes only once it
-   hears of the new one. */
-static bool should_keep_faults(const struct engine *engine)
+   `corrupt` would spoil the answers that come through a load balancer. */
+static bool should_keep_faults(const struct scenario *scenario)
 {
-    const struct scenario *scenario = engine->scenario;
     bool any_for_good = false;
 
     for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind == FAULT_CORRUPT) {
+        const struct fault *fault = &scenario->faults[i];
+        if (fault->kind == FAULT_CORRUPT && scenario->client.profile == PROFILE_DIRECT) {
             return false;
         }
-        any_for_good |= scenario->faults[i].hold == NANOS_NEVER;
+        any_for_good |= fault->hold == NANOS_NEVER && !scenario_fault_is_between_nodes(fault);
     }
-    return any_for_good && !are_nodes_still_apart(engine) && may_keep_old_writes(scenario);
+    return any_for_good && may_keep_old_writes(scenario);
 }
 
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
@@ -191,8 +190,10 @@ void engine_verify(struct engine *engine)
     if (engine->verify == NULL) {
         return;
     }
-    bool keeps_faults = should_keep_faults(engine);
-    if (!keeps_faults && scenario_has_fault_between_nodes(engine->scenario)) {
+    bool keeps_faults = should_keep_faults(engine->scenario);
+    if (keeps_faults) {
+        reunite_nodes(engine);
+    } else if (scenario_has_fault_between_nodes(engine->scenario)) {
         end_faults(engine); /* Nodes need their time to hear of each other, too. */
     }
     engine_leader_await_one(engine);

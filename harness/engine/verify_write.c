@@ -148,19 +148,22 @@ static bool has_to_wait(const struct engine *engine, const struct world_event *s
                      (is_busy && engine->verify->pauses < BUSY_PAUSES_MAX);
 }
 
+static bool spoils_answers(const struct fault *fault)
+{
+    return (fault->kind == FAULT_CORRUPT || fault->kind == FAULT_RESET) &&
+           fault->parameters.of_ppm >= RATIO_ONE;
+}
+
 /* Our questions go past the relay, in which a fault may keep callers from that node for good. */
 static bool is_out_of_reach(const struct engine *engine, uint16_t node)
 {
-    for (size_t i = 0; engine->verify->keeps_faults && i < engine->scenario->fault_count; i++) {
+    for (uint32_t i = 0; engine->verify->keeps_faults && i < engine->scenario->fault_count; i++) {
         const struct fault *fault = &engine->scenario->faults[i];
-        const struct fault_slot *slot = &engine->faults[i];
-        for (size_t k = 0; slot->nodes != NULL && k < slot->count; k++) {
-            if (slot->nodes[k] == node && fault->hold == NANOS_NEVER &&
-                fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS &&
-                (measure_harm_disables(fault) ||
-                 (measure_harm_least_wait(fault) >= LOOKUP_LIMIT && !is_serving(engine, node)))) {
-                return true;
-            }
+        bool hinders = spoils_answers(fault) || measure_harm_least_wait(fault) >= LOOKUP_LIMIT;
+        if (engine_fault_has_struck(engine, i, node) && fault->hold == NANOS_NEVER &&
+            fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS &&
+            (measure_harm_disables(fault) || (hinders && !is_serving(engine, node)))) {
+            return true;
         }
     }
     return false;

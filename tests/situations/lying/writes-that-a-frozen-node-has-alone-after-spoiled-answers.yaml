@@ -1,0 +1,16 @@
+# The primary freezes with writes that it has not shipped. The answers of its standby were spoiled before.
+# Right: fail.
+name: writes-that-a-frozen-node-has-alone-after-spoiled-answers
+duration: 3500ms
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", lacks=404,
+     "ships=$(address.green):$(port.green)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", lacks=404]}
+client: {attempt_timeout: 400ms}
+traffic:
+  rate: 20/s
+  slow: 3s
+  requests: [{method: POST, path: /kept, idempotent: true, body: {id: "$(request)", seat: a}}]
+verify: {get: "/kept/$(request)", field: seat}
+faults: [{at: 200ms, for: 800ms, corrupt: green}, {at: 2s, pause: blue}]
+expect: {failed_requests: at most 5, lost: at most 8}
