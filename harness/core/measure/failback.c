@@ -99,7 +99,7 @@ static nanos success_since(const struct measure_state *m, uint16_t node, nanos a
         }
         first = nanos_min(first, successes[i].ended);
         bool may_be_trial = scenario_client_is_seen(&m->scenario->client)
-                                ? successes[i].is_trial
+                                ? successes[i].is_unchosen
                                 : successes[i].ended - first < QUIET_NS &&
                                       keeps_order(m, successes[i].ended + QUIET_NS);
         if (!may_be_trial || !is_preferred(m, node, first)) {
@@ -120,7 +120,7 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
     size_t count = m->success_counts[node];
 
     for (size_t i = COUNT_BEFORE(m->successes[node], count, ended, success); i < count; i++) {
-        if (!m->successes[node][i].is_trial) {
+        if (!m->successes[node][i].is_unchosen) {
             return false;
         }
     }
@@ -133,7 +133,7 @@ static bool is_driven_back(const struct measure_state *m, uint16_t node, nanos a
     const struct serving *own = m->successes[node];
     size_t next = COUNT_UP_TO(own, m->success_counts[node], ended, able);
 
-    while (next < m->success_counts[node] && (own[next].started < able || own[next].is_trial)) {
+    while (next < m->success_counts[node] && (own[next].started < able || own[next].is_unchosen)) {
         next++;
     }
     for (size_t i = 0; next < m->success_counts[node] && i < m->effect_count; i++) {
@@ -180,7 +180,7 @@ struct figure measure_failback_of(struct measure_state *m, const struct disturba
 
             if (able < m->ret->traffic_end) {
                 struct figure own = failback_on(m, node, able, &is_open);
-                fault->has_failback |= own.state != FIGURE_ABSENT;
+                fault->least_failback = measure_figures_worse(fault->least_failback, own);
                 fault->was_driven_back |=
                     own.state == FIGURE_VALUE && is_driven_back(m, node, able);
                 worst = measure_figures_worse(worst, own);

@@ -108,7 +108,8 @@ struct reply {
 struct serving {
     nanos started;
     nanos ended;
-    bool is_trial; /* or a retry or hedge: the client had not chosen that node for its callers */
+    bool
+        is_unchosen; /* A trial, retry or hedge: the client had not chosen that node for callers. */
 };
 
 /* A disturbed request, or a stream that was silent for too long. */

@@ -311,8 +311,9 @@ static void collect_successes(struct measure_state *m)
             m->successes[record->node][m->success_counts[record->node]++] = (struct serving){
                 .started = record->started,
                 .ended = record->ended,
-                .is_trial = attempt < m->attempt_count &&
-                            (m->attempts[attempt].purpose == PURPOSE_TRIAL || record->attempts > 1),
+                .is_unchosen =
+                    attempt < m->attempt_count &&
+                    (m->attempts[attempt].purpose == PURPOSE_TRIAL || record->attempts > 1),
             };
         }
     }

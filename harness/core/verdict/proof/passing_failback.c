@@ -4,7 +4,8 @@
      failback                 ├──┤ kept        ├───── never, but this phase met nobody
 
    Or on the node of another fault, which the one that is meant has joined? Or on one of several
-   nodes, while another never came back? Or on a later fault, which drove callers back?
+   nodes, while another never came back? Or on a later fault, which drove callers back? Or
+   on the faults after which it was quick?
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
@@ -45,7 +46,7 @@ static const char *borrowed_text(const struct review *review, const struct expec
     }
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
-        if (record->fault == bound->fault && record->has_failback) {
+        if (record->fault == bound->fault && record->least_failback.state != FIGURE_ABSENT) {
             return NULL;
         }
     }
@@ -84,6 +85,28 @@ static const char *unearned_text(const struct review *review, const struct expec
     return NULL;
 }
 
+/* Trials alone give no figure, so other faults or runs would speak for this one. */
+static const char *overdue_text(const struct review *review, const struct expectation *bound,
+                                uint32_t judged)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[judged];
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[disturbance->faults[i]];
+        if (disturbance->figures[METRIC_FAILBACK].state == FIGURE_ABSENT &&
+            record->least_failback.state == FIGURE_VALUE &&
+            verdict_shortfall(record->least_failback, bound->comparison, bound->limit) > 0) {
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out '%s', after which it was %s at least, with no more than trials "
+                "or retries; leave more time after it",
+                bound->name, review->scenario->faults[record->fault].id,
+                verdict_figure_text(review->arena, METRIC_FAILBACK, record->least_failback));
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_passing_failback(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -97,6 +120,7 @@ const char *verdict_passing_failback(const struct review *review)
                 text = failback_text(review, bound, k);
                 text = text != NULL ? text : borrowed_text(review, bound, k);
                 text = text != NULL ? text : unearned_text(review, bound, k);
+                text = text != NULL ? text : overdue_text(review, bound, k);
             }
         }
     }
