@@ -190,6 +190,19 @@ YAML
     [[ $output =~ downtime\ +0\ ms\ .*WORSE ]]
 }
 
+@test "compare: so is a frozen spare that callers now wait for, although BASE has no switchover" {
+    scenario spare <<'YAML'
+duration: 8s
+traffic: {rate: 50/s}
+faults: [{at: 2s, for: 4s, pause: backup-1}]
+expect: {failed_requests: 0}
+YAML
+    bascule simulate --repeat 6 --seed 1 -o base spare.yaml
+    bascule simulate --repeat 6 --seed 1 -o head --set client.order=round-robin spare.yaml
+    compared 1 base head
+    [[ $output =~ downtime\ +0\ ms\ .*WORSE ]]
+}
+
 @test "compare: writes that are executed twice are worse, although fewer callers fail" {
     local writes=(--set 'traffic.requests=[{method: POST, path: /api/reservations, body: {seat: 1}}]')
     frozen frozen

@@ -125,7 +125,9 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         /* Each row more asks for more runs, so downtime gets none where the switchover tells it. */
         double told = i == ARCHIVE_DOWNTIME && !sample_is_infinite(switchover) ? switchover : 0;
         bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
-        switchover = i == ARCHIVE_SWITCHOVER && !idle ? largest_of(&row) : switchover;
+        bool of_all_runs =
+            row.base.sample.count == runs_of(base) && row.head.sample.count == runs_of(head);
+        switchover = i == ARCHIVE_SWITCHOVER && !idle && of_all_runs ? largest_of(&row) : switchover;
         /* Ranks hide a few more runs that never recover behind many that got a little faster. */
         bool all_stuck =
             i == ARCHIVE_UNRECOVERED && !has_zero(row.base.sample) && !has_zero(row.head.sample);
