@@ -29,12 +29,16 @@ bool survey_comes_and_goes(enum fault_kind kind)
 /* No request failed or was slow, and each bound on a stream's events was kept. */
 static bool is_unharmed(const struct document *document)
 {
+    static const enum metric of_events[] = {METRIC_STREAM_GAP, METRIC_STREAM_LOST,
+                                            METRIC_STREAM_DUPLICATED};
+
     for (size_t i = 0; i < document->expectation_count; i++) {
         const struct document_expectation *bound = &document->expectations[i];
-        if (text_has_prefix(bound->metric, "stream_") &&
-            !text_has_prefix(bound->metric, metric_word(METRIC_STREAM_SWITCHOVER)) &&
-            document_words_verdict(bound->verdict) != VERDICT_PASS) {
-            return false;
+        for (size_t k = 0; k < sizeof of_events / sizeof of_events[0]; k++) {
+            if (text_has_prefix(bound->metric, metric_word(of_events[k])) &&
+                document_words_verdict(bound->verdict) != VERDICT_PASS) {
+                return false;
+            }
         }
     }
     return document_worst(document, "failed_requests").value <= 0 &&

@@ -235,8 +235,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
         verdict_page_add_once(review, REASON_NOT_MEASURED,
                               "a call of the page had failed when the run ended, and people had "
                               "nothing since; a longer 'duration' tells whether it comes back");
-    }
-    if (measurement->met_nobody) {
+    } else if (measurement->met_nobody) {
         verdict_page_add_once(
             review, REASON_FAULT_UNCONFIRMED,
             "no fault met the page: each hit a node that it was not asking ('current' is the "
