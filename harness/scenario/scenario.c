@@ -178,11 +178,15 @@ bool scenario_keeps_connection(const struct scenario *scenario,
             client->profile == PROFILE_DIRECT);
 }
 
+bool scenario_is_drill(const struct scenario *scenario)
+{
+    return scenario->fault_count == 0 && scenario_names_nodes(&scenario->traffic);
+}
+
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
 {
     const struct scenario_node *node = &scenario->nodes[process];
     bool names_nodes = scenario_names_nodes(&scenario->traffic);
-    bool is_drill = scenario->fault_count == 0 && names_nodes;
     bool may_be_chosen = scenario->client.profile == PROFILE_NONE
                              ? process == 0 || names_nodes
                              : scenario_client_is_seen(&scenario->client);
@@ -196,7 +200,7 @@ bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
         is_address &= scenario->faults[i].kind == FAULT_RUN;
     }
     return is_address && node->kind != NODE_STUB && scenario->client.keepalive &&
-           (is_drill || scenario_has_fault(scenario, FAULT_RUN));
+           (scenario_is_drill(scenario) || scenario_has_fault(scenario, FAULT_RUN));
 }
 
 bool scenario_leaves_no_choice(const struct scenario *scenario)

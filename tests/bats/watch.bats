@@ -146,6 +146,17 @@ has_answered() { # has_answered COUNT
     [ -e "$port.log" ] && [ "$(wc -l <"$port.log")" -ge "$1" ]
 }
 
+@test "watch: in a drill, too, no budget is kept while a small share fails to the end" {
+    exec_bascule watch watch "$url" --expect 'downtime < 1m' >watch.out 2>watch.err &
+    pid_of[watch]=$!
+    wait_until "$patience_s" has_answered 22
+    echo twelfth >mood
+    wait_until 60 has_answered $(($(wc -l <"$port.log") + 75))
+    kill -INT "${pid_of[watch]}"
+    finish watch 3
+    report reports/watch.json 'is_busy or any(.reasons[]; .text | test("kept going unserved|had gone unserved"))'
+}
+
 @test "watch: in a drill, too, answers of another kind are no pass" {
     exec_bascule watch watch "$url" --expect 'failed_requests == 0' >watch.out 2>watch.err &
     pid_of[watch]=$!

@@ -56,9 +56,10 @@ static nanos usual_until(const struct measure_state *m)
     return until == NANOS_NEVER ? SCENARIO_BASELINE : until;
 }
 
-static nanos settled(const struct measurement *ret)
+static nanos settled(const struct measure_state *m)
 {
-    nanos changed = ret->first_fault;
+    const struct measurement *ret = m->ret;
+    nanos changed = scenario_is_drill(m->scenario) ? ret->usual_until : ret->first_fault;
 
     for (size_t i = 0; i < ret->fault_count; i++) {
         const struct fault_record *fault = &ret->faults[i];
@@ -88,7 +89,7 @@ static void read_journal(struct measure_state *m)
         m->ret->first_fault = rate_first_rise(&m->scenario->traffic);
     }
     m->ret->usual_until = usual_until(m);
-    m->ret->settled = settled(m->ret);
+    m->ret->settled = settled(m);
     measure_ability_sweep(m);
 }
 

@@ -56,12 +56,24 @@ static nanos worst_growth_at(const struct review *review, uint16_t node)
     return growth;
 }
 
+/* A known issue about waiting may be this very queue. */
+static bool may_be_known(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *bound = &scenario->expectations[i];
+        if (verdict_is_announced(scenario, bound->name) &&
+            (metric_unit(bound->metric) == UNIT_NANOS || bound->metric == METRIC_SLOW_REQUESTS)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *verdict_growing_queue(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    /* A known issue may be this very queue. */
-    if (scenario->expectation_count == 0 || scenario->known_why != NULL) {
+    if (scenario->expectation_count == 0 || may_be_known(scenario)) {
         return NULL;
     }
     nanos growth = worst_growth_at(review, NODE_NONE);

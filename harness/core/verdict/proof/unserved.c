@@ -127,12 +127,16 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
     return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
 }
 
-/* Returns when the last fault struck; NANOS_NEVER if none did, or one is still to be undone. */
+/* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
+   still to be undone. */
 static nanos last_onset(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     nanos last = NANOS_NEVER;
 
+    if (measurement->fault_count == 0) {
+        return measurement->settled == NANOS_NEVER ? NANOS_NEVER : measurement->usual_until;
+    }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         if (review->scenario->faults[record->fault].hold != NANOS_NEVER &&
@@ -211,7 +215,8 @@ const char *verdict_growing_count(const struct review *review)
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (verdict_is_upper_bound(bound) && review->measurement->goes_on[bound->metric] &&
-            review->measurement->metrics[bound->metric].value > 0) {
+            review->measurement->metrics[bound->metric].value > 0 &&
+            !verdict_is_announced(review->scenario, bound->name)) {
             return arena_printf(review->arena,
                                 "'%s' was still growing when the run ended, long after the last "
                                 "fault; a longer 'duration' tells whether its bound holds",
@@ -226,12 +231,14 @@ const char *verdict_open_budget(const struct review *review)
     nanos onset = last_onset(review);
     bool has_settled = onset <= review->measurement->traffic_end - 3 * QUIET_NS;
 
-    if (onset == NANOS_NEVER || review->scenario->known_why != NULL ||
-        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE)) {
+    if (onset == NANOS_NEVER || verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE)) {
         return NULL;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
+        if (verdict_is_announced(review->scenario, bound->name)) {
+            continue;
+        }
         nanos wait = unended_spending(review, bound, has_settled);
         if (wait > 0) {
             return arena_printf(review->arena,
