@@ -145,7 +145,8 @@ static nanos last_onset(const struct review *review)
         }
         last = record->opens ? record->onset : last;
     }
-    return last;
+    /* An order to the client opens no disturbance, and may send callers to their harm. */
+    return last == NANOS_NEVER ? measurement->faults[measurement->fault_count - 1].onset : last;
 }
 
 /* Returns for how long callers had been using this budget up at the end, or 0. A share that goes on
