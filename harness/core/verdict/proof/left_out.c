@@ -204,7 +204,8 @@ static const char *newcomers_text(const struct review *review)
         }
     }
     /* Who raises `slow` allows longer waits, and no longer refusals. */
-    if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS)) {
+    if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS) &&
+        !review->measurement->is_closed_at_end) {
         return NULL;
     }
     if (is_bounded && !is_missed && !measurement->is_closed_at_end) {
