@@ -47,6 +47,12 @@ edited() {
     refused "bad.json: error: the report was edited: $2"
 }
 
+@test "replay: a report of a scenario that was skipped is not called edited" {
+    recorded
+    jq '.verdict = "skipped" | .runs[] |= (.verdict = "skipped" | .faults = [])' old/drawn.json | sealed >bad.json
+    refused 'bad.json: error: it was skipped or not shown'
+}
+
 @test "replay: a simulated report comes out again, byte for byte" {
     recorded
     run -0 --separate-stderr bascule replay --simulate -o new old/drawn.json || [ "$status" -eq 3 ]

@@ -178,8 +178,9 @@ YAML
     run -2 --separate-stderr bascule run -o reports --tag nothing red.yaml green.yaml
     [[ -z $output && $stderr == *"no scenario has the tag 'nothing'"*"nothing was started" ]]
     [ ! -e reports ]
-    start some --tag gate --tag c --port-base "$(free_ports 3)" red.yaml green.yaml blue.yaml
+    start some --tag gate --tag c --tag nigthly --port-base "$(free_ports 3)" red.yaml green.yaml blue.yaml
     finish some 0
+    grep -F "no scenario has the tag 'nigthly'" some.err
     ls some.reports >files
     diff files - <<<$'blue.json\nlatest.json\nred.json'
 }

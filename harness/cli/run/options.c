@@ -66,6 +66,23 @@ static bool has_tag(const struct scenario *scenario, const char *const *tags, si
     return false;
 }
 
+/* A mistyped tag beside a right one would leave scenarios out without a word. */
+static void tell_unknown_tags(const struct run_command *command, const char *const *tags,
+                              size_t tag_count)
+{
+    for (size_t k = 0; k < tag_count; k++) {
+        bool is_known = false;
+        for (size_t i = 0; i < command->inputs.count; i++) {
+            is_known |= has_tag(command->inputs.scenarios[i], &tags[k], 1);
+        }
+        if (!is_known) {
+            (void)fprintf(stderr, "bascule %s: no scenario has the tag '%s' (%zu read)\n",
+                          command->name, utf8_printable(command->arena, tags[k]),
+                          command->inputs.count);
+        }
+    }
+}
+
 bool run_options_choose_by_tag(struct run_command *command)
 {
     size_t tag_count = 0;
@@ -73,15 +90,11 @@ bool run_options_choose_by_tag(struct run_command *command)
     struct inputs *inputs = &command->inputs;
     size_t kept = 0;
 
+    tell_unknown_tags(command, tags, tag_count);
     for (size_t i = 0; i < inputs->count; i++) {
         if (tag_count == 0 || has_tag(inputs->scenarios[i], tags, tag_count)) {
             inputs->scenarios[kept++] = inputs->scenarios[i];
         }
-    }
-    if (kept == 0) {
-        (void)fprintf(stderr, "bascule %s: no scenario has the tag '%s' (%zu read)\n",
-                      command->name, utf8_printable(command->arena, tags[tag_count - 1]),
-                      inputs->count);
     }
     inputs->count = kept;
     return kept > 0;
