@@ -207,11 +207,11 @@ time.sleep(60)' $((first + 1)) 3>&- 4>&- &
 
 @test "failure: once a fault has come, the traffic outlives a node that dies" {
     calm later
-    sed -i 's/^duration:.*/duration: 3s/' later.yaml
+    sed -i 's/^duration:.*/duration: 8s/' later.yaml
     cat >>later.yaml <<'YAML'
 faults:
   - {at: 500ms, pause: backup-1}
-  - {at: 2800ms, kill: backup-1}
+  - {at: 7800ms, kill: backup-1}
 YAML
     start later --journal --port-base "$(free_ports 3)" later.yaml
     wait_until "$patience_s" are_stubs later 1 T
@@ -221,7 +221,7 @@ YAML
         | ($its | map(select(.event == "node"))[-1] | .state == "exited" and .signal == 9 and (.planned | not))
         and ($its | map(select(.event == "problem").reason) == ["node_died"])
         and ($its | map(select(.event == "fault_failed")) | length == 1 and .[0].fault == 1)
-        and any(.[]; .event == "phase" and .phase == "traffic_end" and .at == 3000000000)' \
+        and any(.[]; .event == "phase" and .phase == "traffic_end" and .at == 8000000000)' \
         later.reports/later.journal.jsonl
 }
 
