@@ -125,6 +125,8 @@ $(BUILD)/obj/%.o: %.c Makefile $(BUILD)/flags | $(BUILD)/version.h
 	    $(CC) $(ALL_CFLAGS) $(EXTRA_CFLAGS) -MMD -MP -c -o $@ $<
 
 $(BUILD)/obj/tests/%.o: EXTRA_CFLAGS = -Itests $(CMOCKA_CFLAGS)
+# To optimize the unit tests takes longer than to run them.
+$(BUILD)/obj/tests/unit/%.o: EXTRA_CFLAGS = -Itests $(CMOCKA_CFLAGS) -Og
 
 $(BUILD)/version.h: VERSION FORCE
 	@$(call write_if_changed,tools/version VERSION)

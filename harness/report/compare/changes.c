@@ -127,7 +127,8 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
         bool of_all_runs =
             row.base.sample.count == runs_of(base) && row.head.sample.count == runs_of(head);
-        switchover = i == ARCHIVE_SWITCHOVER && !idle && of_all_runs ? largest_of(&row) : switchover;
+        switchover =
+            i == ARCHIVE_SWITCHOVER && !idle && of_all_runs ? largest_of(&row) : switchover;
         /* Ranks hide a few more runs that never recover behind many that got a little faster. */
         bool all_stuck =
             i == ARCHIVE_UNRECOVERED && !has_zero(row.base.sample) && !has_zero(row.head.sample);
