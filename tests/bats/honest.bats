@@ -28,7 +28,15 @@ all_passed() {
 }
 
 @test "honest: each situation in which all is well passes" {
+    local made
     simulate_or_run "$situations/honest" reports
+    # As with the shipped scenarios, the neighbours may have been too loud. Once more, without them.
+    for made in reports/real/*.json; do
+        if [ "$made" != reports/real/latest.json ] && "$root/tests/tools/was-held-up" "$made"; then
+            echo "# run again, alone: $made" >&3
+            run bascule run --seed 1 -o reports/real "$situations/honest/$(basename "$made" .json).yaml"
+        fi
+    done
     judge "$situations/honest" reports
     # A seed is one run, and one run of these may meet nobody.
     local otherwise=presence-one-by-chance-in-five-runs
