@@ -117,16 +117,8 @@ static int settle(struct replaying *replay, struct error *reterr)
     struct arena *arena = command->arena;
     struct scenario *scenario;
 
-    if (report_read(&replay->report, arena, replay->path, reterr) < 0) {
-        return -1;
-    }
-    if (text_equal(replay->report.verdict, verdict_word(VERDICT_SKIPPED))) {
-        return error_plain(reterr,
-                           "%s: error: it was skipped or not shown, so there is no run to repeat; "
-                           "'bascule run' takes its scenario",
-                           utf8_printable(arena, replay->path));
-    }
-    if (read_scenario(replay, &scenario) < 0 ||
+    if (report_read(&replay->report, arena, replay->path, reterr) < 0 ||
+        read_scenario(replay, &scenario) < 0 ||
         replay_schedule_make(&replay->schedule, arena, scenario, &replay->report,
                              utf8_printable(arena, replay->path), reterr) < 0 ||
         choose_run(replay, reterr) < 0) {

@@ -247,8 +247,11 @@ static int check_complete(const struct matching *m)
         const struct plan_step *step = &m->plan.steps[i];
         if (!step->undo && !m->taken[i]) {
             return error_plain(
-                m->reterr, "%s: error: the report was edited: runs[%zu].faults has no '%s' at %s",
-                m->path, m->run_index, m->scenario->faults[step->fault].id,
+                m->reterr, "%s: error: %s: runs[%zu].faults has no '%s' at %s", m->path,
+                m->run->skipped
+                    ? "it was skipped or not shown, and only 'bascule run' can try it again"
+                    : "the report was edited",
+                m->run_index, m->scenario->faults[step->fault].id,
                 time_text(m, microseconds(step->at)));
         }
     }

@@ -108,8 +108,7 @@ struct reply {
 struct serving {
     nanos started;
     nanos ended;
-    bool
-        is_unchosen; /* A trial, retry or hedge: the client had not chosen that node for callers. */
+    bool is_unchosen; /* It was a trial, a retry or a hedge, and not the first choice. */
 };
 
 /* A disturbed request, or a stream that was silent for too long. */

@@ -329,9 +329,9 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
                                            const struct scenario_result *result,
                                            const struct expectation *expectation);
 
-/* Turn the verdict of the runs into that of the scenario, and add a reason where they change it. */
 /* Does `known_issue` name that expectation? */
 bool verdict_is_announced(const struct scenario *scenario, const char *name);
+/* Turn the verdict of the runs into that of the scenario, and add a reason where they change it. */
 void verdict_apply_known_issue(struct arena *arena, struct scenario_result *result);
 void verdict_apply_must(struct arena *arena, struct scenario_result *result);
 

@@ -70,6 +70,7 @@ static void take_run(const struct place *run, struct recorded_run *runs)
         .seed = take_seed(run),
         .rerun_of = UINT32_MAX,
         .inconclusive = text_equal(take_text(run, "verdict"), "inconclusive"),
+        .skipped = text_equal(take_text(run, "verdict"), "skipped"),
     };
     if (take_count_or_null(run, "index", UINT32_MAX) != (int64_t)run->index) {
         take_complain(&index, "is not %zu", run->index);

@@ -26,6 +26,7 @@ struct recorded_run {
     uint32_t rerun_of; /* index of the run that it replaces; UINT32_MAX: none */
     bool superseded;   /* another run took its place */
     bool inconclusive; /* it may have ended before all its faults were due */
+    bool skipped;      /* it may never have begun */
     const struct recorded_fault *faults;
     size_t fault_count;
 };
