@@ -87,47 +87,63 @@ nanos engine_leader_deadline(const struct engine *engine)
     return need == NANOS_NEVER ? NANOS_NEVER : nanos_max(need - ASK_BEFORE, engine->leader_ask_at);
 }
 
-static void ask_all(struct engine *engine, nanos patience)
+static void ask_node(struct engine *engine, uint16_t node, nanos patience)
 {
-    const struct leader_settings *leader = &engine->scenario->leader;
+    const struct world_lookup lookup = {
+        .question = &engine->scenario->leader.question,
+        .also = engine->scenario->leader.same_as,
+        .limit = engine->now + patience,
+        .lookup = LOOKUP_LEADER,
+        .request = REQUEST_NONE,
+        .node = node,
+    };
 
-    for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
-        const struct world_lookup lookup = {
-            .question = &leader->question,
-            .also = leader->same_as,
-            .limit = engine->now + patience,
-            .lookup = LOOKUP_LEADER,
-            .request = REQUEST_NONE,
-            .node = node,
-        };
-        engine->ops->look_up(engine->world, &lookup);
-    }
+    engine->leaders[node].open++;
+    engine->ops->look_up(engine->world, &lookup);
 }
 
 void engine_leader_ask(struct engine *engine)
 {
     note_leaders(engine);
     if (engine_leader_deadline(engine) <= engine->now) {
-        ask_all(engine, ASK_BEFORE);
+        for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
+            ask_node(engine, node, ASK_BEFORE);
+        }
         engine->leader_ask_at = engine->now + ASK_EVERY;
     }
 }
 
-/* An old leader that misses its followers may be slow to answer, or call itself unwell. */
-static unsigned count_claims(struct engine *engine)
+static bool may_be_silenced(const struct engine *engine, uint16_t node)
+{
+    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
+        const struct fault *fault = &engine->scenario->faults[i];
+        if (engine_fault_has_struck(engine, i, node) && !engine->faults[i].is_undone &&
+            !scenario_fault_is_between_nodes(fault)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An old leader that misses its followers may be slow to answer, or call itself unwell. One that
+   leaves the question open up to the limit, and that no fault silences, may well lead. */
+static unsigned count_claims(struct engine *engine, nanos limit)
 {
     nanos asked_at = engine->now;
+    nanos patience = nanos_max(limit - asked_at, LOOKUP_LIMIT);
     unsigned claims = 0;
 
-    ask_all(engine, LOOKUP_LIMIT);
+    for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
+        ask_node(engine, node, may_be_silenced(engine, node) ? LOOKUP_LIMIT : patience);
+    }
     engine_wait_until(engine, asked_at + ASK_BEFORE);
-    for (size_t node = 0; node < engine->scenario->node_count; node++) {
+    for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
         const struct leader_answer *answer = &engine->leaders[node];
-        while (!(answer->was_heard && answer->ended_at >= asked_at) &&
-               engine->now < asked_at + LOOKUP_LIMIT && engine->signal == 0) {
-            engine_wait_once(engine, asked_at + LOOKUP_LIMIT);
+        while (answer->open > 0 && engine->now < asked_at + patience && engine->signal == 0) {
+            engine_wait_once(engine, asked_at + patience);
         }
-        claims += answer->says_so && answer->ended_at >= asked_at;
+        bool is_silent = answer->open > 0 || answer->ended_at >= asked_at + patience;
+        claims += is_silent ? !may_be_silenced(engine, node) : answer->says_so;
     }
     return claims;
 }
@@ -140,13 +156,13 @@ void engine_leader_await_one(struct engine *engine)
     unsigned claims = 0;
 
     while (engine->leaders != NULL && engine->signal == 0 && claims != 1 && engine->now < limit) {
-        claims = count_claims(engine);
+        claims = count_claims(engine, limit);
     }
     if (claims > 1 && engine->signal == 0) {
         engine_record_problem(
             engine, engine->now, NODE_NONE, REASON_NOT_MEASURED,
-            "several nodes still said that they lead 15s after the traffic, so nobody knows whose "
-            "writes will last; see their logs");
+            "several nodes still said that they lead 15s after the traffic, or left the question "
+            "open, so nobody knows whose writes will last; see their logs");
     }
 }
 
@@ -163,6 +179,7 @@ void engine_leader_hear(struct engine *engine, const struct world_event *seen)
     const struct leader_settings *leader = &engine->scenario->leader;
     struct leader_answer *answer = &engine->leaders[seen->node];
 
+    answer->open--;
     answer->at = NANOS_NEVER;
     answer->was_heard = seen->looked_up.status != 0;
     answer->says_so = says_that_it_leads(leader, seen);
@@ -196,7 +213,7 @@ static enum struck how_struck(const struct engine *engine, uint16_t node)
 
 /* An old leader may not know yet that it is none, so of several that say so it is the one that has
    been spared most. That is sure only while faults hold on all others: one whose fault is over may
-   have been elected again. */
+   have been elected again. A claim that comes with an error is a rival, but no target. */
 uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
 {
     uint16_t found = NODE_NONE;
@@ -205,14 +222,18 @@ uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
 
     for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
          node++) {
-        if (engine_leader_claims(engine, node, INT64_MIN)) {
-            enum struck struck = how_struck(engine, node);
+        const struct leader_answer *answer = &engine->leaders[node];
+        enum struck struck = how_struck(engine, node);
+        if (answer->says_so && answer->ended_at >= engine->now - ASK_BEFORE) {
             claims++;
             free_claims += struck != STRUCK_STILL;
+        }
+        if (engine_leader_claims(engine, node, INT64_MIN)) {
             found = found == NODE_NONE || struck <= how_struck(engine, found) ? node : found;
         }
     }
-    if (claims > 1 && free_claims != 1) {
+    if (found != NODE_NONE && claims > 1 &&
+        (free_claims != 1 || how_struck(engine, found) == STRUCK_STILL)) {
         engine_record_problem(
             engine, engine->now, NODE_NONE, REASON_FAULT_UNCONFIRMED,
             arena_printf(engine->settings->journal->arena,

@@ -60,6 +60,7 @@ struct stream_slot {
 struct leader_answer {
     nanos at; /* NANOS_NEVER: it does not */
     const char *said;
+    uint32_t open; /* So many questions are under way. */
     bool was_heard;
     bool says_so;   /* Its last answer claims the lead, whatever its status. */
     nanos ended_at; /* when the last question was answered or given up */

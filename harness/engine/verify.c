@@ -4,8 +4,8 @@
    are looked for before they are made, too: if they are there, finding them later proves nothing.
 
    A node that is frozen for good stays so, unless callers depend on it and get no answer. If what
-   they depend on is too busy for our questions, these wait.
- */
+   they depend on is too busy for our questions, these wait. Where nodes were also split, the
+   writes must still be there after it has thawed. */
 #include "engine/verify.h"
 
 #define LOOKUPS_EARLY 4
@@ -116,6 +116,11 @@ static void reunite_nodes(struct engine *engine)
     }
 }
 
+static bool is_for_good(const struct fault *fault)
+{
+    return fault->hold == NANOS_NEVER && !scenario_fault_is_between_nodes(fault);
+}
+
 /* A node that is let go may still pass on what it alone has, which callers would never get. But
    `corrupt` would spoil the answers that come through a load balancer. */
 static bool should_keep_faults(const struct scenario *scenario)
@@ -127,7 +132,7 @@ static bool should_keep_faults(const struct scenario *scenario)
         if (fault->kind == FAULT_CORRUPT && scenario->client.profile == PROFILE_DIRECT) {
             return false;
         }
-        any_for_good |= fault->hold == NANOS_NEVER && !scenario_fault_is_between_nodes(fault);
+        any_for_good |= is_for_good(fault);
     }
     return any_for_good && may_keep_old_writes(scenario);
 }
@@ -183,32 +188,22 @@ static void try_last_write(struct engine *engine, uint64_t count, nanos limit)
     }
 }
 
-void engine_verify(struct engine *engine)
+/* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask again
+   instead would let a load balancer find whichever node has it. Returns false if the user wants to
+   stop. */
+static bool let_nodes_settle(struct engine *engine)
+{
+    engine_leader_await_one(engine);
+    engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
+    return engine->signal == 0;
+}
+
+static void look_for_all(struct engine *engine)
 {
     uint64_t count = scenario_request_count(engine->scenario);
-
-    if (engine->verify == NULL) {
-        return;
-    }
-    bool keeps_faults = should_keep_faults(engine->scenario);
-    if (keeps_faults) {
-        reunite_nodes(engine);
-    } else if (scenario_has_fault_between_nodes(engine->scenario)) {
-        end_faults(engine); /* Nodes need their time to hear of each other, too. */
-    }
-    engine_leader_await_one(engine);
-    /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask
-       again instead would let a load balancer find whichever node has it. */
-    engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
-    if (engine->signal != 0) {
-        return;
-    }
-    engine->verify->keeps_faults = keeps_faults;
-    if (!keeps_faults) {
-        end_faults(engine);
-    }
     nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
     bool has_writes = false;
+
     try_last_write(engine, count, limit);
     for (uint64_t request = 0; request <= count; request++) {
         /* The last question is about a write that never was. If it is found too, the answers mean
@@ -238,5 +233,49 @@ void engine_verify(struct engine *engine)
     if (engine->verify->zero != NULL) {
         engine->verify->zero->looked_up.holds = engine->verify->echoes;
         engine_verify_record(engine, 0, engine->verify->zero, true);
+        engine->verify->zero = NULL;
+    }
+}
+
+/* After a split, a node that is only held back may be the new leader, of which the old one has yet
+   to hear. One that has ended will take nothing back. */
+static bool may_hide_new_leader(const struct scenario *scenario)
+{
+    bool holds_one_back = false;
+
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        const struct fault *fault = &scenario->faults[i];
+        holds_one_back |=
+            is_for_good(fault) &&
+            (fault->kind == FAULT_PAUSE || fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS);
+    }
+    return holds_one_back && scenario_has_fault_between_nodes(scenario);
+}
+
+void engine_verify(struct engine *engine)
+{
+    if (engine->verify == NULL) {
+        return;
+    }
+    bool keeps_faults = should_keep_faults(engine->scenario);
+    if (keeps_faults) {
+        reunite_nodes(engine);
+    } else if (scenario_has_fault_between_nodes(engine->scenario)) {
+        end_faults(engine); /* Nodes need their time to hear of each other, too. */
+    }
+    if (!let_nodes_settle(engine)) {
+        return;
+    }
+    engine->verify->keeps_faults = keeps_faults;
+    if (!keeps_faults) {
+        end_faults(engine);
+    }
+    look_for_all(engine);
+    if (keeps_faults && may_hide_new_leader(engine->scenario) && !engine->verify->has_missed_one) {
+        end_faults(engine);
+        engine->verify->is_second_look = true;
+        if (let_nodes_settle(engine)) {
+            look_for_all(engine);
+        }
     }
 }

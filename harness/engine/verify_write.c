@@ -97,13 +97,20 @@ static bool may_lack_write(const struct engine *engine, const struct world_event
 void engine_verify_record(struct engine *engine, uint32_t request, const struct world_event *seen,
                           bool answered)
 {
+    bool found = is_success(seen) && seen->looked_up.holds;
+    bool was_made = request < scenario_request_count(engine->scenario);
+
+    engine->verify->has_missed_one |= was_made && !found;
+    if (engine->verify->is_second_look && found == was_made) {
+        return;
+    }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = answered ? seen->node : NODE_NONE,
                                          .kind = EVENT_VERIFIED,
                                          .verified = {
                                              .request = request,
                                              .status = answered ? seen->looked_up.status : 0,
-                                             .found = is_success(seen) && seen->looked_up.holds,
+                                             .found = found,
                                          }});
 }
 
