@@ -70,6 +70,12 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
 }
 
+@test "watch: newcomers who get no content are served, where that is right" {
+    watches 0 "$url" --right 200,204 -- \
+        sh -c "echo newcomers-204 >mood; until grep -q '^None 204' $port.log; do sleep 0.05; done"
+    run ! says 'new connection'
+}
+
 @test "watch: newcomers who are turned away within the budget show that the operation reached the URL" {
     watches 0 "$url" --expect 'downtime < 1m' -- sh -c 'echo bare >mood; sleep 2; rm mood'
     report reports/watch.json '.runs[0].faults[0].operation.reached'

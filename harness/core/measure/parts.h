@@ -193,9 +193,10 @@ struct measure_state {
     uint32_t *record_of;   /* by request id */
     uint16_t *servers;     /* by request id: the node that it came to last, or NODE_NONE */
     size_t request_ids;
-    uint32_t *first_attempt;  /* by record, ATTEMPT_NONE */
-    uint32_t *answer_attempt; /* by record: whose answer the caller got, ATTEMPT_NONE */
-    struct attempt *attempts; /* by id */
+    uint16_t *compared_statuses; /* by entry of the mix, where several are right */
+    uint32_t *first_attempt;     /* by record, ATTEMPT_NONE */
+    uint32_t *answer_attempt;    /* by record: whose answer the caller got, ATTEMPT_NONE */
+    struct attempt *attempts;    /* by id */
     size_t attempt_count;
 
     struct effect *effects;

@@ -12,12 +12,7 @@ bool ability_is_right_status(const struct right_answer *right, uint16_t status)
     if (right == NULL || right->status_count == 0) {
         return status >= 200 && status < 300;
     }
-    for (size_t i = 0; i < right->status_count; i++) {
-        if (right->statuses[i] == status) {
-            return true;
-        }
-    }
-    return false;
+    return scenario_right_names_status(right, status);
 }
 
 /* The GET of the mix may be meant for another node, and so may the secrets in its headers. */
@@ -63,8 +58,11 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
         return question->outcome == OUTCOME_ANSWER;
     }
 
+    bool may_be_hollow =
+        ability->saw_hollow || (question->status == 204 && ability->right != NULL &&
+                                scenario_right_names_status(ability->right, 204));
     bool is_body_wrong =
-        question->body == BODY_WRONG || (is_hollow(ability, question) && !ability->saw_hollow);
+        question->body == BODY_WRONG || (is_hollow(ability, question) && !may_be_hollow);
     return ability_is_right_status(ability->right, question->status) &&
            !(is_body_wrong && ability->nodes[question->what.node].had_right_body);
 }

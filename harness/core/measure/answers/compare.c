@@ -22,10 +22,30 @@
 
 enum { HOLLOW_FROM = 10 };
 
-/* Does the scenario leave open whether such an answer was right? If it names one right status, it
-   has said nothing about the body. If it names several 2xx, any of them may come. */
-static bool is_left_to_us(const struct right_answer *right, uint16_t status)
+/* If the scenario names several 2xx, any of them may come. But that says nothing about bodies, so
+   these are compared within one status: the lowest that callers used to get. */
+static void choose_compared_statuses(struct measure_state *m)
 {
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    size_t mixes = m->scenario->traffic.request_count;
+
+    m->compared_statuses = ARENA_ARRAY(m->scratch, uint16_t, mixes + 1);
+    for (size_t i = 0; i < ends->count && ends->events[i]->at < m->ret->usual_until; i++) {
+        const struct event *end = ends->events[i];
+        if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix < mixes) {
+            uint16_t *lowest = &m->compared_statuses[m->replies[end->request_end.request].mix];
+            if (*lowest == 0 || end->request_end.status < *lowest) {
+                *lowest = end->request_end.status;
+            }
+        }
+    }
+}
+
+/* Does the scenario leave open whether such an answer was right? If it names only statuses, it has
+   said nothing about the body. */
+static bool is_left_to_us(const struct measure_state *m, uint16_t mix, uint16_t status)
+{
+    const struct right_answer *right = &m->scenario->traffic.requests[mix].right;
     size_t served = 0;
 
     if (!right->given) {
@@ -34,7 +54,8 @@ static bool is_left_to_us(const struct right_answer *right, uint16_t status)
     for (uint8_t i = 0; i < right->status_count; i++) {
         served += answer_is_2xx(right->statuses[i]);
     }
-    return right->has == NULL && right->field == NULL && served <= 1 && answer_is_2xx(status);
+    return right->has == NULL && right->field == NULL && answer_is_2xx(status) &&
+           (served <= 1 || status == m->compared_statuses[mix]);
 }
 
 /* Answers are compared unless they failed, or the scenario has judged them. */
@@ -49,7 +70,7 @@ static bool is_compared(const struct measure_state *m, const struct event *end)
     bool was_answered = reply->service == SERVICE_RIGHT || reply->service == SERVICE_ANSWERED;
 
     return was_answered && reply->mix < m->scenario->traffic.request_count &&
-           is_left_to_us(&m->scenario->traffic.requests[reply->mix].right, end->request_end.status);
+           is_left_to_us(m, reply->mix, end->request_end.status);
 }
 
 /* How many questions may be asked about the entry? Each kind of 2xx might have been the usual
@@ -310,8 +331,9 @@ void measure_answers_compare(struct measure_state *m)
         .entries = ARENA_ARRAY(m->scratch, struct entry_answers, mixes + 2),
         .changes = ARENA_ARRAY(m->arena, struct answer_change, 3 * mixes + 2),
     };
-    const struct event_list *by_mix = measure_group_events(m, *ends, mixes, mix_of);
 
+    choose_compared_statuses(m);
+    const struct event_list *by_mix = measure_group_events(m, *ends, mixes, mix_of);
     for (size_t mix = 0; mix < mixes; mix++) {
         read_entry(&survey, mix, by_mix[mix]);
     }
