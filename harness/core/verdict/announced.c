@@ -10,7 +10,7 @@ static const char code_known_issue[] = "known_issue";
 
 /* ---- known_issue ---- */
 
-bool verdict_is_announced(const struct scenario *scenario, const char *name)
+static bool is_announced(const struct scenario *scenario, const char *name)
 {
     for (size_t i = 0; i < scenario->known_fails_count; i++) {
         if (text_equal(scenario->known_fails[i], name)) {
@@ -18,6 +18,20 @@ bool verdict_is_announced(const struct scenario *scenario, const char *name)
         }
     }
     return false;
+}
+
+bool verdict_is_known_to_fail(const struct review *review, const struct expectation *bound)
+{
+    const struct scenario *scenario = review->scenario;
+    size_t namesakes = 0;
+
+    if (!is_announced(scenario, bound->name)) {
+        return false;
+    }
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        namesakes += text_equal(scenario->expectations[i].name, bound->name);
+    }
+    return namesakes == 1 || verdict_judge_in_run(review, bound).verdict != VERDICT_PASS;
 }
 
 /* The result of an expectation is that of its worst run, so that a fail in any run is seen here. */
@@ -52,8 +66,8 @@ static bool is_in_doubt(const struct scenario_result *result)
     for (size_t i = 0; i < result->result_count; i++) {
         const struct expectation_result *own = &result->results[i];
         const char *name = own->expectation->name;
-        bool is_known_to_fail = verdict_is_announced(result->scenario, name) &&
-                                has_come_out(result, name, VERDICT_FAIL);
+        bool is_known_to_fail =
+            is_announced(result->scenario, name) && has_come_out(result, name, VERDICT_FAIL);
         if (own->verdict == VERDICT_INCONCLUSIVE && !is_known_to_fail) {
             return true;
         }
@@ -89,8 +103,7 @@ static const char *known_difference(struct arena *arena, const struct scenario_r
 
     for (size_t i = 0; i < result->result_count; i++) {
         const struct expectation_result *own = &result->results[i];
-        if (own->verdict == VERDICT_FAIL &&
-            !verdict_is_announced(scenario, own->expectation->name)) {
+        if (own->verdict == VERDICT_FAIL && !is_announced(scenario, own->expectation->name)) {
             append_word(arena, &unannounced, own->expectation->name);
         }
     }

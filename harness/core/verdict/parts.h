@@ -145,6 +145,9 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance);
 
+/* Judges an expectation by this run alone, whether or not it is pooled. */
+struct expectation_result verdict_judge_in_run(const struct review *review,
+                                               const struct expectation *expectation);
 /* Judges an expectation by the worst of the disturbances that it is about. */
 struct expectation_result verdict_judge_disturbances(const struct review *review,
                                                      const struct expectation *expectation);
@@ -329,8 +332,8 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
                                            const struct scenario_result *result,
                                            const struct expectation *expectation);
 
-/* Does `known_issue` name that expectation? */
-bool verdict_is_announced(const struct scenario *scenario, const char *name);
+/* Is `known_issue` about that bound? Of several with one name it is about those that are missed. */
+bool verdict_is_known_to_fail(const struct review *review, const struct expectation *bound);
 /* Turn the verdict of the runs into that of the scenario, and add a reason where they change it. */
 void verdict_apply_known_issue(struct arena *arena, struct scenario_result *result);
 void verdict_apply_must(struct arena *arena, struct scenario_result *result);

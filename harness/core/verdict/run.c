@@ -226,18 +226,23 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
     return worst;
 }
 
+struct expectation_result verdict_judge_in_run(const struct review *review,
+                                               const struct expectation *expectation)
+{
+    return verdict_is_per_disturbance(expectation->metric, expectation->fault)
+               ? verdict_judge_disturbances(review, expectation)
+               : verdict_judge(expectation,
+                               verdict_run_figure(review->measurement, expectation->metric,
+                                                  expectation->node),
+                               verdict_run_error(review->measurement));
+}
+
 static struct expectation_result judge_expectation(const struct review *review,
                                                    const struct run_result *run,
                                                    const struct expectation *expectation)
 {
     struct arena *arena = review->arena;
-    struct expectation_result result =
-        verdict_is_per_disturbance(expectation->metric, expectation->fault)
-            ? verdict_judge_disturbances(review, expectation)
-            : verdict_judge(
-                  expectation,
-                  verdict_run_figure(review->measurement, expectation->metric, expectation->node),
-                  verdict_run_error(review->measurement));
+    struct expectation_result result = verdict_judge_in_run(review, expectation);
 
     result.run = run->index;
     if (result.verdict != VERDICT_PASS && result.why == NULL) {

@@ -57,11 +57,13 @@ static nanos worst_growth_at(const struct review *review, uint16_t node)
 }
 
 /* A known issue about waiting may be this very queue. */
-static bool may_be_known(const struct scenario *scenario)
+static bool may_be_known(const struct review *review)
 {
+    const struct scenario *scenario = review->scenario;
+
     for (size_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *bound = &scenario->expectations[i];
-        if (verdict_is_announced(scenario, bound->name) &&
+        if (verdict_is_known_to_fail(review, bound) &&
             (metric_unit(bound->metric) == UNIT_NANOS || bound->metric == METRIC_SLOW_REQUESTS)) {
             return true;
         }
@@ -73,7 +75,7 @@ const char *verdict_growing_queue(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    if (scenario->expectation_count == 0 || may_be_known(scenario)) {
+    if (scenario->expectation_count == 0 || may_be_known(review)) {
         return NULL;
     }
     nanos growth = worst_growth_at(review, NODE_NONE);

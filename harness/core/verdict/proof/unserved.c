@@ -217,7 +217,7 @@ const char *verdict_growing_count(const struct review *review)
         const struct expectation *bound = &review->scenario->expectations[i];
         if (verdict_is_upper_bound(bound) && review->measurement->goes_on[bound->metric] &&
             review->measurement->metrics[bound->metric].value > 0 &&
-            !verdict_is_announced(review->scenario, bound->name)) {
+            !verdict_is_known_to_fail(review, bound)) {
             return arena_printf(review->arena,
                                 "'%s' was still growing when the run ended, long after the last "
                                 "fault; a longer 'duration' tells whether its bound holds",
@@ -237,7 +237,7 @@ const char *verdict_open_budget(const struct review *review)
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
-        if (verdict_is_announced(review->scenario, bound->name)) {
+        if (verdict_is_known_to_fail(review, bound)) {
             continue;
         }
         nanos wait = unended_spending(review, bound, has_settled);
