@@ -124,7 +124,7 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
             return false;
         }
     }
-    return is_preferred(m, node, success);
+    return node == 0 && !scenario_client_spreads(&m->scenario->client);
 }
 
 /* Did a node that served callers suffer before anything but trials had come to the first one? */

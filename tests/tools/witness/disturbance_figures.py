@@ -106,10 +106,8 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
             break
         if min(following, limit) - end > max(S, load.span(scene.run.scenario, end, 10)):
             first = following
-    else:
-        if first <= limit and scene.run.looked_into:
-            return None
-    return first
+    only_trials = all(start in trials for end, start in served if end >= first)
+    return None if first <= limit and scene.run.looked_into and only_trials else first
 
 
 def keeps_order(scene: Scene, until: int) -> bool:
