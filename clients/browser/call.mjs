@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
-const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script']);
+const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script', 'Font']);
 const PROBE = /^[^*]*\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/; // after an id it is somebody's
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
@@ -24,7 +24,7 @@ const VALUES_KEPT = 50;
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
- * @property {boolean} isPart no data, but the page needs it: a picture, style or script, or what a service answers
+ * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or a service's answer
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
  * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`

@@ -8,6 +8,7 @@ import { now, oneLine } from './tell.mjs';
 const LOOP = { count: 40, within: 3000 };
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
+const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
 const TELL_EVERY = 250; // of the data that go on coming over one call
 const GIVEN_UP = 'given up by the page';
 const CLOSED = 'closed';
@@ -45,8 +46,9 @@ export class Network {
     #ending = new Set();
     /** @type {Set<string>} The patterns of those that came whole, however late. */
     #whole = new Set();
-    /** @type {Set<string>} The streams that were seen to bring more than heartbeats. */
-    #eventful = new Set();
+    /** @type {Map<string, number>} The streams that were seen to bring more than heartbeats, and how often each has
+     * ended without any event since. */
+    #eventful = new Map();
     #standIns;
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
@@ -184,7 +186,7 @@ export class Network {
             this.#fail(call, event.timestamp, `status ${status}`);
         } else if (call.isPart && !call.isWanted && status === 200 && header('content-length') === '0') {
             this.#fail(call, event.timestamp, 'a 200 without a byte');
-        } else if (call.isData &&
+        } else if ((call.isData || (call.isPart && !call.isScripted)) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
             this.#fail(call, event.timestamp, `a ${status} ${call.node ? 'with a page for people' : "that is no node's"}`);
         }
@@ -192,7 +194,8 @@ export class Network {
             this.owed.learn(call); // it may have no body, or one that the page never reads
             this.owed.tellApart(call, this.#serving);
         }
-        if (!call.failure && (call.isStream || (call.isPart && call.isWanted && !call.mustEnd))) {
+        const isTrusted = call.isStream && (this.#eventful.get(call.name) ?? 0) < MUTE_FROM;
+        if (!call.failure && (isTrusted || (call.isPart && call.isWanted && !call.mustEnd))) {
             this.owed.settle(call); // its next event may be far off, or the page may not read its body
         }
         this.#receive(call, event.timestamp, false);
@@ -203,7 +206,7 @@ export class Network {
     #hear({ requestId, timestamp }, text, type) {
         const call = this.open.get(requestId);
         if (call && !isHeartbeat(this.options, text, type)) {
-            this.#eventful.add(call.name);
+            this.#eventful.set(call.name, 0);
             this.#receive(call, timestamp, true);
         } else if (call && !this.#eventful.has(call.name)) {
             this.#receive(call, timestamp, true);
@@ -266,7 +269,12 @@ export class Network {
         if (call.isStream || call.isFetchedStream) {
             // A task may be done with its stream, and another one may have taken its place.
             const wasTurnedAway = at < (call.answeredAt ?? at) + WHOLE_WITHIN;
-            if ((hasBroken || this.options.changes !== undefined) && !call.failure) {
+            const muteEnds = this.#eventful.get(call.name);
+            const wasMute = muteEnds !== undefined && !failure && call.toldAt === undefined;
+            if (wasMute && call.status && !call.failure) {
+                this.#eventful.set(call.name, muteEnds + 1);
+            }
+            if ((hasBroken || wasMute || this.options.changes !== undefined) && !call.failure) {
                 const since = (wasTurnedAway ? call.missedSince : undefined) ?? at;
                 this.owed.missStream(call, since, this.#serving, failure === GIVEN_UP);
             }

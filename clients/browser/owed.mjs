@@ -2,7 +2,8 @@
 // A page that looks well meanwhile is not.
 import { now, oneLine } from './tell.mjs';
 
-const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on
+const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on ...
+const LEFT_IN_A_ROW = 2; // ... unless it does so more often than that, without any answer in between
 const HANDED_OVER_WITHIN = 2000; // a page that closes a stream so soon after it opened another has changed over
 const POLLED_FROM = 3; // so many answers in quick succession
 
@@ -15,6 +16,7 @@ const POLLED_FROM = 3; // so many answers in quick succession
  * @property {Set<string>} sideBySide the wordings of its streams, else the places, that served before any was lost
  * @property {Set<string>} topics the keys of the query by whose words streams differed that were open together
  * @property {boolean} hasLost
+ * @property {Map<string, number>} left how often each question was given up since the last answer
  * @property {Map<string, Slot[]>} slots of each question
  *
  * @typedef {object} Slot a place of a question where digits stand
@@ -70,9 +72,11 @@ export class Owed {
             sideBySide: new Set(),
             topics: new Set(),
             hasLost: false,
+            left: new Map(),
             slots: new Map(),
         };
         this.#habits.set(pattern, habit);
+        habit.left.clear();
         const slots = habit.slots.get(question) ?? [];
         habit.slots.set(question, slots);
         values.forEach((value, index) => {
@@ -204,8 +208,11 @@ export class Owed {
     /** @param {Call} call @param {number} at */
     giveUp(call, at) {
         const debt = this.#find(call);
+        const left = this.#habits.get(call.pattern)?.left;
+        const times = (left?.get(this.#keyOf(call)) ?? 0) + 1;
+        left?.set(this.#keyOf(call), times);
         // The page may have asked again already.
-        if (debt?.call === call && at < debt.since + LEFT_WITHIN && at < call.begunAt + LEFT_WITHIN) {
+        if (debt?.call === call && at < Math.min(debt.since, call.begunAt) + LEFT_WITHIN && times <= LEFT_IN_A_ROW) {
             this.settle(call);
         }
     }

@@ -6,6 +6,8 @@
 export class StandIns {
     /** @type {Map<string, Answer>} The first good answer to each call. */
     #usual = new Map();
+    /** @type {Map<string, string | undefined>} The first type of each picture, style and script. */
+    #typesOfParts = new Map();
     #areNodesNamed;
 
     /** @param {boolean} areNodesNamed every node tells its name in its answers */
@@ -15,6 +17,11 @@ export class StandIns {
 
     /** @param {import('./call.mjs').Call} call @param {Answer} answer @param {boolean} isRehearsing */
     isOne(call, answer, isRehearsing) {
+        if (!call.isData) {
+            const usualType = this.#typesOfParts.get(call.pattern) ?? answer.type;
+            this.#typesOfParts.set(call.pattern, usualType);
+            return answer.type === 'text/html' && usualType !== 'text/html';
+        }
         const guess = call.node || isRehearsing ? undefined : this.#guessUsual(answer);
         const usual = this.#usual.get(call.pattern) ?? guess ?? answer;
         this.#usual.set(call.pattern, usual);

@@ -63,9 +63,21 @@ misses() {
     misses /events/refused '/pictures/chart/*'
 }
 
-@test "page: a poll that only ever gives way to the next is missed, and one that was slow only the first time" {
-    beside superseded,cold event=tick pause
-    misses /price /long
+@test "page: so are a stream that only tells of errors each time that it is opened, and a font" {
+    beside brief,font event=error
+    sed -i 's/duration: 9s/duration: 13s/' it.yaml
+    misses /events/brief /font
+}
+
+@test "page: so are a stream of a task that ends before its first event, and a script that is a page for people" {
+    page 'open: /parts.html, see: Welcome, every: 100ms' \
+        < <(fed 'streams=mute scripts=text/html' | sed 's/7s/10s/; s/at: 2s/at: 3s/' && echo 'traffic: {slow: 1500ms}')
+    misses /cart.js /events /socket
+}
+
+@test "page: a poll that only ever gives way to the next is missed, a hasty one, and one that was slow only at first" {
+    beside superseded,hasty,cold event=tick pause
+    misses /price /hasty /long
 }
 
 @test "page: so is a service that dies together with the node" {
