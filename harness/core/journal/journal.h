@@ -132,9 +132,9 @@ enum {
     ANSWER_HOLLOW = 1 << 1,     /* no byte at all, or JSON that holds nothing: [], {} or null */
     ANSWER_OPEN_ENDED = 1 << 2, /* neither a length nor chunks: it ends where its connection ends */
     ANSWER_ENCODED = 1 << 3,    /* compressed: its bytes need not be those of the node */
-    ANSWER_LEADS_ON = 1 << 4,   /* a redirect to the node `leads_to` */
+    ANSWER_LEADS_ON = 1 << 4,   /* a redirect to the node or service `leads_to` */
     ANSWER_LEADS_AWAY = 1 << 5, /* a redirect to an address that the scenario does not have */
-    ANSWER_LEADS_BACK = 1 << 6, /* a redirect to the one URL of the client */
+    ANSWER_LEADS_BACK = 1 << 6, /* a redirect to the one URL of the client, or to what was asked */
 };
 
 /* Does the body hold what `right` of its entry asks for? */
@@ -150,7 +150,7 @@ enum { HOLLOW_PART = 10 };
 struct answer_facts {
     const char *media_type; /* small letters, no parameters; NULL: none, or not told */
     uint32_t length;        /* bytes of the body as they came; UINT32_MAX: that many or more */
-    uint16_t leads_to;      /* a node, if ANSWER_LEADS_ON */
+    uint16_t leads_to;      /* a node or service, if ANSWER_LEADS_ON */
     uint8_t flags;          /* ANSWER_... */
     uint8_t body;           /* enum body_judgement */
 };

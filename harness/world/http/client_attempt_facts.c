@@ -44,9 +44,12 @@ static bool is_open_ended(const struct http_client_attempt *attempt)
 static void add_location(const struct http_client_attempt *attempt, struct answer_facts *facts)
 {
     const char *address = NULL;
+    const char *asked = NULL;
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_REDIRECT_URL, &address) == CURLE_OK);
+    CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_EFFECTIVE_URL, &asked) == CURLE_OK);
     if (address != NULL) {
         http_client_targets_follow(attempt->ground->targets, address, facts);
+        facts->flags |= text_equal(address, asked) ? ANSWER_LEADS_BACK : 0;
     }
 }
 

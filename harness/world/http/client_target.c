@@ -106,7 +106,7 @@ static uint16_t find_by_port(const struct http_client_targets *targets, unsigned
 }
 
 static void follow(const struct http_client_targets *targets, const char *host, unsigned long port,
-                   struct answer_facts *facts)
+                   bool is_tls, struct answer_facts *facts)
 {
     const struct node_place *direct = http_client_targets_seen(targets, NODE_NONE)->place;
     uint16_t node = 0;
@@ -116,13 +116,14 @@ static void follow(const struct http_client_targets *targets, const char *host, 
         node++;
     }
     node = node < targets->process_count ? node : find_by_port(targets, port);
-    if (node < targets->node_count) {
+    if (node >= targets->node_count && direct->authority != NULL && is_at(direct, host, port)) {
+        facts->flags |= ANSWER_LEADS_BACK;
+    } else if (node == NODE_NONE || (node < targets->node_count && is_tls &&
+                                     !http_client_targets_seen(targets, node)->place->is_tls)) {
+        facts->flags |= ANSWER_LEADS_AWAY;
+    } else {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
-    } else if (direct->authority != NULL && is_at(direct, host, port)) {
-        facts->flags |= ANSWER_LEADS_BACK;
-    } else if (node == NODE_NONE) {
-        facts->flags |= ANSWER_LEADS_AWAY;
     }
 }
 
@@ -138,7 +139,9 @@ void http_client_targets_follow(const struct http_client_targets *targets, const
     if (strstr(url, "//") != NULL && curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT) == CURLUE_OK) {
-        follow(targets, host, strtoul(port, NULL, 10), facts);
+        follow(targets, host, strtoul(port, NULL, 10), strncasecmp(url, "https:", 6) == 0, facts);
+    } else {
+        facts->flags |= ANSWER_LEADS_AWAY;
     }
     curl_free(host);
     curl_free(port);

@@ -33,7 +33,8 @@ int http_client_targets_init(struct http_client_targets *targets, const struct s
 /* The node as clients see it. NODE_NONE: client.direct. */
 const struct http_client_target *http_client_targets_seen(const struct http_client_targets *targets,
                                                           uint16_t node);
-/* Adds to the facts of a redirect where that address leads: to a node, or out of the scenario. */
+/* Adds to the facts of a redirect where that address leads: to a node or service, or out of the
+ * scenario, as one does that cannot be read. */
 void http_client_targets_follow(const struct http_client_targets *targets, const char *url,
                                 struct answer_facts *facts);
 /* Where the process listens. NODE_NONE: client.direct. */

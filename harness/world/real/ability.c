@@ -71,7 +71,8 @@ static void saw_answer(struct ability_asker *ability, const struct answer_facts 
         (ability->shortest == 0 || answer->length < ability->shortest)) {
         ability->shortest = answer->length > 0 ? answer->length : 1;
     }
-    if ((answer->flags & ANSWER_LEADS_ON) != 0 && ability->path != NULL &&
+    if ((answer->flags & ANSWER_LEADS_ON) != 0 &&
+        answer->leads_to < ability->settings.scenario->node_count && ability->path != NULL &&
         ability_is_right_status(ability->right, status) &&
         ability->nodes[answer->leads_to].stage == ABILITY_UNASKED &&
         ability->nodes[answer->leads_to].next <= at) {

@@ -40,9 +40,11 @@ TEST(where_a_redirect_leads)
         {"http://db.example/", AWAY},
         {"http://its-own-name:5000/", OUTSIDE},
         {"http://0.0.0.0:8080/", HIDDEN},
-        {"http://127.0.0.1:8090/", NODE_NONE}, /* A service is no node. */
-        {"/a", NODE_NONE},
-        {"", NODE_NONE},
+        {"http://127.0.0.1:8090/", NODE_NONE}, /* This service is the URL of the client. */
+        {"https://127.0.0.1:8080/", AWAY},
+        {"http://undefined:undefined/a", AWAY},
+        {"localhost:8080/a", AWAY},
+        {"", AWAY},
     };
     const struct scenario scenario = {.node_count = SERVICE, .process_count = PROCESSES};
     const struct node_places places = {

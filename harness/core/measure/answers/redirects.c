@@ -1,6 +1,6 @@
 /* Did a redirect lead anywhere? Even if an entry of the mix calls it right, it has failed its
-   caller if the node that it names is unable to answer the entry, or sends callers on itself: two
-   followers that send everybody to a leader who is gone serve nobody. */
+   caller if the node or service that it names is unable to answer the entry, or sends callers on
+   itself: two followers that send everybody to a leader who is gone serve nobody. */
 #include "core/measure/parts.h"
 
 #include <stdlib.h>
@@ -101,7 +101,7 @@ static void advance(struct redirect_walk *walk, nanos to)
          walk->next_edge++) {
         const struct edge *edge = &m->edges[walk->next_edge];
         const struct effect *effect = &m->effects[edge->effect];
-        if (effect->node < m->scenario->node_count && measure_harm_blocks(m, effect, entry)) {
+        if (effect->node < m->scenario->process_count && measure_harm_blocks(m, effect, entry)) {
             walk->blocks[effect->node] += edge->begins ? 1U : -1U;
         }
     }
@@ -120,7 +120,7 @@ static bool leads_nowhere(const struct redirect_walk *walk, const struct event *
     uint16_t to = end->request_end.answer.leads_to;
 
     return (end->request_end.answer.flags & ANSWER_LEADS_ON) != 0 &&
-           to < walk->m->scenario->node_count &&
+           to < walk->m->scenario->process_count &&
            (walk->blocks[to] > 0 || (walk->redirects[to] && to != end->node));
 }
 
@@ -128,7 +128,7 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
                         uint16_t mix)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    size_t nodes = m->scenario->node_count;
+    size_t nodes = m->scenario->process_count;
     struct redirect_walk walk = {
         .m = m,
         .answers = answers,
@@ -152,12 +152,27 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
     }
 }
 
+/* A redirect without a location leads to no node either. Only a program need not tell of it. */
+static uint8_t destination_of(const struct measure_state *m, const struct event *end)
+{
+    uint16_t status = end->request_end.status;
+    uint8_t told =
+        end->request_end.answer.flags & (ANSWER_LEADS_ON | ANSWER_LEADS_BACK | ANSWER_LEADS_AWAY);
+    bool needs_one = is_redirect(status) && status != 300 && status != 304;
+
+    return told == 0 && needs_one && m->scenario->client.profile != PROFILE_EXEC ? ANSWER_LEADS_AWAY
+                                                                                 : told;
+}
+
 /* Nobody sees what callers find at an address that the scenario does not have, or back at the load
    balancer, which may send them to the same node again. That is no news where all were sent there
-   before the fault, or nearly as many in a row. */
+   before the fault, or nearly as many in a row. Where none was, any share is news that chance does
+   not explain. */
 static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8_t where)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    uint8_t *are_astray = ARENA_ARRAY(m->scratch, uint8_t, ends->count + 1);
+    struct series series = {.kinds = are_astray};
     size_t row = 0;
     size_t longest_before = 0;
     bool were_some_kept = false;
@@ -169,7 +184,9 @@ static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8
             !measure_answers_served(m, end)) {
             continue;
         }
-        row = (end->request_end.answer.flags & where) != 0 ? row + 1 : 0;
+        row = (destination_of(m, end) & where) != 0 ? row + 1 : 0;
+        are_astray[series.count++] = row > 0;
+        series.before += end->at < m->ret->usual_until;
         if (end->at < m->ret->usual_until || (!were_some_kept && end->at < m->ret->first_fault)) {
             longest_before = row > longest_before ? row : longest_before;
             were_some_kept |= row == 0;
@@ -177,7 +194,8 @@ static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8
             return true;
         }
     }
-    return false;
+    return longest_before == 0 &&
+           measure_answers_have_grown(&series, UINT32_C(1) << 1, FALSE_DOUBT_LEVEL);
 }
 
 void measure_answers_judge_redirects(struct measure_state *m)

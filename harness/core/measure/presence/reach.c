@@ -69,13 +69,17 @@ static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t 
     return is_too_soon;
 }
 
-/* Can the caller have had its answer from what the node was seen to say? */
-static bool may_be_passed_on(const struct measure_state *m, const struct event *replied)
+/* Can the caller have had its answer from what the node was seen to say? A client may well follow
+   the redirects that an entry has always had to where nobody looks, and fill a 304 from its cache.
+ */
+static bool may_be_passed_on(const struct measure_state *m, const struct event *replied,
+                             bool are_redirects_usual)
 {
     uint32_t record = m->record_of[replied->arrived.request];
+    uint16_t status = replied->arrived.status;
 
-    return replied->arrived.status < 400 ||
-           (record != RECORD_NONE && m->ret->requests[record].status == replied->arrived.status);
+    return status < (are_redirects_usual ? 400 : 300) || status == 304 ||
+           (record != RECORD_NONE && m->ret->requests[record].status == status);
 }
 
 static void mark_arrivals(const struct measure_state *m, const struct event_list *list,
@@ -96,14 +100,19 @@ static void mark_arrivals(const struct measure_state *m, const struct event_list
 static void keep_replied(const struct measure_state *m, const nanos *ends, bool *reached)
 {
     const struct event_list *list = &m->events[EVENT_REPLIED];
+    size_t mixes = m->scenario->traffic.request_count;
+    bool *used_to_redirect = ARENA_ARRAY(m->scratch, bool, mixes + 1);
     bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         uint32_t request = event->arrived.request;
-        if (request < m->request_ids && event->at <= ends[request] && may_be_passed_on(m, event)) {
-            was_replied[request] = true;
+        if (request >= m->request_ids || m->replies[request].mix >= mixes) {
+            continue;
         }
+        bool *is_usual = &used_to_redirect[m->replies[request].mix];
+        *is_usual |= event->at < m->ret->usual_until && event->arrived.status / 100 == 3;
+        was_replied[request] |= event->at <= ends[request] && may_be_passed_on(m, event, *is_usual);
     }
     for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
         reached[i] &= was_replied[i];

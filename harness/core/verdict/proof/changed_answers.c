@@ -175,7 +175,7 @@ bool verdict_find_wrong_answers(const struct review *review)
             measurement->is_led_back
                 ? "the address that they have asked, perhaps in a circle; to count that as a "
                   "failure, take the status out of 'right'"
-                : "an address that is no node's or service's, and nobody knows whether it "
+                : "no address, or one that is no node's or service's, and nobody knows whether it "
                   "answers; let the servers name the address that the scenario has, or list that "
                   "one as an 'external' service");
         return true;
