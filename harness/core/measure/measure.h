@@ -133,6 +133,13 @@ enum disturbance_kind {
     DISTURBANCE_RECOVERY, /* opened by the end of dark time */
 };
 
+/* The callers, streams among them, who were disturbed during or after a fault. */
+struct hurt_callers {
+    size_t count;
+    nanos longest; /* wait of one of them */
+    nanos span;    /* from the first of them to the last */
+};
+
 struct disturbance {
     enum disturbance_kind kind;
     const uint32_t *faults; /* indexes into measurement.faults */
@@ -153,8 +160,9 @@ struct disturbance {
                        figures */
     bool untouched; /* no request came while it lasted: its figures tell only of the aftermath */
     bool recovered;
-    const char *unrecovered_why; /* static text, NULL if recovered */
-    const char *kept_target;     /* a node that `detection` leaves out, by name; NULL */
+    const char *unrecovered_why;  /* static text, NULL if recovered */
+    const char *kept_target;      /* a node that `detection` leaves out, by name; NULL */
+    struct hurt_callers unjudged; /* They were too few, or too late, to make its faults active. */
     /* Of the metrics of disturbances, and of failed_requests. */
     struct figure figures[METRICS];
     nanos lateness_max; /* the largest delay of the harness in it: the error of its figures */

@@ -256,20 +256,31 @@ static bool any_success_until(const struct measure_state *m, nanos before)
     return m->past != NULL && m->past->any_success;
 }
 
-/* Counts the callers that a disturbance disturbed. If nobody had been served before, the fault took
-   nothing away. */
-static size_t count_missing(const struct measure_state *m, uint32_t index)
+/* Counts the callers due before that time whom a disturbance disturbed. If nobody had been served
+   before, the fault took nothing away. */
+static struct hurt_callers count_missing(const struct measure_state *m, uint32_t index,
+                                         nanos before)
 {
     const struct disturbance *disturbance = &m->ret->disturbances[index];
-    size_t count = measure_carried(m, disturbance->onset) != NULL ? m->past->disturbed_count : 0;
+    struct hurt_callers hurt = {.count = 0};
+    nanos first = NANOS_NEVER;
 
     if (disturbance->kind != DISTURBANCE_FAULT || !any_success_until(m, disturbance->onset)) {
-        return 0;
+        return hurt;
     }
+    hurt.count = measure_carried(m, disturbance->onset) != NULL ? m->past->disturbed_count : 0;
     for (size_t i = 0; i < m->disturbed_count; i++) {
-        count += m->disturbed[i].disturbance == index && m->disturbed[i].due < disturbance->end;
+        const struct disturbed *caller = &m->disturbed[i];
+        if (caller->disturbance == index && caller->due < before) {
+            nanos from = nanos_max(caller->due, disturbance->onset);
+            nanos to = nanos_min(caller->ended, m->ret->traffic_end);
+            first = nanos_min(first, from);
+            hurt.count++;
+            hurt.longest = nanos_max(hurt.longest, to - from);
+            hurt.span = nanos_max(hurt.span, to - first);
+        }
     }
-    return count;
+    return hurt;
 }
 
 /* Stubs do not depend on each other, and a built-in client does not mind a node that it does not
@@ -284,6 +295,16 @@ static bool may_be_missed(const struct scenario *scenario)
     return !scenario_client_is_seen(&scenario->client);
 }
 
+static bool has_active_fault(const struct measure_state *m, const struct disturbance *disturbance)
+{
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        if (m->ret->faults[disturbance->faults[i]].was_active) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A target that callers missed was in use, even if another node seemed to serve them: it may be the
    replica that the primary waits for, a service, or a node with a small share of the load. */
 static void find_missed(struct measure_state *m)
@@ -291,8 +312,8 @@ static void find_missed(struct measure_state *m)
     bool may_be_any = may_be_missed(m->scenario);
 
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
-        const struct disturbance *disturbance = &m->ret->disturbances[i];
-        size_t missing = count_missing(m, i);
+        struct disturbance *disturbance = &m->ret->disturbances[i];
+        size_t missing = count_missing(m, i, disturbance->end).count;
         for (size_t k = 0; disturbance->kind == DISTURBANCE_FAULT && k < disturbance->fault_count;
              k++) {
             struct fault_record *fault = &m->ret->faults[disturbance->faults[k]];
@@ -304,6 +325,9 @@ static void find_missed(struct measure_state *m)
             fault->was_idle = !fault->was_active;
             fault->is_bystander = fault->was_idle && !(is_missed && (may_be_any || fault->was_met));
             fault->was_active = fault->was_active || is_missed;
+        }
+        if (may_be_any && !has_active_fault(m, disturbance)) {
+            disturbance->unjudged = count_missing(m, i, NANOS_NEVER);
         }
     }
 }
@@ -317,16 +341,6 @@ static void forget_figures(struct disturbance *disturbance)
     disturbance->unrecovered_why = "no request reached a node";
     disturbance->figures[METRIC_SWITCHOVER] = absent;
     disturbance->figures[METRIC_RELAPSES] = absent;
-}
-
-static bool has_active_fault(const struct measure_state *m, const struct disturbance *disturbance)
-{
-    for (size_t i = 0; i < disturbance->fault_count; i++) {
-        if (m->ret->faults[disturbance->faults[i]].was_active) {
-            return true;
-        }
-    }
-    return false;
 }
 
 void measure_presence_of_disturbances(struct measure_state *m)

@@ -109,7 +109,10 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&
                record->disturbance != DISTURBANCE_NONE &&
                !measurement->disturbances[record->disturbance].was_active) {
-        what = "met no caller, so no time of it is judged";
+        what = measurement->disturbances[record->disturbance].unjudged.count > 0
+                   ? "hit a node that served nobody, so no time of it is judged; yet callers were "
+                     "disturbed during or after it"
+                   : "met no caller, so no time of it is judged";
     } else if (is_swallowed_unasked(run, record)) {
         what = "left no node that had answered right, so its switchover is not judged; if a "
                "standby was there to take over, bound 'outage'";

@@ -286,6 +286,35 @@ static const char *kept_target_text(const struct review *review, uint32_t index)
                         disturbance->kept_target);
 }
 
+/* A few callers do not prove that a spare was missed, since they may be an accident. Nor do they
+   prove that it was not: they may be all the writes, or the only stream. And a spare may hurt only
+   when it returns. */
+static const char *missed_spare_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    const struct hurt_callers *hurt = &disturbance->unjudged;
+    bool are_several = hurt->count >= VERDICT_CALLERS_MIN;
+    nanos time = are_several ? hurt->span : hurt->longest;
+
+    for (size_t i = 0; hurt->count > 0 && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_missed = (bound->metric == METRIC_SWITCHOVER && time > bound->limit) ||
+                         (bound->metric == METRIC_SLOW_REQUESTS && are_several &&
+                          disturbance->figures[METRIC_SLOW_REQUESTS].value > bound->limit);
+        if (is_missed && verdict_is_upper_bound_on(review, bound, index)) {
+            uint32_t fault = review->measurement->faults[disturbance->faults[0]].fault;
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out '%s', whose node served nobody, although callers were disturbed "
+                "for %s during or after it (%zu of them); see whether the others wait for that "
+                "node, and if they may, move the bound to the fault that is meant",
+                bound->name, review->scenario->faults[fault].id,
+                verdict_nanos_text(review->arena, time), hurt->count);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_left_out(const struct review *review)
 {
     const char *text = other_fault_text(review);
@@ -300,6 +329,7 @@ const char *verdict_left_out(const struct review *review)
     for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
         text = stay_text(review, i);
         text = text != NULL ? text : kept_target_text(review, i);
+        text = text != NULL ? text : missed_spare_text(review, i);
     }
     text = text != NULL ? text : newcomers_text(review);
     text = text != NULL ? text : warmup_text(review);
