@@ -51,8 +51,9 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                "lengthen 'duration', or upgrade all nodes";
     }
     if (are_all_turns_shunned(review->measurement, record)) {
-        return "no caller came to the new version once it answered right, but perhaps for a trial; "
-               "see in its log whether it ever did, or upgrade all nodes, lengthen 'each' and "
+        return "the new version served no caller, but perhaps for a trial; "
+               "see in its log whether it failed them; if none came, upgrade all nodes, lengthen "
+               "'each' and "
                "'duration', or spread the load ('order: round-robin')";
     }
     if (record->target_count > 0 && kept_versions_apart(review, record)) {
