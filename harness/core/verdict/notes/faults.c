@@ -85,6 +85,14 @@ static const char *what_pass_leaves_open(const struct run_result *run,
     return NULL;
 }
 
+static const char *inactive_text(const struct disturbance *disturbance)
+{
+    return disturbance->unjudged.count > 0
+               ? "hit a node that served nobody, so no time of it is judged; yet callers were "
+                 "disturbed during or after it"
+               : "met no caller, so no time of it is judged";
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -109,10 +117,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&
                record->disturbance != DISTURBANCE_NONE &&
                !measurement->disturbances[record->disturbance].was_active) {
-        what = measurement->disturbances[record->disturbance].unjudged.count > 0
-                   ? "hit a node that served nobody, so no time of it is judged; yet callers were "
-                     "disturbed during or after it"
-                   : "met no caller, so no time of it is judged";
+        what = inactive_text(&measurement->disturbances[record->disturbance]);
     } else if (is_swallowed_unasked(run, record)) {
         what = "left no node that had answered right, so its switchover is not judged; if a "
                "standby was there to take over, bound 'outage'";
