@@ -271,7 +271,7 @@ struct answer_change {
 struct stream_oddities {
     nanos lag;               /* so far it fell behind ... */
     nanos lag_at_end;        /* ... and so far it was behind in the end */
-    nanos strange;           /* for so long all its events were of unusual kinds */
+    nanos strange;           /* for so long nearly all its events were of unusual kinds */
     nanos unnumbered;        /* for so long they had lost their numbers */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */

@@ -115,6 +115,7 @@ static void find_strange(struct measure_state *m, uint32_t index)
         .count =
             measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)})};
     struct usual_kinds usual = {.count = 0};
+    struct interval stretch = {INT64_MIN, INT64_MIN}; /* of other kinds */
     nanos lull = 0;
 
     if (m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind ||
@@ -129,11 +130,16 @@ static void find_strange(struct measure_state *m, uint32_t index)
             lull = i < past.count ? nanos_max(lull, since) : lull;
             last = all->events[i]->at;
             row = 0;
-        } else if (++row >= REGULAR_EVENTS && i >= past.count &&
-                   measure_streams_is_too_long(m, index, since - 3 * lull) &&
-                   comes_of_a_fault(m, &m->callers[index], last)) {
-            m->ret->streams.strange = nanos_max(m->ret->streams.strange,
-                                                all->events[i]->at - all->events[i + 1 - row]->at);
+            continue;
+        }
+        nanos row_began = all->events[i - row++]->at;
+        /* A usual event now and then does not end the stretch. */
+        bool goes_on = stretch.to > row_began - QUIET_NS;
+        if (row >= REGULAR_EVENTS && i >= past.count &&
+            measure_streams_is_too_long(m, index, since - 3 * lull) &&
+            (goes_on || comes_of_a_fault(m, &m->callers[index], last))) {
+            stretch = (struct interval){goes_on ? stretch.from : row_began, all->events[i]->at};
+            m->ret->streams.strange = nanos_max(m->ret->streams.strange, stretch.to - stretch.from);
             m->ret->streams.ends_strange |= i + 1 == all->count;
         }
     }
