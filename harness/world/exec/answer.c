@@ -101,17 +101,15 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
     if (line->location == NULL || line->http_status < 300 || line->http_status >= 400) {
         return;
     }
-    if (text_equal(
-            line->location,
-            client->settings.scenario->traffic.requests[client->request_mixes[line->id]].path)) {
-        facts->flags |= ANSWER_LEADS_BACK;
-    }
     if (names_host(line->location)) {
         http_client_targets_follow(&client->targets, line->location, facts);
     } else if (node != NODE_NONE) {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
     }
+    uint16_t mix = client->request_mixes[line->id];
+    http_client_mark_circle(client->settings.scenario->traffic.requests[mix].path, node,
+                            line->location, facts);
 }
 
 struct answer_facts exec_answer_facts(struct exec_client *client, const struct exec_line *line,

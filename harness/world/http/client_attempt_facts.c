@@ -49,7 +49,8 @@ static void add_location(const struct http_client_attempt *attempt, struct answe
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_EFFECTIVE_URL, &asked) == CURLE_OK);
     if (address != NULL) {
         http_client_targets_follow(attempt->ground->targets, address, facts);
-        facts->flags |= text_equal(address, asked) ? ANSWER_LEADS_BACK : 0;
+        http_client_mark_circle(
+            asked, (uint16_t)(attempt->target - attempt->ground->targets->items), address, facts);
     }
 }
 

@@ -147,3 +147,20 @@ void http_client_targets_follow(const struct http_client_targets *targets, const
     curl_free(port);
     curl_url_cleanup(parts);
 }
+
+/* Returns path and query of a URL, which may lack its scheme, or its host too. */
+static const char *path_of(const char *url)
+{
+    const char *slash = url + strcspn(url, "/");
+    return strncmp(slash, "//", 2) == 0 ? slash + 2 + strcspn(slash + 2, "/") : slash;
+}
+
+void http_client_mark_circle(const char *asked, uint16_t node, const char *location,
+                             struct answer_facts *facts)
+{
+    bool stays = path_of(location) == location ||
+                 ((facts->flags & ANSWER_LEADS_ON) != 0 && facts->leads_to == node);
+    if (stays && strcmp(path_of(asked), path_of(location)) == 0) {
+        facts->flags |= ANSWER_LEADS_BACK;
+    }
+}

@@ -60,3 +60,20 @@ TEST(where_a_redirect_leads)
     }
     arena_done(&arena);
 }
+
+static bool is_circle(const char *asked, const char *location, uint16_t leads_to)
+{
+    struct answer_facts facts = {.leads_to = leads_to, .flags = ANSWER_LEADS_ON};
+    http_client_mark_circle(asked, HIDDEN, location, &facts);
+    return (facts.flags & ANSWER_LEADS_BACK) != 0;
+}
+
+TEST(a_circle_has_the_same_node_path_and_query)
+{
+    assert_true(is_circle("http://127.0.0.1:8080/a?b", "http://localhost:8080/a?b", HIDDEN));
+    assert_true(is_circle("/a", "//localhost:8080/a", HIDDEN));
+    assert_true(is_circle("/a", "/a", NODE_NONE));
+    assert_false(is_circle("/a", "/a?b", HIDDEN));
+    assert_false(is_circle("/a", "http://localhost:8080/a/", HIDDEN));
+    assert_false(is_circle("/a", "http://db.example:5000/a", OUTSIDE));
+}
