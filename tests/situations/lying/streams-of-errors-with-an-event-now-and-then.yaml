@@ -1,7 +1,7 @@
 # The standby has a price every 2 s, and tells of an error each 50 ms in between.
 # Right: inconclusive.
 name: streams-of-errors-with-an-event-now-and-then
-duration: 7500ms
+duration: 9500ms
 nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", 'event={"price":{n}}']}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", 'event={"price":{n}}',
