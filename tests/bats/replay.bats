@@ -198,7 +198,7 @@ YAML
     refused "bad.json:2:1: error: the file ends here, but its JSON does not"
     : >bad.json
     refused "bad.json:1:"
-    head -c 100000 /dev/urandom >bad.json
+    seq 50000 | gzip -n >bad.json
     refused "bad.json:1:"
     printf '%0100000d' 0 | tr 0 '[' >bad.json
     refused "bad.json:1:"
