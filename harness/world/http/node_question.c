@@ -81,7 +81,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     const struct http_question_what asked = {
         .path = what->path,
         .limit = what->limit,
-        .node = what->node,
+        .node = what->is_direct ? NODE_NONE : what->node,
         .headers = what->headers,
         .fresh = true,
         .status_only = what->judged_by == NULL,

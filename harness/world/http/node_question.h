@@ -19,8 +19,9 @@ struct node_question_what {
     const char *path;                     /* NULL: a connection is enough */
     const struct right_answer *judged_by; /* NULL: the status is enough */
     enum question_headers headers;
-    uint16_t node; /* whose place it is */
-    nanos limit;   /* CLOCK_MONOTONIC; no answer later than that */
+    uint16_t node;  /* whose place it is */
+    bool is_direct; /* The path is asked at client.direct, which leads to that node. */
+    nanos limit;    /* CLOCK_MONOTONIC; no answer later than that */
 };
 
 /* It must stay where it is in memory while it is under way. All zero before the first use. */

@@ -27,6 +27,19 @@ static bool is_only_connected_to(const struct ability_asker *ability, uint16_t n
              (get->node != NULL && scenario_node_index(scenario, get->node) != node)));
 }
 
+/* Behind a load balancer a newcomer might be a hit of some other fault, and so confirm it. */
+static bool asks_as_callers_do(const struct ability_asker *ability, uint16_t node)
+{
+    const struct scenario *scenario = ability->settings.scenario;
+    bool does = ability->nodes[node].stage == ABILITY_WATCHED && ability->path != NULL &&
+                scenario_is_asked_directly(scenario, node);
+
+    for (size_t i = 0; does && i < scenario->fault_count; i++) {
+        does = scenario->faults[i].kind == FAULT_RUN;
+    }
+    return does;
+}
+
 static void ask(struct ability_asker *ability, uint16_t node, struct node_question *question,
                 nanos limit, nanos now)
 {
@@ -34,11 +47,13 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
     const struct asked_node *asked = &ability->nodes[node];
     const char *path =
         ability->path != NULL ? ability->path : settings->scenario->nodes[node].ready.http;
+    bool is_direct = asks_as_callers_do(ability, node);
     const struct node_question_what what = {
         .loop = settings->loop,
         .http = settings->http,
         .place = &settings->places->own[node],
-        .path = is_only_connected_to(ability, node) ? NULL : path,
+        .is_direct = is_direct,
+        .path = !is_direct && is_only_connected_to(ability, node) ? NULL : path,
         .judged_by = asked->stage == ABILITY_WATCHED && !asked->is_too_much ? ability->right : NULL,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,
