@@ -161,7 +161,7 @@ static void keep_bounds(struct draft *draft)
         bool is_of_harm = (metric >= METRIC_SUCCESS_RATIO && metric <= METRIC_CORRUPTED) ||
                           (metric >= METRIC_STREAM_GAP && metric <= METRIC_STREAM_DUPLICATED) ||
                           metric == METRIC_DOWNTIME || metric == METRIC_OUTAGE ||
-                          metric == METRIC_WORST_LATENCY;
+                          metric == METRIC_WORST_LATENCY || metric == METRIC_STREAM_SWITCHOVER;
         if (is_of_harm && own->fault == FAULT_NONE && own->pooled == POOLED_NONE) {
             (void)expect(draft, metric, own->limit_text, FAULT_NONE, &(struct error){0});
         }

@@ -111,6 +111,16 @@ ask_primary() {
     run -1 bascule simulate short.yaml
 }
 
+@test "monitor: so does its bound on the switchover of streams" {
+    monitor --set 'traffic.streams=[{kind: websocket, path: /ws, interval: 50ms}]' \
+        --set 'faults=[{at: 2s, pause: primary}]' --set 'expect={stream_switchover: < 700ms}'
+    order 'do' pause primary
+    shows '.disturbances != []'
+    order save streams
+    run -1 bascule simulate --seed 1 streams.yaml
+    [[ $output == *stream_switchover* ]]
+}
+
 @test "monitor: a fault that meets nobody keeps no target, nor does one that leaves no node" {
     monitor --set nodes=2
     order 'do' kill backup-1
