@@ -262,6 +262,26 @@ static nanos time_to_follow(const struct measure_state *m, const struct fault_re
     return 0;
 }
 
+/* Returns for how long callers still came to the node that the name has left, or 0. */
+static nanos time_to_leave(const struct measure_state *m, const struct fault_record *move)
+{
+    const struct fault_parameters *how = &m->scenario->faults[move->fault].parameters;
+    const struct interval time = {move->applied, next_move(m, how->host, move->applied)};
+
+    if (how->to >= m->scenario->node_count || move->target_count == 0 ||
+        confounded_until(m, how->host, move->targets[0], time) > time.from) {
+        return 0;
+    }
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > time.from; i--) {
+        const struct event *event = arrivals.events[i - 1];
+        if (event->node == move->targets[0] && event->at < time.to) {
+            return event->at - time.from;
+        }
+    }
+    return 0;
+}
+
 void measure_presence_find_shunned(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
@@ -271,7 +291,7 @@ void measure_presence_find_shunned(struct measure_state *m)
             find_callers_of_version(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             record->was_shunned = is_move_shunned(m, record);
-            record->followed_after = time_to_follow(m, record);
+            record->followed_after = nanos_max(time_to_follow(m, record), time_to_leave(m, record));
         } else if (fault->kind == FAULT_SWITCH_TO && i + 1 == m->ret->fault_count &&
                    record->refusal == NULL && scenario_client_is_external(&m->scenario->client)) {
             record->was_shunned = is_order_shunned(m, record);

@@ -238,8 +238,8 @@ static const char *stay_text(const struct review *review, uint32_t index)
         return NULL;
     }
     bool is_figure = stay.state == FIGURE_VALUE;
-    stay.value =
-        is_figure ? stay.value : review->measurement->faults[disturbance->faults[0]].followed_after;
+    stay.value = nanos_max(is_figure ? stay.value : 0,
+                           review->measurement->faults[disturbance->faults[0]].followed_after);
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_SWITCHOVER && stay.value > bound->limit &&

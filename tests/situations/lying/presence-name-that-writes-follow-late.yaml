@@ -1,0 +1,15 @@
+# Reads follow the name at once, and writes only after up to 3 s.
+# Right: inconclusive.
+name: presence-name-that-writes-follow-late
+duration: 6s
+warmup: 0s
+names: {db.local: old}
+nodes:
+  - {name: old, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: new, port: 8080, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: front, port: 8090, command: [../balancer, "$(address)", "$(port)", "db.local:8080", lags]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /seats}, {method: POST, path: /kept, body: {id: 1}}]}
+faults: [{at: 500ms, name: db.local, to: new}]
+expect: {switchover: < 1s}
