@@ -8,7 +8,9 @@
 #include <stdio.h>
 
 /* Who has answered none after so many pauses takes no such questions. */
-#define BUSY_PAUSES_MAX 20
+#define BUSY_PAUSES_MAX   20
+/* In so many rounds chance misses the one leader less than once in a million times. */
+#define REDIRECTED_ROUNDS 16
 
 static bool is_direct(const struct engine *engine)
 {
@@ -135,11 +137,16 @@ void engine_verify_conclude(struct engine *engine, uint32_t place, const struct 
 }
 
 /* All nodes are asked twice if one of them gave no answer at all: its accept queue may have been
-   full. A load balancer is asked as often, since it may choose a dead node again. */
-static bool has_more_to_ask(const struct engine *engine, const struct verification *verification)
+   full. A load balancer is asked as often, since it may choose a dead node again, and more often
+   where it chooses followers that name their leader. */
+static bool has_more_to_ask(const struct engine *engine, const struct verification *verification,
+                            uint16_t status)
 {
     size_t nodes = engine->scenario->node_count;
 
+    if (is_direct(engine) && (status == 307 || status == 308)) {
+        return verification->asked < REDIRECTED_ROUNDS * nodes;
+    }
     return verification->asked < (verification->unheard || is_direct(engine) ? 2 * nodes : nodes);
 }
 
@@ -213,7 +220,8 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     if (is_missing(seen) && verification->asked <= engine->scenario->node_count) {
         verification->lacking++;
     }
-    if (!is_answer(engine, verification, seen) && has_more_to_ask(engine, verification)) {
+    if (!is_answer(engine, verification, seen) &&
+        has_more_to_ask(engine, verification, seen->looked_up.status)) {
         engine_verify_ask(engine, place);
         return;
     }
