@@ -230,3 +230,26 @@ YAML
     bascule run --isolate=auto -o out unverified.yaml || true
     report out/unverified.json 'is_busy or (.notes | tostring | contains("leaves out POST /cart"))'
 }
+
+@test "lies: a write that is sent on is not taken, and a circle is not cured by the status that is right already" {
+    scenario sent-on <<YAML
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [$situations/server, "\$(address)", "\$(port)", lacks=404]}
+  - {name: green, port: 8081, command: [$situations/server, "\$(address)", "\$(port)", lacks=307, takes=307,
+     "location=http://127.0.0.1:8080/kept"]}
+traffic:
+  rate: 10/s
+  slow: 3s
+  requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}, right: [201, 307]}]
+verify: {get: "/kept/\$(request)", field: seat}
+faults: [{at: 1050ms, switch_to: green}]
+expect: {lost: 0}
+YAML
+    bascule run --isolate=auto -o out sent-on.yaml || true
+    report out/sent-on.json 'is_busy or (.notes | tostring | contains("no write was taken since"))'
+    sed -i 's|lacks=404|takes=307, "location=http://127.0.0.1:8081/kept"|' sent-on.yaml
+    run -3 bascule run --isolate=auto -o out --set client.order=round-robin \
+        --set 'faults=[{at: 1500ms, kill: blue}]' sent-on.yaml
+    report out/sent-on.json '.reasons | tostring | contains("or redirects too")'
+}

@@ -101,7 +101,7 @@ struct fault_record {
     const uint16_t *targets;
     size_t target_count;
     nanos planned;
-    nanos followed_after; /* of a name's move: until the first caller came; 0: not seen */
+    nanos followed_after; /* of a name's move: until all callers had followed; 0: not seen */
     nanos applied;        /* to the first of its targets; NANOS_NEVER: to none */
     nanos effective;      /* on the last of its targets; NANOS_NEVER: not on all */
     nanos cleared;        /* on the last of them; NANOS_NEVER: not before the end */
@@ -310,7 +310,8 @@ struct measurement {
     const struct traffic_request *bypassed;
     /* Likewise one that is redirected out of the scenario, or back to the URL that was asked. */
     const struct traffic_request *led_astray;
-    bool *met_new_version; /* by entry of the mix; NULL without an upgrade */
+    const char *ailing_destination; /* of redirects, by name; NULL */
+    bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
     bool is_led_back;
     bool new_version_fed_stream;
     uint16_t unjudged_mix; /* the entry of the first of the unjudged answers */

@@ -160,7 +160,9 @@ void http_client_mark_circle(const char *asked, uint16_t node, const char *locat
 {
     bool stays = path_of(location) == location ||
                  ((facts->flags & ANSWER_LEADS_ON) != 0 && facts->leads_to == node);
-    if (stays && strcmp(path_of(asked), path_of(location)) == 0) {
+    size_t length = strcspn(path_of(location), "#");
+    if (stays && strlen(path_of(asked)) == length &&
+        strncmp(path_of(asked), path_of(location), length) == 0) {
         facts->flags |= ANSWER_LEADS_BACK;
     }
 }

@@ -71,7 +71,7 @@ static bool is_circle(const char *asked, const char *location, uint16_t leads_to
 TEST(a_circle_has_the_same_node_path_and_query)
 {
     assert_true(is_circle("http://127.0.0.1:8080/a?b", "http://localhost:8080/a?b", HIDDEN));
-    assert_true(is_circle("/a", "//localhost:8080/a", HIDDEN));
+    assert_true(is_circle("/a", "//localhost:8080/a#top", HIDDEN));
     assert_true(is_circle("/a", "/a", NODE_NONE));
     assert_false(is_circle("/a", "/a?b", HIDDEN));
     assert_false(is_circle("/a", "http://localhost:8080/a/", HIDDEN));

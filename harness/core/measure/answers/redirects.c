@@ -218,4 +218,7 @@ void measure_answers_judge_redirects(struct measure_state *m)
             m->ret->is_led_back = is_led_back;
         }
     }
+    if (answers != NULL) {
+        m->ret->ailing_destination = measure_answers_find_ailing(m);
+    }
 }

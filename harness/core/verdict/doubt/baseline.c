@@ -54,6 +54,14 @@ static const char *first_failure_text(const struct review *review)
         if (!record->failed || record->outcome != OUTCOME_ANSWER) {
             continue;
         }
+        const struct traffic *traffic = &review->scenario->traffic;
+        if (record->status / 100 == 3 && record->mix < traffic->request_count &&
+            scenario_right_names_status(&traffic->requests[record->mix].right, record->status)) {
+            return arena_printf(review->arena,
+                                ", the first with %u (see whether it leads to a node that is down, "
+                                "or redirects too)",
+                                record->status);
+        }
         return record->status >= 300 && record->status < 400
                    ? arena_printf(review->arena,
                                   ", the first with %u (if such an answer is right, add 'right: "

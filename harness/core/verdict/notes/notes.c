@@ -92,7 +92,8 @@ static void note_unverified_writes(struct arena *arena, struct run_result *run)
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        was_taken |= record->success && record->due >= measurement->first_fault &&
+        was_taken |= record->success && record->status <= 303 &&
+                     record->due >= measurement->first_fault &&
                      record->mix < traffic->request_count &&
                      measure_is_write(traffic->requests[record->mix].method);
     }

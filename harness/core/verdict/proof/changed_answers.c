@@ -167,6 +167,14 @@ bool verdict_find_wrong_answers(const struct review *review)
                 : "they tell no length or are too short, and connections were cut meanwhile");
         return true;
     }
+    if (measurement->ailing_destination != NULL) {
+        VERDICT_ADD_REASON(review, REASON_NOT_MEASURED,
+                           "callers were redirected to '%s' while it was impaired, or failed "
+                           "bascule's own questions, and what they got there is in no figure; see "
+                           "its log, and to measure that, use a client that follows redirects",
+                           measurement->ailing_destination);
+        return true;
+    }
     if (measurement->led_astray != NULL) {
         VERDICT_ADD_REASON(
             review, REASON_NOT_MEASURED,
