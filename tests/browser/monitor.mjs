@@ -114,6 +114,8 @@ async function askFromElsewhere(page, monitor) {
     const statusOf = async (act) => (await Promise.all(
         [page.waitForResponse((response) => response.request().method() === 'POST'), act()]))[0].status();
 
+    // A page that is left while it still fetches its texts throws an error.
+    await card(page, 'primary').waitFor();
     await page.goto(`http://127.0.0.1:${other.address().port}`);
     assert.equal(await page.frames()[1].locator('#nodes').count(), 0);
     await page.evaluate((url) => fetch(url, { method: 'POST', mode: 'no-cors' }).catch(() => {}), kill);
