@@ -118,12 +118,16 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     node = node < targets->process_count ? node : find_by_port(targets, port);
     if (node >= targets->node_count && direct->authority != NULL && is_at(direct, host, port)) {
         facts->flags |= ANSWER_LEADS_BACK;
-    } else if (node == NODE_NONE || (node < targets->node_count && is_tls &&
-                                     !http_client_targets_seen(targets, node)->place->is_tls)) {
+    } else if (node == NODE_NONE) {
         facts->flags |= ANSWER_LEADS_AWAY;
     } else {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
+        /* HTTPS to a plain node needs that node, and a front that the scenario does not have. */
+        if (node < targets->node_count && is_tls &&
+            !http_client_targets_seen(targets, node)->place->is_tls) {
+            facts->flags |= ANSWER_LEADS_AWAY;
+        }
     }
 }
 

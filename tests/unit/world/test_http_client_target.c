@@ -56,7 +56,8 @@ TEST(where_a_redirect_leads)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct answer_facts facts = {.leads_to = NODE_NONE};
         http_client_targets_follow(&targets, cases[i].url, &facts);
-        assert_int_equal(facts.flags == ANSWER_LEADS_AWAY ? AWAY : facts.leads_to, cases[i].node);
+        assert_int_equal((facts.flags & ANSWER_LEADS_AWAY) != 0 ? AWAY : facts.leads_to,
+                         cases[i].node);
     }
     arena_done(&arena);
 }
