@@ -27,6 +27,7 @@ struct request_slot {
     uint8_t state;
     bool gives_up;     /* its caller, after traffic.cancel */
     bool acknowledged; /* its caller was told that it is done */
+    bool was_missed;   /* `verify` has looked for it in vain */
 };
 
 /* An attempt that is out in the world. */

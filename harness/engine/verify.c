@@ -23,11 +23,11 @@ bool engine_verify_acknowledges(const struct engine *engine, uint32_t request, u
            ((status == 302 || status == 303) && scenario_right_names_status(right, status));
 }
 
-static bool is_acknowledged_write(const struct engine *engine, uint32_t request)
+static bool is_to_be_found(const struct engine *engine, uint32_t request)
 {
     const struct request_slot *slot = &engine->requests[request];
 
-    return slot->acknowledged &&
+    return slot->acknowledged && !slot->was_missed &&
            scenario_request_is_numbered_write(&engine->scenario->traffic.requests[slot->mix]);
 }
 
@@ -179,7 +179,7 @@ void engine_verify_begin(struct engine *engine)
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write. */
 static void try_last_write(struct engine *engine, uint64_t count, nanos limit)
 {
-    while (count > 0 && !is_acknowledged_write(engine, (uint32_t)(count - 1))) {
+    while (count > 0 && !is_to_be_found(engine, (uint32_t)(count - 1))) {
         count--;
     }
     if (count > 0) {
@@ -209,8 +209,7 @@ static void look_for_all(struct engine *engine)
         /* The last question is about a write that never was. If it is found too, the answers mean
            nothing. */
         bool is_control = request == count && has_writes;
-        if (!is_control &&
-            (request == count || !is_acknowledged_write(engine, (uint32_t)request))) {
+        if (!is_control && (request == count || !is_to_be_found(engine, (uint32_t)request))) {
             continue;
         }
         has_writes = true;
@@ -271,7 +270,7 @@ void engine_verify(struct engine *engine)
         end_faults(engine);
     }
     look_for_all(engine);
-    if (keeps_faults && may_hide_new_leader(engine->scenario) && !engine->verify->has_missed_one) {
+    if (keeps_faults && may_hide_new_leader(engine->scenario)) {
         end_faults(engine);
         engine->verify->is_second_look = true;
         if (let_nodes_settle(engine)) {

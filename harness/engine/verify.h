@@ -28,8 +28,7 @@ struct verify_run {
     bool was_answered;        /* by what callers depend on */
     uint32_t pauses;          /* since that was busy */
     struct world_event *zero; /* the answer for write 0 if it was "0", or NULL */
-    bool has_missed_one;      /* an acknowledged write was not found */
-    bool is_second_look;      /* all were found once, so only their absence is news */
+    bool is_second_look;      /* these were found once, so only their absence is news */
     bool echoes;              /* the answer for another write was its number */
 };
 

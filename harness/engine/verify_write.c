@@ -101,10 +101,13 @@ void engine_verify_record(struct engine *engine, uint32_t request, const struct 
 {
     bool found = is_success(seen) && seen->looked_up.holds;
     bool was_made = request < scenario_request_count(engine->scenario);
+    bool is_as_it_should_be = was_made ? found : !found;
 
-    engine->verify->has_missed_one |= was_made && !found;
-    if (engine->verify->is_second_look && found == was_made) {
+    if (engine->verify->is_second_look && is_as_it_should_be) {
         return;
+    }
+    if (was_made) {
+        engine->requests[request].was_missed = !found;
     }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = answered ? seen->node : NODE_NONE,
