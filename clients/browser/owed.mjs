@@ -76,7 +76,6 @@ export class Owed {
             slots: new Map(),
         };
         this.#habits.set(pattern, habit);
-        habit.left.clear();
         const slots = habit.slots.get(question) ?? [];
         habit.slots.set(question, slots);
         values.forEach((value, index) => {
@@ -86,6 +85,9 @@ export class Owed {
         for (const key of [pattern, question, this.#keyOf(call)]) {
             habit.quickest.set(key, Math.min(habit.quickest.get(key) ?? Infinity, now() - begunAt));
         }
+        // A question that never had an answer, such as half a word in a search, has given way to this one.
+        [...habit.left.keys()].filter((key) => key === this.#keyOf(call) || !habit.quickest.has(key))
+            .forEach((key) => habit.left.delete(key));
         if (!habit.hasLost) {
             habit.sideBySide.add(variantOf(habit, call));
         }
