@@ -13,13 +13,15 @@ import { testTimeline } from './timeline.mjs';
 before(startBrowser);
 after(stopBrowser);
 
-const pages = makePages();
-const byName = new Map(pages.map((page) => [page.name, page]));
-// The rerun has a page like that of its example.
-testEveryPage(pages.filter(({ name }) => name !== 'with-a-rerun'));
-testTimeline(byName);
-testRuns(byName);
-testKeys(byName);
+if (!process.argv.includes('--monitor')) {
+    const pages = makePages();
+    const byName = new Map(pages.map((page) => [page.name, page]));
+    // The rerun has a page like that of its example.
+    testEveryPage(pages.filter(({ name }) => name !== 'with-a-rerun'));
+    testTimeline(byName);
+    testRuns(byName);
+    testKeys(byName);
+    testPaper(byName);
+    testHostile();
+}
 testMonitor();
-testPaper(byName);
-testHostile();
