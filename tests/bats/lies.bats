@@ -20,6 +20,7 @@ setup() {
     export MOOD=$PWD/mood # of ../situations/server
     simulate_or_run "$situations/lying" reports
     judge "$situations/lying" reports
+    grep -q "redirects to 'green' count as failed" reports/real/redirect-by-https-to-the-dead-leader.json
 }
 
 # Each asks the nodes as it should, and tells truly what its callers got.

@@ -281,6 +281,13 @@ struct stream_oddities {
     bool is_only_greeted;    /* again and again an opening brought events only at first */
 };
 
+enum astray {
+    ASTRAY_AWAY,  /* out of the scenario */
+    ASTRAY_BACK,  /* to the URL that was asked */
+    ASTRAY_ASIDE, /* to another path of the same node */
+    ASTRAY_WAYS,
+};
+
 struct measurement {
     struct request_record *requests; /* by due time */
     size_t request_count;
@@ -308,11 +315,12 @@ struct measurement {
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right */
     /* An entry of the mix that reaches no node since the first fault, or NULL. */
     const struct traffic_request *bypassed;
-    /* Likewise one that is redirected out of the scenario, or back to the URL that was asked. */
+    /* Likewise one that is redirected to where nobody looks. */
     const struct traffic_request *led_astray;
     const char *ailing_destination; /* of redirects, by name; NULL */
+    const char *dead_end;           /* likewise the last that made a redirect fail */
     bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
-    bool is_led_back;
+    enum astray led_where;
     bool new_version_fed_stream;
     uint16_t unjudged_mix; /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;

@@ -148,27 +148,34 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
         advance(&walk, end->at);
         if (leads_nowhere(&walk, end)) {
             m->replies[request].service = SERVICE_FAILED;
+            m->ret->dead_end = m->scenario->nodes[end->request_end.answer.leads_to].name;
         }
     }
 }
 
 /* A redirect without a location leads to no node either. Only a program need not tell of it. */
-static uint8_t destination_of(const struct measure_state *m, const struct event *end)
+static bool leads(const struct measure_state *m, const struct event *end, enum astray where)
 {
+    const struct answer_facts *answer = &end->request_end.answer;
     uint16_t status = end->request_end.status;
-    uint8_t told =
-        end->request_end.answer.flags & (ANSWER_LEADS_ON | ANSWER_LEADS_BACK | ANSWER_LEADS_AWAY);
-    bool needs_one = is_redirect(status) && status != 300 && status != 304;
+    bool lacks_location = is_redirect(status) && status != 300 && status != 304 &&
+                          (answer->flags & (ANSWER_LEADS_ON | ANSWER_LEADS_BACK)) == 0 &&
+                          m->scenario->client.profile != PROFILE_EXEC;
 
-    return told == 0 && needs_one && m->scenario->client.profile != PROFILE_EXEC ? ANSWER_LEADS_AWAY
-                                                                                 : told;
+    if (where == ASTRAY_BACK) {
+        return (answer->flags & ANSWER_LEADS_BACK) != 0;
+    }
+    if (where == ASTRAY_AWAY) {
+        return (answer->flags & ANSWER_LEADS_AWAY) != 0 || lacks_location;
+    }
+    return (answer->flags & ANSWER_LEADS_ON) != 0 && answer->leads_to == end->node;
 }
 
-/* Nobody sees what callers find at an address that the scenario does not have, or back at the load
-   balancer, which may send them to the same node again. That is no news where all were sent there
-   before the fault, or nearly as many in a row. Where none was, any share is news that chance does
-   not explain. */
-static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8_t where)
+/* Nobody sees what callers find at an address that the scenario does not have, under another path,
+   or back at the load balancer, which may send them to the same node again. That is no news where
+   all were sent there before the fault, or nearly as many in a row. Where none was, any share is
+   news that chance does not explain. */
+static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, enum astray where)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     uint8_t *are_astray = ARENA_ARRAY(m->scratch, uint8_t, ends->count + 1);
@@ -184,7 +191,7 @@ static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, uint8
             !measure_answers_served(m, end)) {
             continue;
         }
-        row = (destination_of(m, end) & where) != 0 ? row + 1 : 0;
+        row = leads(m, end, where) ? row + 1 : 0;
         are_astray[series.count++] = row > 0;
         series.before += end->at < m->ret->usual_until;
         if (end->at < m->ret->usual_until || (!were_some_kept && end->at < m->ret->first_fault)) {
@@ -212,10 +219,11 @@ void measure_answers_judge_redirects(struct measure_state *m)
             answers = collect_answers(m, &count);
         }
         judge_entry(m, answers, count, (uint16_t)mix);
-        bool is_led_back = has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_BACK);
-        if (is_led_back || has_begun_to_lead(m, (uint16_t)mix, ANSWER_LEADS_AWAY)) {
-            m->ret->led_astray = &traffic->requests[mix];
-            m->ret->is_led_back = is_led_back;
+        for (enum astray where = 0; m->ret->led_astray == NULL && where < ASTRAY_WAYS; where++) {
+            if (has_begun_to_lead(m, (uint16_t)mix, where)) {
+                m->ret->led_astray = &traffic->requests[mix];
+                m->ret->led_where = where;
+            }
         }
     }
     if (answers != NULL) {

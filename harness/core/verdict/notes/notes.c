@@ -179,6 +179,13 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
     if (run->verdict == VERDICT_PASS) {
         note_unjudged(arena, run);
     }
+    if (run->measurement.dead_end != NULL) {
+        add(arena, run,
+            arena_printf(arena,
+                         "redirects to '%s' count as failed while it could not answer, or sent "
+                         "callers on itself",
+                         run->measurement.dead_end));
+    }
     if (run->measurement.cut_answers > 0) {
         add(arena, run,
             arena_printf(

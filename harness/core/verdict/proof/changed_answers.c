@@ -148,6 +148,16 @@ const char *verdict_suspected_answers(const struct review *review)
                               change_text(review, change));
 }
 
+static const char *const astray_texts[ASTRAY_WAYS] = {
+    [ASTRAY_BACK] = "the address that they have asked, perhaps in a circle; to count that as a "
+                    "failure, take the status out of 'right'",
+    [ASTRAY_AWAY] = "no address, or one that is no node's or service's, or by HTTPS to a plain "
+                    "node, and nobody knows whether it answers; let the servers name the address "
+                    "that the scenario has, or list that one as an 'external' service",
+    [ASTRAY_ASIDE] = "another path of the node that they asked, perhaps a login or a circle; to "
+                     "count that as a failure, take the status out of 'right'",
+};
+
 bool verdict_find_wrong_answers(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -176,16 +186,10 @@ bool verdict_find_wrong_answers(const struct review *review)
         return true;
     }
     if (measurement->led_astray != NULL) {
-        VERDICT_ADD_REASON(
-            review, REASON_NOT_MEASURED,
-            "since the first fault callers of '%s %s' are redirected to %s",
-            http_method_word(measurement->led_astray->method), measurement->led_astray->path,
-            measurement->is_led_back
-                ? "the address that they have asked, perhaps in a circle; to count that as a "
-                  "failure, take the status out of 'right'"
-                : "no address, or one that is no node's or service's, and nobody knows whether it "
-                  "answers; let the servers name the address that the scenario has, or list that "
-                  "one as an 'external' service");
+        VERDICT_ADD_REASON(review, REASON_NOT_MEASURED,
+                           "since the first fault callers of '%s %s' are redirected to %s",
+                           http_method_word(measurement->led_astray->method),
+                           measurement->led_astray->path, astray_texts[measurement->led_where]);
         return true;
     }
     for (size_t i = 0; i < measurement->answer_change_count; i++) {
