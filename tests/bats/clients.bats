@@ -11,10 +11,9 @@ setup_file() {
     use_build
     # The system's python, since the package is the system's.
     export PATH=/usr/bin:$PATH
-    export clients=$BUILD/clients
+    export clients=$BATS_FILE_TMPDIR/clients
     mkdir -p "$clients"
     tar -C "$root/clients" --exclude=node_modules --exclude=__pycache__ -cf - . | tar -C "$clients" -xf -
-    rm -f "$clients"/*.lacks
     prepare_node apiservice
     prepare_node elastic
     /usr/bin/python3 -c 'import urllib3' 2>/dev/null || echo "python3-urllib3 is not installed" >"$clients/python.lacks"
@@ -29,16 +28,13 @@ has_programs() { # has_programs NAME...
 }
 
 prepare_node() { # prepare_node NAME
-    local folder=$clients/$1 lacks=$clients/$1.lacks stamp
-    stamp=$(sha256sum <"$folder/package-lock.json")
+    local folder=$BUILD/clients/$1 lacks=$clients/$1.lacks
     if ! has_programs node npm || ! node -e 'process.exit(parseInt(process.versions.node) < 18 ? 1 : 0)'; then
         echo "node 18 or later, or npm, is not installed" >"$lacks"
-    elif [ "$(cat "$folder/node_modules/.stamp" 2>/dev/null)" != "$stamp" ]; then
-        if (cd "$folder" && timeout 200 npm ci --ignore-scripts --no-audit --no-fund) >"$folder/npm.log" 2>&1; then
-            echo "$stamp" >"$folder/node_modules/.stamp"
-        else
-            echo "npm ci failed: $(grep -m1 -E '^npm (ERR!|error)' "$folder/npm.log")" >"$lacks"
-        fi
+    elif timeout 200 "$root/tests/browser/install" "$clients/$1" "$folder"; then
+        ln -s "$folder/node_modules" "$clients/$1"
+    else
+        echo "npm ci failed: $(grep -m1 -E '^npm (ERR!|error)' "$folder/npm.log")" >"$lacks"
     fi
 }
 
