@@ -151,6 +151,30 @@ YAML
     says 'not tried (needs the built-in stub'
 }
 
+@test "survey: the budget for writes is that of the rate under the fault, and within what 'successes' allows" {
+    documented
+    run -1 bascule survey --simulate --only flap --set client.profile=none \
+        --set 'traffic.rate=[200/s, {at: 1s, rate: 20/s}]' documented.yaml
+    says 'failed_requests at most 50,'
+    run -1 bascule survey --simulate --only pause --set client.profile=resilient --set duration=10s \
+        --set 'expect.successes=at least 98' documented.yaml
+    says 'failed_requests at most 2,'
+}
+
+@test "survey: a wide bound does not displace a tight one" {
+    local kill='{at: 1s, for: 4s, kill: primary, expect: {switchover: < 3s}}' faults
+    local pause='{at: 9s, for: 4s, pause: primary, expect: {switchover: < 500ms}}'
+    scenario wide <<<$'seed: 1\nduration: 15s\ntraffic: {rate: 20/s}'
+    for faults in "$kill, $pause" "$pause, $kill"; do
+        run -1 bascule survey --simulate --only pause --set "faults=[$faults]" wide.yaml
+        run -0 bascule survey --simulate --only hang --set "faults=[$faults]" wide.yaml
+        says "switchover < 500ms: judged only in rows of 'pause'"
+    done
+    run -1 bascule survey --simulate --only pause --set "faults=[$pause]" --set 'expect.switchover=< 3s' wide.yaml
+    run -1 bascule survey --simulate --only loss --set 'expect={switchover: < 300ms, latency.max: < 5s}' \
+        --set traffic.rate=100/s wide.yaml
+}
+
 @test "survey: mistakes start nothing" {
     documented
     run -2 bascule survey

@@ -2,7 +2,8 @@
 
      survey.c   the command: simulates all rows, and runs for real those that matter
      ways.c     which faults are tried, and on whom
-     draft.c    the scenario of one row: its times and its expectations
+     draft.c    the scenario of one row, and its times
+     bounds.c   what is expected of it
      files.c    what is written beside the reports
 
    The table itself is in report/survey/. */
@@ -14,6 +15,7 @@
 
 /* The name of a simulated report ends so, as `compare` must not hold it against a real one. */
 #define SURVEY_SIMULATED "-simulated"
+#define SURVEY_LEAD_IN   NANOS_PER_S /* before any fault */
 
 struct survey_command {
     struct arena *arena;
@@ -21,10 +23,11 @@ struct survey_command {
     bool quick;
     bool can_simulate;
     bool left_out[FAULT_KINDS]; /* by --only and --skip */
-    struct scenario frame;      /* what all rows share; it has no fault */
-    nanos cycle;                /* of the client's health checks */
-    nanos hold;                 /* of each fault */
-    bool has_own_budget;        /* for failed writes, since the scenario has none */
+    const struct scenario *given;
+    struct scenario frame; /* what all rows share; it has no fault */
+    nanos cycle;           /* of the client's health checks */
+    nanos hold;            /* of each fault */
+    bool has_own_budget;   /* for failed writes, since the scenario has none */
     struct survey_table table;
     const char **names; /* of all rows that a survey of these nodes may have */
     size_t name_count, name_capacity;
@@ -42,14 +45,26 @@ struct survey_way {
 
 /* Returns the first expectation of that metric, or NULL. */
 const struct expectation *survey_bound(const struct scenario *scenario, enum metric metric);
+/* These give the frame the user's bounds, and those that are missing for that switchover. */
+void survey_take_bounds(struct survey_command *survey, const struct scenario *given);
+void survey_add_usual_bounds(struct survey_command *survey, nanos target);
+/* Gives a draft that has none the bounds that can be judged beside its fault. */
+void survey_bound_row(struct survey_command *survey, const struct survey_way *way,
+                      const char *fault, struct scenario *draft);
+
 /* Makes the frame of the user's scenario. */
 void survey_frame(struct survey_command *survey, const struct scenario *given);
+/* Returns the frame with the tighter bounds that the user's own faults of that kind have. */
+const struct scenario *survey_frame_of(const struct survey_command *survey, enum fault_kind kind);
 /* Returns the checked scenario of a row, or NULL and why the fault does not fit. */
 struct scenario *survey_draft(struct survey_command *survey, const struct survey_way *way,
                               const char **ret_why);
 /* Returns the row's scenario as it is read from this text, or NULL and the first mistake. */
 struct scenario *survey_read(const struct survey_command *survey, const char *text,
                              const char *client, const char **ret_why);
+/* Likewise the draft with a fault, which is given as text. */
+struct scenario *survey_read_with(const struct survey_command *survey, const struct scenario *draft,
+                                  const char *fault, const char **ret_why);
 
 /* Fills the table with a row for each way that fits. */
 void survey_add_ways(struct survey_command *survey);

@@ -120,7 +120,8 @@ static void add_variant(struct survey_command *survey, const struct variant *var
         const char *why = NULL;
         const struct survey_row row = {.way = arena_printf(arena, "%s %s", word, roles[i].word),
                                        .scenario = survey_draft(survey, &way, &why),
-                                       .frame = way.is_spare ? &survey->frame : NULL};
+                                       .frame =
+                                           way.is_spare ? survey_frame_of(survey, way.kind) : NULL};
         if (row.scenario != NULL) {
             ARENA_GROW(arena, table->rows, table->count, table->capacity);
             table->rows[table->count++] = row;
