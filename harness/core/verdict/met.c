@@ -57,3 +57,17 @@ bool verdict_never_returned(const struct measurement *measurement, const struct 
     return record->cleared == NANOS_NEVER &&
            nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end;
 }
+
+/* The faults of `chaos` follow the written ones. */
+bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement)
+{
+    for (size_t i = 0; !measurement->met_nobody && i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        bool is_drawn = record->fault >= scenario->fault_count ||
+                        verdict_is_target_drawn(&scenario->faults[record->fault]);
+        if (is_drawn && (record->was_active || record->was_met || !record->opens)) {
+            return true;
+        }
+    }
+    return false;
+}

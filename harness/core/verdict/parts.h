@@ -206,6 +206,8 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
 /* Did all random faults miss the callers, so that figures are missing and nothing else went
    wrong? */
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run);
+/* Did a fault that chance aimed meet a caller? The scenario is as it was written. */
+bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement);
 
 /* Adds the reason if callers got other kinds of answers since the first fault, and the scenario
    does not say that these are right. */

@@ -257,13 +257,14 @@ static void set_idle_runs_aside(struct scenario_result *result)
 
 bool verdict_has_chance_missed(const struct scenario_result *result)
 {
-    bool has_missed = false;
+    bool has_missed = result->scenario->chaos.enabled;
 
     for (size_t i = 0; i < result->scenario->fault_count; i++) {
         has_missed |= verdict_is_target_drawn(&result->scenario->faults[i]);
     }
     for (size_t i = 0; i < result->run_count; i++) {
-        has_missed &= result->runs[i].superseded || result->runs[i].measurement.met_nobody;
+        has_missed &= result->runs[i].superseded ||
+                      !verdict_has_chance_met(result->scenario, &result->runs[i].measurement);
     }
     return has_missed;
 }
@@ -317,16 +318,22 @@ bool verdict_lacks_only_luck(const struct scenario_result *result)
     return result->reasons.count > 0;
 }
 
-/* One run may ask whether a spare is missed. Who repeats it wants chance to find the callers. */
+/* One run may ask whether a spare is missed. Who repeats it, or writes `chaos`, wants chance to
+ * find the callers. */
 static void doubt_chance(struct arena *arena, struct scenario_result *result)
 {
     if (result->verdict == VERDICT_PASS && result->scenario->expectation_count > 0 &&
-        verdict_counted_runs(result) > 1 && verdict_has_chance_missed(result)) {
+        (verdict_counted_runs(result) > 1 || result->scenario->chaos.enabled) &&
+        verdict_has_chance_missed(result)) {
         result->verdict = VERDICT_INCONCLUSIVE;
-        reason_list_add(&result->reasons, arena, REASON_FAULT_UNCONFIRMED,
-                        reason_code(REASON_FAULT_UNCONFIRMED),
-                        "in each run chance hit nodes that were serving nobody; raise 'repeat', or "
-                        "aim at 'current'");
+        reason_list_add(
+            &result->reasons, arena, REASON_FAULT_UNCONFIRMED,
+            reason_code(REASON_FAULT_UNCONFIRMED),
+            result->scenario->chaos.enabled
+                ? "no fault of 'chaos' met a caller; it spares a node while a written fault holds "
+                  "that, so end those sooner, or raise 'repeat'"
+                : "in each run chance hit nodes that were serving nobody; raise 'repeat', or "
+                  "aim at 'current'");
     }
 }
 
