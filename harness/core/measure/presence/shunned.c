@@ -92,12 +92,10 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     struct interval time = find_time_of_version(m, turn);
     uint16_t node = turn->targets[0];
     bool is_service = node >= m->scenario->node_count;
+    bool has_kept_one = is_service || m->ret->request_count == 0;
 
-    turn->was_shunned = came_nobody(m, node, time.from, time.to);
-    if (turn->is_way_back) {
-        return;
-    }
-    m->ret->new_version_fed_stream |= is_service || has_fed_stream(m, node, time);
+    m->ret->new_version_fed_stream |=
+        !turn->is_way_back && (is_service || has_fed_stream(m, node, time));
     if (m->ret->met_new_version == NULL) {
         m->ret->met_new_version =
             ARENA_ARRAY(m->arena, bool, m->scenario->traffic.request_count + 1);
@@ -105,11 +103,14 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         if (record->ended > time.from && record->due < time.to &&
-            record->mix < m->scenario->traffic.request_count) {
-            m->ret->met_new_version[record->mix] |=
-                is_service || record->place == node || record->place == NODE_NONE;
+            record->mix < m->scenario->traffic.request_count &&
+            (is_service || record->place == node || record->place == NODE_NONE)) {
+            m->ret->met_new_version[record->mix] |= !turn->is_way_back;
+            has_kept_one = true;
         }
     }
+    /* Callers may all come, and all go on to another node. */
+    turn->was_shunned = !has_kept_one || came_nobody(m, node, time.from, time.to);
 }
 
 /* Returns when the name is moved again after that time, or else when traffic ends. */

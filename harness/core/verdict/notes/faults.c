@@ -202,11 +202,12 @@ static void note_untried_version(struct arena *arena, struct run_result *run)
         mix++;
     }
     if (mix < traffic->request_count) {
-        reason_list_add(
-            &run->notes, arena, REASONS, "mix",
-            arena_printf(
-                arena, "no %s %s was served by the new version; raise its 'weight', or the rate",
-                http_method_word(traffic->requests[mix].method), traffic->requests[mix].path));
+        reason_list_add(&run->notes, arena, REASONS, "mix",
+                        arena_printf(arena,
+                                     "no %s %s was served by the new version; see in its log "
+                                     "whether it failed them, or raise its 'weight', or the rate",
+                                     http_method_word(traffic->requests[mix].method),
+                                     traffic->requests[mix].path));
     }
     if (traffic->stream_count > 0 && !run->measurement.new_version_fed_stream &&
         scenario_client_is_seen(&run->scenario->client)) {
