@@ -306,3 +306,13 @@ YAML
     [[ $output != *"<b>"* && $output != *"|\`"* ]]
     bascule compare --format json odd.json odd.json | jq -e '.scenarios[0].name == "\u001b[31m<b>|`x`"'
 }
+
+@test "compare: the runs that a node of HEAD survived do not speak for those in which it died" {
+    series base 8
+    series head/sound 8 --seed 20
+    compared 0 base head
+    run -3 series head/dying 2 --set 'nodes=[{name: primary}, {name: b}, {name: c, stub: {exit_after: 3s}}]'
+    compared 3 base head
+    [[ $output == *"a node died in runs of HEAD"* ]]
+    compared 0 head base
+}

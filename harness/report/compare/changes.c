@@ -188,6 +188,9 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         add_rows(arena, base, head, scenario);
         bool one_empty = scenario->base_runs == 0 || scenario->head_runs == 0;
         changes->unusable += one_empty && !scenario->skipped ? 1 : 0;
+        for (size_t i = 0; i < head.count; i++) {
+            changes->has_death |= head.items[i].hides_death;
+        }
     }
     changes_notes_take(arena, base, head, scenario);
     return 0;
@@ -281,6 +284,6 @@ int changes_make(struct changes *ret, struct arena *arena, struct archive *base,
 
 bool changes_is_open(const struct changes *changes)
 {
-    return changes->total.worse == 0 &&
-           (changes->total.too_few > 0 || changes->unusable > 0 || changes->compared == 0);
+    return changes->total.worse == 0 && (changes->total.too_few > 0 || changes->unusable > 0 ||
+                                         changes->compared == 0 || changes->has_death);
 }

@@ -171,6 +171,9 @@ const char *changes_words_verdict(struct arena *arena, const struct changes *cha
         return arena_printf(arena, TEXT_NO_RUN_COUNTS, changes->unusable,
                             TEXT_PLURAL(changes->unusable), better);
     }
+    if (changes->has_death) {
+        return arena_printf(arena, TEXT_DEATH_LEFT_OUT, better);
+    }
     return arena_printf(arena, TEXT_NOTHING_WORSE, better);
 }
 

@@ -76,6 +76,9 @@ static void take_runs(struct arena *arena, const struct document *document,
         }
         if (is_doubted(run)) {
             ret->doubted++;
+            for (size_t k = 0; k < run->reasons.count; k++) {
+                ret->hides_death |= text_equal(run->reasons.items[k].code, "node_died");
+            }
             continue;
         }
         if (run->resolution_ms.state == DOCUMENT_VALUE &&

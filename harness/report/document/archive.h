@@ -64,7 +64,8 @@ struct archive_report {
     double resolution_ms;     /* the coarsest of its runs; 0: no traffic */
     struct archive_run *runs; /* those whose figures can be relied on */
     size_t run_count;
-    size_t doubted; /* runs left out, because bascule doubts its own measurement */
+    size_t doubted;   /* runs left out, because bascule doubts its own measurement */
+    bool hides_death; /* in one of these a node ended by itself */
     struct document_figure switchover_ms, outage_ms; /* the worst of all runs, as tables show it */
 };
 
