@@ -181,6 +181,9 @@ enum must {
     MUST_INCONCLUSIVE, /* must_reason: for this reason only, NULL for any */
 };
 
+/* The `file` of a scenario that was made of arguments. */
+#define SCENARIO_FILE_OF_WATCH "watch"
+
 struct scenario {
     const char *file; /* as given on the command line */
     const char *text; /* whole, NUL-terminated */

@@ -13,6 +13,7 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     bascule render --format html reports/watch.json | grep -c 'was true before the start'
     bascule render --format markdown reports/watch.json | grep -c 'was true before the start'
     witness_agrees watch
+    bascule render --format html reports/watch.json | grep -c 'replay reports/watch.json --allow-commands'
     bascule history reports
     run bascule compare reports/watch.json reports/watch.json
     [ "$status" -ne 2 ]
@@ -177,6 +178,20 @@ has_answered() { # has_answered COUNT
     finish watch 3
     report reports/watch.json 'is_busy or any(.reasons[]; .text | test("404 instead of 200"))'
     report reports/watch.json is_busy || grep -F -- '--right STATUS' watch.out
+}
+
+@test "watch: a drill that is ended at once is no pass" {
+    exec_bascule watch watch "$url" >watch.out 2>watch.err &
+    pid_of[watch]=$!
+    wait_until "$patience_s" has_answered 4
+    kill -INT "${pid_of[watch]}"
+    finish watch 0 1 3
+    report reports/watch.json '.runs[0].metrics.requests >= 20 or .verdict != "pass"'
+}
+
+@test "watch: a pass tells that newcomers asked only the first URL" {
+    watches 0 "$url" "${url}steady" --for 1s
+    report reports/watch.json '.verdict != "pass"' || says 'only the first GET was asked on new connections'
 }
 
 refuses() { # refuses WORDS ARGUMENT...

@@ -332,7 +332,8 @@ int watch_scenario_make(struct watch_command *watch, struct error *reterr)
     CHECK(draft.rate_micro > 0);
     watch->settle = time_given(&draft, "settle", OPERATION_SETTLE_USUAL);
     const char *text = text_of(&draft);
-    const struct scenario_source source = {.file = "watch", .bytes = text, .length = strlen(text)};
+    const struct scenario_source source = {
+        .file = SCENARIO_FILE_OF_WATCH, .bytes = text, .length = strlen(text)};
     if (error_is_set(reterr)) {
         return -1;
     }

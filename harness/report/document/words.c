@@ -139,13 +139,14 @@ bool document_words_simulated(const struct document *document)
  * command line are in no file, so they need the option. */
 static const char *consent_option(struct arena *arena, const struct document *document)
 {
-    bool is_changed = document->client != NULL || document->settings.count > 0;
+    bool is_in_no_file = document->client != NULL || document->settings.count > 0 ||
+                         text_equal(document->file, SCENARIO_FILE_OF_WATCH);
 
     if (document_words_simulated(document) || !document->starts_programs) {
         return "";
     }
-    return is_changed ? " --allow-commands"
-                      : arena_printf(arena, " %s", shell_word(arena, document->file));
+    return is_in_no_file ? " --allow-commands"
+                         : arena_printf(arena, " %s", shell_word(arena, document->file));
 }
 
 const char *document_words_replay(struct arena *arena, const struct document *document)

@@ -129,6 +129,12 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
                 "before; if people need that, let 'see' name it",
                 run->measurement.page.abandoned));
     }
+    if (scenario_addresses(&run->scenario->traffic) > 1 &&
+        scenario_gets_newcomers(run->scenario, 0)) {
+        add(arena, run,
+            "only the first GET was asked on new connections; 'client: {keepalive: false}' tries "
+            "the others so, too");
+    }
     if (run->measurement.closed_to_newcomers > 0) {
         add(arena, run,
             arena_printf(arena,

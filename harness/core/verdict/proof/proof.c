@@ -23,6 +23,11 @@ static const char *undisturbed_text(const struct review *review)
     unsigned long long all = measurement->baseline_requests;
     unsigned long long slow = measurement->baseline_slow;
 
+    if (scenario_is_drill(review->scenario) && review->scenario->duration > SCENARIO_BASELINE &&
+        measurement->traffic_end < SCENARIO_BASELINE) {
+        return "the drill was ended while bascule still learned what the usual answers are; watch "
+               "for longer";
+    }
     if (measurement->baseline_failed > 0 &&
         !verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE) &&
         !verdict_is_bounded(review, METRIC_FAILED_REQUESTS, DISTURBANCE_NONE) &&
