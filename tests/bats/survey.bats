@@ -153,9 +153,11 @@ YAML
 
 @test "survey: the budget for writes is that of the rate under the fault, and within what 'successes' allows" {
     documented
-    run -1 bascule survey --simulate --only flap --set client.profile=none \
-        --set 'traffic.rate=[200/s, {at: 1s, rate: 20/s}]' documented.yaml
-    says 'failed_requests at most 50,'
+    for rate in '200/s, {at: 1s, rate: 20/s}' '20/s, {at: '{6,11,13}'s, rate: 200/s}'; do
+        run -1 bascule survey --simulate --only flap --set client.profile=none --set duration=20s \
+            --set "traffic.rate=[$rate]" documented.yaml
+        says 'failed_requests at most 50,'
+    done
     run -1 bascule survey --simulate --only pause --set client.profile=resilient --set duration=10s \
         --set 'expect.successes=at least 98' documented.yaml
     says 'failed_requests at most 2,'
@@ -173,6 +175,15 @@ YAML
     run -1 bascule survey --simulate --only pause --set "faults=[$pause]" --set 'expect.switchover=< 3s' wide.yaml
     run -1 bascule survey --simulate --only loss --set 'expect={switchover: < 300ms, latency.max: < 5s}' \
         --set traffic.rate=100/s wide.yaml
+}
+
+@test "survey: pooled bounds and a failback hold for its rows" {
+    local bounds
+    scenario frozen <<<$'repeat: 5\nclient: {failback: sticky}\nfaults: [{at: 2s, for: 3s, pause: primary}]'
+    for bounds in 'switchover.p95: < 500ms' 'switchover.max: < 3s, switchover.p50: < 500ms' 'failback: < 3s'; do
+        run -1 bascule survey --simulate --only pause --set "expect={$bounds}" frozen.yaml
+    done
+    run -0 bascule survey --simulate --only pause --set 'expect={switchover.max: < 3s}' frozen.yaml
 }
 
 @test "survey: mistakes start nothing" {

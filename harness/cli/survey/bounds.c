@@ -50,7 +50,9 @@ static double writes_in(const struct survey_command *survey, nanos time)
         }
     }
     int64_t due = rate_first_from(traffic, from + time) - rate_first_from(traffic, from);
-    return traffic->rate_micro > 0 ? ceil(share * fmax(1, (double)due)) : 0;
+    /* A rate that rises later must not widen the budget. */
+    double unrisen = (double)time / (double)nanos_max(1, rate_span(traffic, from, 1));
+    return traffic->rate_micro > 0 ? ceil(share * fmax(1, fmin((double)due, round(unrisen)))) : 0;
 }
 
 /* A row has another duration, so of `successes` there remains how many requests it lets fail. */
