@@ -5,6 +5,7 @@ import { prepareGlobals } from './browser.mjs';
 import { bundle, environment } from './bundle.mjs';
 import { Fetches } from './fetches.mjs';
 import { rehearse } from './rehearsal.mjs';
+import { readAsCaller, sourceOf } from './returned.mjs';
 import { DEFAULTS, openService } from './service.mjs';
 import { nodeOf, readStatus } from './status.mjs';
 
@@ -98,50 +99,6 @@ function featuresOf(finding) {
     return features;
 }
 
-/** The kinds of answers of which the module has handed something on. @type {Set<string>} */
-const handedOn = new Set();
-/** Those that it has handed on as a `Response` for the caller to read. @type {Set<string>} */
-const leftUnread = new Set();
-
-/** @param {Request} order @param {number} status */
-const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
-
-/**
- * A status of 200 may be the module's own word, so an earlier success has to show by its body.
- * @param {any} returned
- * @param {Attempt} attempt
- */
-function isMadeOf(returned, { status, bytes }) {
-    if (status !== returned?.status) {
-        return false;
-    }
-    const text = String(bytes).replace(/\s/g, '');
-    const isBody = (/** @type {unknown} */ member) =>
-        (typeof member === 'string' ? member : JSON.stringify(member) ?? '').replace(/\s/g, '') === text;
-    return status >= 400 || [returned.data, returned.body].some(isBody);
-}
-
-/**
- * Which answer has the module taken apart? It may have kept an earlier one, or dropped the last.
- * @param {any} returned
- * @param {Request} order
- * @param {Attempt[]} attempts
- */
-function sourceOf(returned, order, attempts) {
-    const answered = attempts.filter(({ status }) => status > 0);
-    const source = answered.filter((attempt) => isMadeOf(returned, attempt)).at(-1) ?? answered.at(-1);
-    if (!source) {
-        throw new Error(`${options.request} returned something although no node had answered`);
-    }
-    const kind = kindOf(order, source.status);
-    if (returned !== undefined && returned !== null) {
-        handedOn.add(kind);
-    } else if (handedOn.has(kind) && !['', 'null'].includes(String(source.bytes).trim())) {
-        throw new Error(`${options.request} returned nothing although ${source.node} had answered`);
-    }
-    return source;
-}
-
 /** @param {Request} order */
 async function request(order) {
     const { method, path, headers, body } = order;
@@ -160,13 +117,9 @@ async function request(order) {
         if (returned instanceof Error) {
             throw returned;
         }
-        if (returned instanceof Response && returned.bodyUsed && leftUnread.has(kindOf(order, returned.status))) {
-            throw new Error(`${options.request} returned a Response whose body it has used up`);
-        }
-        if (returned instanceof Response && !returned.bodyUsed) {
-            const bytes = Buffer.from(await returned.arrayBuffer());
-            [handedOn, leftUnread].forEach((kinds) => kinds.add(kindOf(order, returned.status)));
-            return tell({ status: returned.status, headers: returned.headers, bytes });
+        const own = returned instanceof Response && await readAsCaller(returned, order);
+        if (own) {
+            return tell(own);
         }
     } catch (error) {
         const last = attempts.at(-1);
@@ -175,7 +128,7 @@ async function request(order) {
         }
         throw error;
     }
-    return tell(sourceOf(returned, order, attempts));
+    return tell(await sourceOf(returned, order, attempts));
 }
 
 /** @type {Promise<Status> | undefined} */

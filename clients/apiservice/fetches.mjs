@@ -12,6 +12,7 @@ const REQUEST_ID = 'X-Request-Id';
  * @property {number} status 0: nobody answered
  * @property {Headers} [headers]
  * @property {Buffer} [bytes] of the body, once the module has read it
+ * @property {Promise<ArrayBuffer>} [reading] the body, once the module has begun to read it
  *
  * @typedef {{ path: string, method: string, requestId?: string, attempts: Attempt[] }} Caller
  */
@@ -156,7 +157,9 @@ export class Fetches {
         const arrayBuffer = async () => {
             const wasUsed = response.bodyUsed;
             try {
-                const body = await read();
+                const reading = read();
+                attempt.reading ??= reading;
+                const body = await reading;
                 attempt.bytes = Buffer.from(body);
                 return body;
             } catch (error) {

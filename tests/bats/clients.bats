@@ -467,7 +467,7 @@ traffic:
   requests: [{path: /api/raft/status, weight: 3}, {path: /no/such/path}]
 faults:
   - {at: 1s, kill: primary}
-expect: {switchover: < 1s, lost: == 0}
+expect: {failed_requests: 0, lost: == 0}
 YAML
     start mine --journal mine.yaml --port-base "$(free_ports 3)"
     finish mine 0 3 # a busy machine
@@ -479,7 +479,7 @@ YAML
 
 @test "clients: a module that drops the answer of the second node has failed its callers" {
     needs apiservice
-    local method methods=(returnsNothing returnsTheFirst callsAllWell usesItUp returnsAnError)
+    local method methods=(returnsNothing returnsTheFirst callsAllWell usesItUp returnsAnError wrapsAnError leavesEarly)
     for method in "${methods[@]}"; do
         scenario "$method" <<YAML
 warmup: 1s

@@ -40,3 +40,13 @@ export async function returnsAnError(path: string, options: RequestInit): Promis
     await (await fetch(SECOND + path, options)).json();
     return new Error('the first node has failed');
 }
+
+export async function wrapsAnError(path: string, options: RequestInit): Promise<object> {
+    const data = await returnsAnError(path, options);
+    return data instanceof Error ? { ok: false, error: data.message } : { ok: true, data };
+}
+
+export async function leavesEarly(path: string, options: RequestInit): Promise<object> {
+    const answer = await fetch(FIRST + path, options);
+    return answer.ok ? answer.json() : Promise.race([(await fetch(SECOND + path, options)).json(), []]);
+}

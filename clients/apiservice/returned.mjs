@@ -1,0 +1,96 @@
+// What has a caller got, by what the module returned? Where that is no whole answer of a node, an error is thrown.
+
+/**
+ * @typedef {import('../common/bascule.mjs').Request} Request
+ * @typedef {import('./fetches.mjs').Attempt} Attempt
+ */
+
+/** The kinds of answers of which the module has handed something on. @type {Set<string>} */
+const handedOn = new Set();
+/** Those that it has handed on as a `Response` for the caller to read. @type {Set<string>} */
+const leftUnread = new Set();
+/** Those for whose body it has waited. @type {Set<string>} */
+const waitedFor = new Set();
+
+/** @param {Request} order @param {number} status */
+const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
+
+/**
+ * A status of 200 may be the module's own word, so an earlier success has to show by its body.
+ * @param {any} returned
+ * @param {Attempt} attempt
+ */
+function isMadeOf(returned, { status, bytes }) {
+    if (status !== returned?.status) {
+        return false;
+    }
+    const text = String(bytes).replace(/\s/g, '');
+    const isBody = (/** @type {unknown} */ member) =>
+        (typeof member === 'string' ? member : JSON.stringify(member) ?? '').replace(/\s/g, '') === text;
+    return status >= 400 || [returned.data, returned.body].some(isBody);
+}
+
+/**
+ * A word that stands in the body may be the node's, and is left to the scenario's `right`.
+ * @param {any} returned
+ * @param {string} body
+ */
+function tellsOfFailure(returned, body) {
+    const { ok, success, status, error } = returned ?? {};
+    const signs = {
+        false: returned === false,
+        '"ok"': ok === false,
+        '"success"': success === false,
+        [status]: status >= 400,
+        '"error': error,
+    };
+    return error instanceof Error || Object.entries(signs).some(([word, sign]) => sign && !body.includes(word));
+}
+
+/**
+ * Which answer has the module taken apart? It may have kept an earlier one, or dropped the last.
+ * @param {any} returned
+ * @param {Request} order
+ * @param {Attempt[]} attempts
+ */
+export async function sourceOf(returned, order, attempts) {
+    const answered = attempts.filter(({ status }) => status > 0);
+    const source = answered.filter((attempt) => isMadeOf(returned, attempt)).at(-1) ?? answered.at(-1);
+    if (!source) {
+        throw new Error('the module returned something although no node had answered');
+    }
+    const kind = kindOf(order, source.status);
+    if (source.bytes) {
+        waitedFor.add(kind);
+    } else if (source.reading && waitedFor.has(kind)) {
+        throw new Error(`the module returned before the answer of ${source.node} was whole`);
+    }
+    await source.reading;
+    if (source.status < 300 && tellsOfFailure(returned, String(source.bytes))) {
+        throw new Error(`the module told of a failure although ${source.node} had answered`);
+    }
+    if (returned !== undefined && returned !== null) {
+        handedOn.add(kind);
+    } else if (handedOn.has(kind) && !['', 'null'].includes(String(source.bytes).trim())) {
+        throw new Error(`the module returned nothing although ${source.node} had answered`);
+    }
+    return source;
+}
+
+/**
+ * Gives nothing for a response that the module has read itself, as it always does.
+ * @param {Response} response
+ * @param {Request} order
+ */
+export async function readAsCaller(response, order) {
+    const kind = kindOf(order, response.status);
+    if (response.bodyUsed && leftUnread.has(kind)) {
+        throw new Error('the module returned a Response whose body it has used up');
+    }
+    if (response.bodyUsed) {
+        return undefined;
+    }
+    const bytes = Buffer.from(await response.arrayBuffer());
+    [handedOn, leftUnread].forEach((kinds) => kinds.add(kind));
+    return { status: response.status, headers: response.headers, bytes };
+}
