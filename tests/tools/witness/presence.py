@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from . import streams
 from .ability import Effect
-from .faults import MAY_DRAIN, Fault
+from .faults import MAY_DRAIN, OF_THE_PROCESS, Fault
 from .journal import NEVER, NOBODY, Event, Run
 from .requests import Request
 
@@ -197,6 +197,16 @@ def reached(run: Run, effects: list[Effect], requests: list[Request]) -> set[int
                         for effect in effects)}
 
 
+def seen_answered(run: Run, effects: list[Effect], requests: list[Request]) -> set[int]:
+    """Requests whose answer a program was seen to give, while no fault kept that from the caller."""
+    by_number = {request.number: request for request in requests}
+    hindrances = [e for e in effects if e.disables() and e.fault and e.fault.acts_as not in OF_THE_PROCESS]
+    return {event["request"] for event in run.events["replied"]
+            if (request := by_number.get(event["request"]))
+            and event["at"] <= request.ended and event["status"] == request.status
+            and not any(e.node == run.node(event) and e.start <= event["at"] <= e.end for e in hindrances)}
+
+
 def is_unreached(run: Run, effects: list[Effect], requests: list[Request], onset: int,
                  end: int) -> bool:
     """Were callers answered meanwhile, though none of their requests came to a node? What was under way
@@ -207,8 +217,9 @@ def is_unreached(run: Run, effects: list[Effect], requests: list[Request], onset
            for event in run.events["stream_event"]):
         return False
     came = reached(run, effects, requests)
+    early = seen_answered(run, effects, requests) - came
     for start in (onset + run.slow, onset):
-        own = [r for r in requests if r.due < end and r.ended >= start]
+        own = [r for r in requests if r.due < end and r.ended >= start and r.number not in early]
         if any(request.answered for request in own):
             return not any(request.number in came for request in own)
     return False

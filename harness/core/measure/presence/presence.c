@@ -348,6 +348,7 @@ void measure_presence_of_disturbances(struct measure_state *m)
     const bool *reached = scenario_client_is_seen(&m->scenario->client)
                               ? NULL
                               : measure_presence_find_reached(m, false);
+    const bool *early = measure_presence_find_early(m);
     bool any = false;
     bool any_met = false;
 
@@ -360,7 +361,7 @@ void measure_presence_of_disturbances(struct measure_state *m)
         bool is_recovery = disturbance->kind == DISTURBANCE_RECOVERY;
         bool was_met = is_recovery || has_active_fault(m, disturbance);
 
-        if (reached != NULL && measure_presence_is_unreached(m, reached, disturbance)) {
+        if (reached != NULL && measure_presence_is_unreached(m, reached, early, disturbance)) {
             forget_figures(disturbance);
         }
         /* If it was dark for everybody, the recovery that follows is judged instead. */

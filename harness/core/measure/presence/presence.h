@@ -54,9 +54,13 @@ const bool *measure_presence_find_watched(const struct measure_state *m);
    With minds_answers a node does not count that gave no answer in time, or an error, or whose
    answer a fault was still holding back. */
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers);
-/* Were callers answered in the disturbance, though none of their requests reached a node? */
+/* By request: was a program seen to give its answer while it still counted as down? One that comes
+   back may serve callers before the harness's own question. */
+const bool *measure_presence_find_early(const struct measure_state *m);
+/* Were callers answered in the disturbance, though none of their requests reached a node? The early
+   ones say nothing either way. */
 bool measure_presence_is_unreached(const struct measure_state *m, const bool *reached,
-                                   const struct disturbance *disturbance);
+                                   const bool *early, const struct disturbance *disturbance);
 /* Which successes were told since the first fault although no node can have given them?
    `reached` may be NULL. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);

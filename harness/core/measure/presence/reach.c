@@ -45,6 +45,39 @@ static bool was_in_vain(const struct measure_state *m, uint16_t node, nanos from
     return false;
 }
 
+/* Did something else than the state of its process make the node unable? */
+static bool is_hindered(const struct measure_state *m, uint16_t node, nanos at)
+{
+    for (size_t i = 0; i < m->effect_count; i++) {
+        const struct effect *effect = &m->effects[i];
+        if (effect->node == node && effect->unable && effect->from <= at && at <= effect->to &&
+            effect->fault != FAULT_NONE &&
+            fault_kind_class(measure_effect_fault(m, effect)->kind) != FAULT_CLASS_PROCESS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const bool *measure_presence_find_early(const struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_REPLIED];
+    bool *early = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        uint32_t request = event->arrived.request;
+        if (request < m->request_ids && m->record_of[request] != RECORD_NONE) {
+            const struct request_record *record = &m->ret->requests[m->record_of[request]];
+            early[request] |= event->at <= record->ended &&
+                              event->arrived.status == record->status &&
+                              was_in_vain(m, event->node, event->at, record->ended) &&
+                              !is_hindered(m, event->node, event->at);
+        }
+    }
+    return early;
+}
+
 /* Did the caller have its answer sooner than a fault let any through from that node? What is held
    back goes out at once when the fault is undone, a little before that is confirmed. */
 static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t request)
@@ -135,20 +168,24 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     }
     mark_arrivals(m, &m->events[EVENT_ARRIVED], ends, minds_answers, reached);
     if (minds_answers) {
+        const bool *early = measure_presence_find_early(m);
         keep_replied(m, ends, reached);
+        for (size_t i = 0; i < m->request_ids; i++) {
+            reached[i] |= early[i];
+        }
     }
     mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_answers, reached);
     return reached;
 }
 
 /* Were callers answered in that time, and did none of their requests reach a node? */
-static bool are_unreached(const struct measure_state *m, const bool *reached, nanos from, nanos to,
-                          bool *ret_any_answer)
+static bool are_unreached(const struct measure_state *m, const bool *reached, const bool *early,
+                          nanos from, nanos to, bool *ret_any_answer)
 {
     *ret_any_answer = false;
     for (size_t i = 0; i < m->ret->request_count && m->ret->requests[i].due < to; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (record->ended < from) {
+        if (record->ended < from || (early[record->request] && !reached[record->request])) {
             continue;
         }
         if (reached[record->request]) {
@@ -160,15 +197,16 @@ static bool are_unreached(const struct measure_state *m, const bool *reached, na
 }
 
 bool measure_presence_is_unreached(const struct measure_state *m, const bool *reached,
-                                   const struct disturbance *disturbance)
+                                   const bool *early, const struct disturbance *disturbance)
 {
     /* A request that was under way at the onset may have arrived at the dying node. */
     nanos settled = disturbance->onset + m->scenario->traffic.slow;
     bool any_answer = false;
-    bool is_unreached = are_unreached(m, reached, settled, disturbance->end, &any_answer);
+    bool is_unreached = are_unreached(m, reached, early, settled, disturbance->end, &any_answer);
 
     if (!is_unreached && !any_answer) {
-        is_unreached = are_unreached(m, reached, disturbance->onset, disturbance->end, &any_answer);
+        is_unreached =
+            are_unreached(m, reached, early, disturbance->onset, disturbance->end, &any_answer);
     }
     return is_unreached && measure_streams_events(m, disturbance->onset, disturbance->end) == 0;
 }
