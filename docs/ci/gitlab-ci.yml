@@ -45,10 +45,8 @@ failover:
           rm -rf base
           cp -R reports base
       fi
-  # The runner may have been too busy to tell, so the job runs once more. Other doubts come again, and fail it.
-  retry:
-    max: 1
-    exit_codes: [3]
+  # It has no `retry`: bascule repeats a run that noise has spoiled, and a second
+  # try would let a node through that dies only now and then.
   artifacts:
     when: always
     expose_as: failover
