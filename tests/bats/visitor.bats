@@ -115,3 +115,18 @@ YAML
     run -3 bascule run --client "$client" gate/unverified.yaml
     report reports/unverified.json '[.expectations[].verdict] == ["pass", "inconclusive"]'
 }
+
+@test "visitor: a bound on a time that callers have waited for is not set aside" {
+    scenario frozen 'failed_requests: at most 50, unavoidable: at most 50' \
+        $'asks: [failed_requests]\nfaults: [{at: 300ms, for: 900ms, pause: all, expect: {outage: < 600ms}}]'
+    sed -i 's/^duration: 1s/duration: 3s/' gate/frozen.yaml
+    run -3 bascule run --client "$client" gate/frozen.yaml
+    report reports/frozen.json 'all(.expectations[]; .verdict != "skipped")'
+}
+
+@test "visitor: the death of a client is told beside the bound that it missed" {
+    scenario dies 'success_ratio: 100%' 'faults: [{at: 500ms, kill: all}]'
+    run -1 bascule run --client "$client --bad=dies-on-error" gate/dies.yaml
+    unwrap
+    [[ $output == *"exited with status 1"*"success_ratio: "* ]]
+}

@@ -14,6 +14,7 @@
 struct scenario_ending {
     struct headline headline;
     enum verdict verdict;
+    bool client_broke; /* it died, or did not keep to the protocol */
     bool must_unmet;
     const char *report;         /* name of its file in the report folder; NULL: not written */
     const char *details;        /* for the end of the output, "" if there is nothing to say */

@@ -308,13 +308,25 @@ static const char *details_of(struct scenario_run *run, const struct story *stor
     return kept;
 }
 
+/* Returns how the client broke, or "". */
+static const char *breakage_of(const struct story *story)
+{
+    for (size_t i = 0; i < story->reason_count; i++) {
+        if (text_equal(story->reasons[i].code, reason_code(REASON_CLIENT_DIED)) ||
+            text_equal(story->reasons[i].code, reason_code(REASON_CLIENT_PROTOCOL))) {
+            return story->reasons[i].text;
+        }
+    }
+    return "";
+}
+
 /* What was missed, why it has shown nothing, or what its pass does not show. */
 static const char *brief_of(struct arena *arena, const struct story *story)
 {
-    const char *text = "";
+    const char *text = breakage_of(story);
 
     for (size_t i = 0; i < story->missed_count; i++) {
-        text = arena_printf(arena, "%s%s%s", text, i == 0 ? "" : "; ", story->missed[i]);
+        text = arena_printf(arena, "%s%s%s", text, text[0] == '\0' ? "" : "; ", story->missed[i]);
     }
     for (size_t i = 0; i < story->reason_count && text[0] == '\0'; i++) {
         text = story->reasons[i].text;
@@ -365,6 +377,7 @@ static struct scenario_ending ending_of(struct scenario_run *run,
         .brief = brief_of(run->command->arena, &story),
         .causes = causes,
         .diagnosis = diagnosis_of_text(run->command->arena, causes),
+        .client_broke = breakage_of(&story)[0] != '\0',
         .missed = metrics_with(result, VERDICT_FAIL),
         .set_aside = result->verdict == VERDICT_PASS ? metrics_with(result, VERDICT_SKIPPED) : 0,
     };

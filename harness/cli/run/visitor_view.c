@@ -24,7 +24,8 @@ static bool is_explained(const struct scenario_ending *ending)
             }
         }
     }
-    return ending->verdict == VERDICT_FAIL && ending->missed != 0 && left == 0;
+    return ending->verdict == VERDICT_FAIL && ending->missed != 0 && left == 0 &&
+           !ending->client_broke;
 }
 
 /* Those that ended so, a line each. */

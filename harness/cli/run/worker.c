@@ -52,6 +52,7 @@ struct message {
             uint64_t set_aside;
             enum verdict verdict;
             bool must_unmet;
+            bool client_broke;
             bool has_report;
             bool write_failed;
             int signal;
@@ -126,6 +127,7 @@ static void report_ending(const struct reporter *reporter, const struct run_comm
     message.ending.has_report = ending->report != NULL;
     message.ending.write_failed = command->write_failed;
     message.ending.signal = command->signal;
+    message.ending.client_broke = ending->client_broke;
     message.ending.missed = ending->missed;
     message.ending.set_aside = ending->set_aside;
     set_text(&message, ending->brief);
@@ -211,6 +213,7 @@ static void take_ending(struct worker *worker, const struct message *message)
         .details = arena_copy(arena, details, strlen(details)),
         .brief = arena_copy(arena, message->text, strlen(message->text)),
         .diagnosis = worker->ending.diagnosis,
+        .client_broke = message->ending.client_broke,
         .missed = message->ending.missed,
         .set_aside = message->ending.set_aside,
     };

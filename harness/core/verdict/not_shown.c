@@ -52,17 +52,22 @@ bool verdict_is_visitor(const struct scenario *scenario)
 
 /* Any client shows how long callers were hurt. Such a bound must not vanish while they may have
    been hurt for longer. */
-static bool may_be_missed(nanos downtime, const struct expectation *bound)
+static bool may_be_missed(nanos downtime, nanos slow, const struct expectation *bound)
 {
-    return bound->metric == METRIC_SWITCHOVER && verdict_is_upper_bound(bound) &&
-           downtime > bound->limit;
+    bool is_time_of_harm = bound->metric == METRIC_SWITCHOVER || bound->metric == METRIC_OUTAGE ||
+                           bound->metric == METRIC_WORST_LATENCY;
+
+    /* Downtime lacks the callers at the end of a freeze, who were not yet slow. */
+    return is_time_of_harm && verdict_is_upper_bound(bound) && downtime > 0 &&
+           downtime + slow > bound->limit;
 }
 
 const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario, nanos downtime,
                               struct expectation_result *result)
 {
     if (!verdict_is_visitor(scenario) || result->verdict != VERDICT_INCONCLUSIVE ||
-        result->reason != REASON_NOT_MEASURED || may_be_missed(downtime, result->expectation)) {
+        result->reason != REASON_NOT_MEASURED ||
+        may_be_missed(downtime, scenario->traffic.slow, result->expectation)) {
         return NULL;
     }
     if (result->expectation->metric == METRIC_LOST && scenario->verify.enabled) {
