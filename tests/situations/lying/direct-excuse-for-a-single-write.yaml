@@ -8,7 +8,7 @@ nodes:
 services:
   - {name: lb, port: 8090,
      command: [../balancer, "$(address)", "$(port)",
-               "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", regrets]}
+               "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", regrets, waits]}
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 20/s, slow: 3s, requests: [{method: POST, path: /kept, body: {id: "$(request)"}}]}
 faults: [{at: 1025ms, kill: blue}]

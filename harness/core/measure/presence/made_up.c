@@ -35,14 +35,19 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);
 }
 
-/* By request: did it come to a program that was seen to answer others, and no node answered it? */
+/* By request: is it certain that no node answered it? It came to a program that was seen to answer
+ * others, or to none at all. Only a stub may die before it has logged a request. */
 static const bool *find_unanswered(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *replied = &m->events[EVENT_REPLIED];
     bool *is_heard = ARENA_ARRAY(m->scratch, bool, m->scenario->process_count + 1);
     bool *unanswered = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    bool are_all_seen = replied->count > 0 && !scenario_has_node(m->scenario, NODE_STUB);
 
+    for (size_t i = 0; i < m->request_ids; i++) {
+        unanswered[i] = are_all_seen;
+    }
     for (size_t i = 0; i < replied->count; i++) {
         is_heard[replied->events[i]->node] = true;
     }
