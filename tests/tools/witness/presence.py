@@ -198,10 +198,10 @@ def reached(run: Run, effects: list[Effect], requests: list[Request]) -> set[int
 
 
 def seen_answered(run: Run, effects: list[Effect], requests: list[Request]) -> set[int]:
-    """Requests whose answer a program was seen to give, while no fault kept that from the caller."""
+    """Requests whose answer a node was seen to give, while no fault kept that from the caller."""
     by_number = {request.number: request for request in requests}
     hindrances = [e for e in effects if e.disables() and e.fault and e.fault.acts_as not in OF_THE_PROCESS]
-    return {event["request"] for event in run.events["replied"]
+    return {event["request"] for event in run.events["replied"] + run.events["executed"]
             if (request := by_number.get(event["request"]))
             and event["at"] <= request.ended and event["status"] == request.status
             and not any(e.node == run.node(event) and e.start <= event["at"] <= e.end for e in hindrances)}

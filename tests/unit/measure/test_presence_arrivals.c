@@ -194,6 +194,25 @@ TEST(a_cache_tells_nothing_of_the_nodes)
     }
 }
 
+/* The primary thaws and answers all who have waited, 10 ms before the harness has seen it run. */
+TEST(a_node_that_thaws_unseen_is_no_cache)
+{
+    const nanos thawed = STRUCK + 2 * S - 50 * MS;
+
+    begin();
+    builder_fault(FAULT_PAUSE, 1 << PRIMARY, STRUCK, thawed + 10 * MS);
+    ask_all("pppppppppppppppppppppppppppppp");
+    for (nanos due = STRUCK; due < thawed; due += 100 * MS) {
+        builder_event((struct event){.at = thawed,
+                                     .node = PRIMARY,
+                                     .kind = EVENT_EXECUTED,
+                                     .executed = {.request = ask(due, thawed + 2 * MS - due),
+                                                  .status = 200,
+                                                  .end = thawed}});
+    }
+    ASSERT_VALUE(builder_measure()->disturbances[0].figures[METRIC_WORST_LATENCY], 1952 * MS);
+}
+
 /* Whoever may not read packets is told nothing of what reaches a program: it may have been there. A
    program that is watched and met nobody, or a stub, served nobody. */
 TEST(where_nobody_watches_it_may_have_been_there)

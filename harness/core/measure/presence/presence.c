@@ -348,7 +348,7 @@ void measure_presence_of_disturbances(struct measure_state *m)
     const bool *reached = scenario_client_is_seen(&m->scenario->client)
                               ? NULL
                               : measure_presence_find_reached(m, false);
-    const bool *early = measure_presence_find_early(m);
+    const bool *early = reached == NULL ? NULL : measure_presence_find_early(m);
     bool any = false;
     bool any_met = false;
 

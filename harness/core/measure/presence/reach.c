@@ -59,21 +59,28 @@ static bool is_hindered(const struct measure_state *m, uint16_t node, nanos at)
     return false;
 }
 
+static void mark_early(const struct measure_state *m, const struct event *event, uint32_t request,
+                       uint16_t status, bool *early)
+{
+    if (request < m->request_ids && m->record_of[request] != RECORD_NONE) {
+        const struct request_record *record = &m->ret->requests[m->record_of[request]];
+        early[request] |= event->at <= record->ended && status == record->status &&
+                          was_in_vain(m, event->node, event->at, record->ended) &&
+                          !is_hindered(m, event->node, event->at);
+    }
+}
+
 const bool *measure_presence_find_early(const struct measure_state *m)
 {
-    const struct event_list *list = &m->events[EVENT_REPLIED];
     bool *early = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
-    for (size_t i = 0; i < list->count; i++) {
-        const struct event *event = list->events[i];
-        uint32_t request = event->arrived.request;
-        if (request < m->request_ids && m->record_of[request] != RECORD_NONE) {
-            const struct request_record *record = &m->ret->requests[m->record_of[request]];
-            early[request] |= event->at <= record->ended &&
-                              event->arrived.status == record->status &&
-                              was_in_vain(m, event->node, event->at, record->ended) &&
-                              !is_hindered(m, event->node, event->at);
-        }
+    for (size_t i = 0; i < m->events[EVENT_REPLIED].count; i++) {
+        const struct event *event = m->events[EVENT_REPLIED].events[i];
+        mark_early(m, event, event->arrived.request, event->arrived.status, early);
+    }
+    for (size_t i = 0; i < m->events[EVENT_EXECUTED].count; i++) {
+        const struct event *event = m->events[EVENT_EXECUTED].events[i];
+        mark_early(m, event, event->executed.request, event->executed.status, early);
     }
     return early;
 }
