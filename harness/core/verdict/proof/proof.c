@@ -61,9 +61,12 @@ static const char *unverified_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    if (!scenario->verify.enabled || scenario->expectation_count == 0 ||
-        review->measurement->metrics[METRIC_LOST].state != FIGURE_ABSENT ||
-        verdict_is_bounded(review, METRIC_LOST, DISTURBANCE_NONE)) {
+    /* If anything is found, more may be lost than the few that were missed. */
+    bool is_open = review->measurement->metrics[METRIC_LOST].state == FIGURE_ABSENT
+                       ? !verdict_is_bounded(review, METRIC_LOST, DISTURBANCE_NONE)
+                       : review->measurement->verify_finds_anything;
+
+    if (!scenario->verify.enabled || scenario->expectation_count == 0 || !is_open) {
         return NULL;
     }
     return review->measurement->verify_finds_anything
