@@ -268,6 +268,9 @@ void http_client_attempt_finish(struct http_client_attempt *attempt, enum outcom
 {
     struct world_event *end = &attempt->end;
 
+    if (outcome == OUTCOME_ANSWER && http_client_attempt_has_two_lengths(attempt)) {
+        outcome = OUTCOME_TRUNCATED;
+    }
     *end = event_of(attempt);
     end->at = at;
     end->kind = WORLD_EVENT_ATTEMPT_ENDED;

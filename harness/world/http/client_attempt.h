@@ -118,5 +118,7 @@ void http_client_attempt_finish(struct http_client_attempt *attempt, enum outcom
 
 /* The event that tells of its headers. */
 struct world_event http_client_attempt_headers(const struct http_client_attempt *attempt);
+/* RFC 9112, 6.3: nobody knows where such an answer ends. Browsers refuse it; libcurl may not. */
+bool http_client_attempt_has_two_lengths(const struct http_client_attempt *attempt);
 
 #endif

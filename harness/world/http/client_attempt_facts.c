@@ -4,6 +4,7 @@
 #include "world/http/client_attempt.h"
 
 #include <curl/curl.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* NULL: there is none. Good until the next call. */
@@ -38,6 +39,24 @@ static bool is_open_ended(const struct http_client_attempt *attempt)
     }
     const char *coding = header(attempt, "Transfer-Encoding");
     return coding == NULL || strcasestr(coding, "chunked") == NULL;
+}
+
+bool http_client_attempt_has_two_lengths(const struct http_client_attempt *attempt)
+{
+    struct curl_header *found = NULL;
+    unsigned long long first = 0;
+
+    for (size_t i = 0; curl_easy_header(attempt->easy, "Content-Length", i, CURLH_HEADER, -1,
+                                        &found) == CURLHE_OK &&
+                       found->amount > 1;
+         i++) {
+        unsigned long long length = strtoull(found->value, NULL, 10);
+        if (i > 0 && length != first) {
+            return true;
+        }
+        first = length;
+    }
+    return false;
 }
 
 /* libcurl makes one address of a relative one and the request's. */
