@@ -98,6 +98,7 @@ static void step(struct engine *engine, uint16_t client, const struct stream_inp
                    (struct event){.kind = EVENT_STREAM_EVENT,
                                   .stream = {.number = input->number,
                                              .traits = input->traits,
+                                             .family = input->family,
                                              .dropped = output->event.dropped,
                                              .is_heartbeat = input->is_heartbeat}});
         }
@@ -193,6 +194,7 @@ void engine_stream_seen(struct engine *engine, const struct world_event *seen)
         .ref = ref,
         .number = seen->stream.number,
         .traits = seen->stream.traits,
+        .family = seen->stream.family,
         .retry = seen->stream.retry,
         .status = seen->stream.status,
         .outcome = seen->stream.outcome,

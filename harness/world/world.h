@@ -105,6 +105,7 @@ struct world_event {
             uint64_t traits; /* EVENT: as in the journal */
             nanos retry;     /* ENDED: the node asked to be left alone so long; 0: it did not */
             struct stream_ref ref;
+            uint16_t family; /* EVENT: as in the journal */
             uint16_t status;
             bool is_heartbeat;    /* EVENT: it says of itself that it is no more */
             enum outcome outcome; /* ENDED: ANSWER with the status if the node said no or goodbye,

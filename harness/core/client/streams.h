@@ -62,6 +62,7 @@ struct stream_input {
     uint64_t number;       /* EVENT; 0: it has none */
     uint64_t traits;       /* EVENT: for the journal */
     nanos retry;           /* ENDED: the node asked for so long a pause; 0: it did not */
+    uint16_t family;       /* EVENT: for the journal */
     uint16_t status;       /* ENDED: 0 without an HTTP answer */
     enum outcome outcome;  /* ENDED */
     bool is_heartbeat;     /* EVENT */

@@ -349,6 +349,7 @@ struct event {
                                  not known */
             uint32_t stream;  /* the caller's number, from 0 */
             uint32_t opening; /* unique in the run */
+            uint16_t family; /* STREAM_EVENT: a hash of its type, and of being a list or an error */
             uint16_t client;
             uint16_t status; /* of the HTTP answer; 0 without one */
             uint8_t outcome; /* STREAM_END: TIMEOUT, MOVED and UNFINISHED if the client ended it,

@@ -8,8 +8,9 @@
 enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
 
 struct usual_kinds {
-    uint64_t traits[KINDS_MAX];
+    const struct event *examples[KINDS_MAX];
     size_t count;
+    bool minds_family;
 };
 
 static int count_bits(uint64_t bits)
@@ -23,10 +24,14 @@ static int count_bits(uint64_t bits)
 }
 
 /* One member may be optional, if others are left beside the type that every event has. */
-static bool is_of_kind(uint64_t kind, const struct event *event)
+static bool is_of_kind(const struct usual_kinds *usual, size_t index, const struct event *event)
 {
+    uint64_t kind = usual->examples[index]->stream.traits;
     int lacking = count_bits(kind & ~event->stream.traits);
 
+    if (usual->minds_family && usual->examples[index]->stream.family != event->stream.family) {
+        return false;
+    }
     return lacking == 0 ||
            (lacking <= STREAM_BITS_A_TRAIT && count_bits(kind) - lacking > STREAM_BITS_A_TRAIT + 1);
 }
@@ -34,7 +39,7 @@ static bool is_of_kind(uint64_t kind, const struct event *event)
 static bool is_usual(const struct usual_kinds *usual, const struct event *event)
 {
     for (size_t i = 0; i < usual->count; i++) {
-        if (is_of_kind(usual->traits[i], event)) {
+        if (is_of_kind(usual, i, event)) {
             return true;
         }
     }
@@ -45,7 +50,7 @@ static bool is_usual(const struct usual_kinds *usual, const struct event *event)
    Returns false where the events are too few, or too different, to tell. */
 static bool learn(const struct event_list *past, struct usual_kinds *ret)
 {
-    struct usual_kinds seen = {.count = 0};
+    struct usual_kinds seen = {.minds_family = ret->minds_family};
 
     for (size_t i = 0; i < past->count; i++) {
         const struct event *event = past->events[i];
@@ -56,7 +61,7 @@ static bool learn(const struct event_list *past, struct usual_kinds *ret)
         if (kinds->count == KINDS_MAX) {
             return false;
         }
-        kinds->traits[kinds->count++] = event->stream.traits;
+        kinds->examples[kinds->count++] = event;
     }
     return ret->count > 0 && past->count >= USUAL_FROM * ret->count &&
            seen.count <= ret->count + GREETINGS_MAX;
@@ -97,8 +102,8 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
         size_t before = 0;
         size_t since = 0;
         for (size_t i = 0; i < all->count; i++) {
-            before += i < past && is_of_kind(usual->traits[k], all->events[i]);
-            since += i >= late && is_of_kind(usual->traits[k], all->events[i]);
+            before += i < past && is_of_kind(usual, k, all->events[i]);
+            since += i >= late && is_of_kind(usual, k, all->events[i]);
         }
         if (since == 0 && before >= USUAL_FROM) {
             return true;
@@ -107,14 +112,14 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
     return strange > GREETINGS_MAX;
 }
 
-static void find_strange(struct measure_state *m, uint32_t index)
+static void find_strange(struct measure_state *m, uint32_t index, bool minds_family)
 {
     const struct event_list *all = &m->callers[index].events;
     const struct event_list past = {
         .events = all->events,
         .count =
             measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)})};
-    struct usual_kinds usual = {.count = 0};
+    struct usual_kinds usual = {.minds_family = minds_family};
     struct interval stretch = {INT64_MIN, INT64_MIN}; /* of other kinds */
     nanos lull = 0;
 
@@ -170,7 +175,9 @@ static bool has_run_dry(const struct measure_state *m, uint32_t index)
 void measure_stream_kinds_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
-        find_strange(m, i);
+        /* A feed may have too many types to learn, and the same members in all of them. */
+        find_strange(m, i, true);
+        find_strange(m, i, false);
         m->ret->streams.has_run_dry |= has_run_dry(m, i);
     }
 }

@@ -314,6 +314,7 @@ static void add_stream(struct text *line, const struct event *event)
         add_bool(line, "dropped", event->stream.dropped);
         if (event->stream.traits != 0) {
             add_number(line, "traits", event->stream.traits);
+            add_number(line, "family", event->stream.family);
         }
         if (event->stream.is_heartbeat) {
             add_bool(line, "heartbeat", true);

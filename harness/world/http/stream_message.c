@@ -2,6 +2,7 @@
 #include "world/http/stream_message.h"
 
 #include "base/fnv.h"
+#include "base/text.h"
 #include "core/journal/journal.h"
 #include "file/foreign_json.h"
 
@@ -26,14 +27,9 @@ static bool is_heartbeat(const char *text, size_t length)
     return false;
 }
 
-static uint64_t add_word(uint64_t hash, const char *word)
+static uint64_t trait_of(const char *name, const char *word)
 {
-    return fnv_add(hash, word, strlen(word) + 1);
-}
-
-static uint64_t trait_of(uint64_t family, const char *name)
-{
-    uint64_t hash = add_word(family, name);
+    uint64_t hash = fnv_add(fnv_add(FNV_START, name, strlen(name) + 1), word, strlen(word));
     uint64_t bits = 0;
 
     for (int i = 0; i < STREAM_BITS_A_TRAIT; i++, hash /= TRAIT_BITS) {
@@ -52,6 +48,16 @@ static bool has_digit(const char *bytes, size_t length)
     return false;
 }
 
+static bool names_a_type(const char *name)
+{
+    for (const char *const *member = stream_message_type_members; *member != NULL; member++) {
+        if (text_equal(name, *member)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool tells_an_error(const json_t *value)
 {
     const json_t *error = json_object_get(value, "error");
@@ -60,32 +66,39 @@ static bool tells_an_error(const json_t *value)
            json_array_size(json_object_get(value, "errors")) > 0;
 }
 
-/* A message that names its type is known by that alone, and so is one that tells an error. What is
-   no object of JSON has only one trait: figures, or none. Messages of two types share no trait,
-   since a kind may lack one. */
-static uint64_t traits_of(const char *type, json_t *value, const char *bytes, size_t length)
+/* A kind may lack one trait, but none of these. */
+static uint16_t family_of(const char *type, const json_t *value)
 {
-    uint64_t family = add_word(add_word(FNV_START, type), tells_an_error(value) ? "error" : "");
-    bool is_named = tells_an_error(value);
+    const char shape[] = {tells_an_error(value) ? 'E' : '-', json_is_array(value) ? 'L' : '-'};
+    uint64_t hash = fnv_add(fnv_add(FNV_START, shape, sizeof shape), type, strlen(type) + 1);
 
     for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
         const char *word = json_string_value(json_object_get(value, *name));
-        /* An id or a sentence beside the type would make each message a kind of its own. */
-        if (word != NULL && (!is_named || strpbrk(word, " 0123456789") == NULL)) {
-            family = add_word(add_word(family, *name), word);
-            is_named = true;
-        }
+        hash = word == NULL ? hash : fnv_add(hash, word, strlen(word) + 1);
     }
-    uint64_t traits = trait_of(family, json_is_array(value) ? "[]" : "");
+    return (uint16_t)(hash % UINT16_MAX + 1);
+}
+
+/* A message that names its type is known by that alone, and so is one that tells an error. What is
+   no object of JSON has only one trait: figures, or none. */
+static uint64_t traits_of(const char *type, json_t *value, const char *bytes, size_t length)
+{
+    uint64_t types = 0;
+    uint64_t members = json_is_object(value) || !has_digit(bytes, length) ? 0 : trait_of("0", "");
     const char *name = NULL;
     json_t *member = NULL;
 
     json_object_foreach(value, name, member)
     {
-        traits |= is_named ? 0 : trait_of(family, name);
+        if (names_a_type(name) && json_is_string(member)) {
+            types |= trait_of(name, json_string_value(member));
+        }
+        members |= trait_of(name, "");
     }
-    return json_is_object(value) || !has_digit(bytes, length) ? traits
-                                                              : traits | trait_of(family, "0");
+    if (tells_an_error(value)) {
+        members = trait_of("error", "");
+    }
+    return trait_of("", type) | (types != 0 ? types : members);
 }
 
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length)
@@ -103,6 +116,7 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
         message.is_heartbeat |= is_heartbeat(json_string_value(member), json_string_length(member));
     }
     message.traits = traits_of(type, value, bytes, length);
+    message.family = family_of(type, value);
     json_decref(value);
     return message;
 }
