@@ -53,7 +53,7 @@ static struct answer_kind kind_of(const struct event *end, bool is_told, struct 
 
 static bool is_same(const struct answer_kind *a, const struct answer_kind *b)
 {
-    return a->status == b->status && a->is_hollow == b->is_hollow && a->is_packed == b->is_packed &&
+    return a->status == b->status && a->is_hollow == b->is_hollow &&
            (a->media_type == b->media_type || text_equal(a->media_type, b->media_type));
 }
 
@@ -95,9 +95,6 @@ void measure_answers_sort(struct measure_state *m, struct entry_answers *entry)
     entry->numbers = ARENA_ARRAY(m->scratch, uint8_t, entry->ends.count + 1);
     for (size_t i = 0; i < entry->ends.count; i++) {
         struct answer_kind kind = kind_of(entry->ends.events[i], entry->is_told, shortest);
-        /* A program may ask for compression by itself. */
-        kind.is_packed = m->scenario->client.profile != PROFILE_EXEC &&
-                         is_encoded(&entry->ends.events[i]->request_end.answer);
         size_t number = number_of(entry, &kind);
 
         entry->numbers[i] = (uint8_t)number;
@@ -120,10 +117,6 @@ const char *measure_answers_name(const struct measure_state *m, const struct ans
     if (!text_equal(kind->media_type, other->media_type)) {
         return arena_printf(m->arena, "%u %s", kind->status,
                             kind->media_type == NULL ? "without a type" : kind->media_type);
-    }
-    if (kind->is_packed && !other->is_packed) {
-        return arena_printf(m->arena, "%u with a Content-Encoding that nobody asked for",
-                            kind->status);
     }
     return arena_printf(m->arena, kind->is_hollow ? "%u with next to nothing in it" : "%u",
                         kind->status);

@@ -10,7 +10,6 @@ struct answer_kind {
     const char *media_type; /* NULL: none, or not told */
     uint16_t status;
     bool is_hollow; /* a 2xx with nothing in it, or hardly anything */
-    bool is_packed; /* compressed, although the request had not asked for that */
     size_t count;
     size_t before; /* of these came before the first fault */
 };
