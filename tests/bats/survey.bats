@@ -169,9 +169,17 @@ YAML
     scenario wide <<<$'seed: 1\nduration: 15s\ntraffic: {rate: 20/s}'
     for faults in "$kill, $pause" "$pause, $kill"; do
         run -1 bascule survey --simulate --only pause --set "faults=[$faults]" wide.yaml
-        run -0 bascule survey --simulate --only hang --set "faults=[$faults]" wide.yaml
-        says "switchover < 500ms: judged only in rows of 'pause'"
+        run -1 bascule survey --simulate --only hang --set "faults=[$faults]" wide.yaml
+        says "switchover < 3s: judged only in rows of 'kill'"
+        run -0 bascule survey --simulate --only hang --set "faults=[${faults/kill/hang}]" wide.yaml
+        says 'Each fault held for 6'
     done
+    run -1 bascule survey --simulate --only hang --set "faults=[${kill/kill/hang}]" \
+        --set 'expect.switchover=< 500ms' wide.yaml
+    says 'switchover < 3s: a tighter bound holds instead'
+    run -0 bascule survey --simulate --only hang --set "faults=[${pause/for: 4s, pause/restart}]" \
+        --set 'expect.switchover=< 3s' wide.yaml
+    says "switchover < 500ms: not judged, as a survey tries no 'restart'"
     run -1 bascule survey --simulate --only pause --set "faults=[$pause]" --set 'expect.switchover=< 3s' wide.yaml
     run -1 bascule survey --simulate --only loss --set 'expect={switchover: < 300ms, latency.max: < 5s}' \
         --set traffic.rate=100/s wide.yaml

@@ -87,18 +87,45 @@ static const char *try_bound(const struct survey_command *survey, struct scenari
     return why;
 }
 
-/* Of the bounds of one name, that at the top holds for all rows, or else the widest of a fault. */
-static bool is_for_all_rows(const struct scenario *given, const struct expectation *bound)
+/* Either of these upper bounds may be NULL. */
+static const struct expectation *tighter(const struct expectation *one,
+                                         const struct expectation *other)
 {
-    for (size_t i = 0; bound->fault != FAULT_NONE && i < given->expectation_count; i++) {
-        const struct expectation *other = &given->expectations[i];
-        bool is_wider = other->limit != bound->limit ? other->limit > bound->limit : other < bound;
-        if (text_equal(other->name, bound->name) && limits_harm(other) &&
-            (other->fault == FAULT_NONE || is_wider)) {
-            return false;
+    return one == NULL || (other != NULL && other->limit < one->limit) ? other : one;
+}
+
+/* Returns the user's bound of that name for rows of that kind, or NULL. One at the top speaks for
+   all. Where nothing speaks for a kind, as for FAULT_KINDS, the tightest of any fault holds. */
+static const struct expectation *bound_for(const struct scenario *given, const char *name,
+                                           enum fault_kind kind)
+{
+    const struct expectation *own = NULL;
+    const struct expectation *any = NULL;
+
+    for (size_t i = 0; i < given->expectation_count; i++) {
+        const struct expectation *bound = &given->expectations[i];
+        if (text_equal(bound->name, name) && limits_harm(bound)) {
+            any = tighter(any, bound);
+            if (bound->fault == FAULT_NONE || given->faults[bound->fault].kind == kind) {
+                own = tighter(own, bound);
+            }
         }
     }
-    return true;
+    return own != NULL ? own : any;
+}
+
+/* Says what becomes of the bound of a fault that differs from that of the other rows. */
+static const char *fate_of(const struct survey_command *survey, const struct expectation *bound)
+{
+    enum fault_kind kind = survey->given->faults[bound->fault].kind;
+
+    if (bound_for(survey->given, bound->name, kind)->limit < bound->limit) {
+        return "a tighter bound holds instead";
+    }
+    return arena_printf(survey->arena,
+                        survey_has_rows_of(kind) ? "judged only in rows of '%s'"
+                                                 : "not judged, as a survey tries no '%s'",
+                        fault_kind_word(kind));
 }
 
 void survey_take_bounds(struct survey_command *survey, const struct scenario *given)
@@ -111,16 +138,14 @@ void survey_take_bounds(struct survey_command *survey, const struct scenario *gi
     for (size_t i = 0; i < given->expectation_count; i++) {
         const struct expectation *bound = &given->expectations[i];
         const char *text = arena_printf(survey->arena, "%s %s", bound->name, bound->limit_text);
+        const struct expectation *common = bound_for(given, bound->name, FAULT_KINDS);
         if (!limits_harm(bound)) {
             survey_note(&survey->table, "not judged, as it describes the scenario's own faults",
                         text);
-        } else if (is_for_all_rows(given, bound)) {
+        } else if (bound == common) {
             add_bound(frame, *bound);
-        } else {
-            survey_note(&survey->table,
-                        arena_printf(survey->arena, "judged only in rows of '%s'",
-                                     fault_kind_word(given->faults[bound->fault].kind)),
-                        text);
+        } else if (bound->limit != common->limit) {
+            survey_note(&survey->table, fate_of(survey, bound), text);
         }
     }
 }
@@ -182,13 +207,6 @@ static bool is_judged(const struct survey_way *way, enum metric metric)
     return !way->is_spare || metric_scope(metric) == METRIC_SCOPE_RUN;
 }
 
-/* Either of these upper bounds may be NULL. */
-static const struct expectation *tighter(const struct expectation *one,
-                                         const struct expectation *other)
-{
-    return one == NULL || (other != NULL && other->limit < one->limit) ? other : one;
-}
-
 /* Returns the bound whose limit holds for `latency.max` in a row that judges no switchover. */
 static const struct expectation *longest_wait(const struct survey_command *survey,
                                               const struct scenario *frame,
@@ -205,7 +223,6 @@ static const struct expectation *longest_wait(const struct survey_command *surve
 
 const struct scenario *survey_frame_of(const struct survey_command *survey, enum fault_kind kind)
 {
-    const struct scenario *given = survey->given;
     struct scenario *frame = ARENA_NEW(survey->arena, struct scenario);
 
     *frame = survey->frame;
@@ -213,14 +230,8 @@ const struct scenario *survey_frame_of(const struct survey_command *survey, enum
     frame->expectation_count = 0;
     for (size_t i = 0; i < survey->frame.expectation_count; i++) {
         const struct expectation *bound = &survey->frame.expectations[i];
-        for (size_t k = 0; k < given->expectation_count; k++) {
-            const struct expectation *own = &given->expectations[k];
-            if (own->fault != FAULT_NONE && given->faults[own->fault].kind == kind &&
-                text_equal(own->name, bound->name) && limits_harm(own)) {
-                bound = tighter(bound, own);
-            }
-        }
-        add_bound(frame, *bound);
+        const struct expectation *own = bound_for(survey->given, bound->name, kind);
+        add_bound(frame, own != NULL ? *own : *bound);
     }
     return frame;
 }

@@ -66,20 +66,24 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
     survey_take_bounds(survey, given);
 
     const struct expectation *switchover = survey_bound(frame, METRIC_SWITCHOVER);
-    const struct expectation *failback = survey_bound(frame, METRIC_FAILBACK);
     nanos target = switchover != NULL ? switchover->limit : TARGET_USUAL;
     survey->cycle = checks->enabled && !checks->failed_only ? checks->interval : CYCLE_USUAL;
     /* A fault that ended within a bound on time would keep it without the client's help. */
     nanos longest = target;
-    for (size_t i = 0; i < frame->expectation_count; i++) {
-        const struct expectation *bound = &frame->expectations[i];
-        if (metric_unit(bound->metric) == UNIT_NANOS && bound != failback) {
-            longest = nanos_max(longest, bound->limit);
+    nanos failback = 0;
+    for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
+        const struct scenario *own = survey_frame_of(survey, kind);
+        for (size_t i = 0; survey_has_rows_of(kind) && i < own->expectation_count; i++) {
+            const struct expectation *bound = &own->expectations[i];
+            if (bound->metric == METRIC_FAILBACK) {
+                failback = nanos_max(failback, bound->limit);
+            } else if (metric_unit(bound->metric) == UNIT_NANOS) {
+                longest = nanos_max(longest, bound->limit);
+            }
         }
     }
     survey->hold = longest + nanos_max(MARGIN, survey->quick ? 0 : longest);
-    frame->duration = SURVEY_LEAD_IN + survey->cycle + survey->hold + MARGIN +
-                      (failback != NULL ? failback->limit : 0);
+    frame->duration = SURVEY_LEAD_IN + survey->cycle + survey->hold + MARGIN + failback;
     for (size_t i = 0; i < frame->traffic.change_count; i++) {
         const struct rate_change *change = &frame->traffic.changes[i];
         frame->duration = nanos_max(frame->duration, change->at + change->over + MARGIN);

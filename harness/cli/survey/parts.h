@@ -43,6 +43,9 @@ struct survey_way {
     bool is_spare;
 };
 
+/* Is it a kind that holds a node for a time? */
+bool survey_has_rows_of(enum fault_kind kind);
+
 /* Returns the first expectation of that metric, or NULL. */
 const struct expectation *survey_bound(const struct scenario *scenario, enum metric metric);
 /* These give the frame the user's bounds, and those that are missing for that switchover. */
@@ -54,7 +57,7 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
 
 /* Makes the frame of the user's scenario. */
 void survey_frame(struct survey_command *survey, const struct scenario *given);
-/* Returns the frame with the tighter bounds that the user's own faults of that kind have. */
+/* Returns the frame with the bounds that the user's own faults of that kind have. */
 const struct scenario *survey_frame_of(const struct survey_command *survey, enum fault_kind kind);
 /* Returns the checked scenario of a row, or NULL and why the fault does not fit. */
 struct scenario *survey_draft(struct survey_command *survey, const struct survey_way *way,

@@ -147,6 +147,11 @@ static void add_names(struct survey_command *survey)
     }
 }
 
+bool survey_has_rows_of(enum fault_kind kind)
+{
+    return fault_kind_opens(kind) && fault_kind_takes(kind, FAULT_KEY_FOR);
+}
+
 void survey_add_ways(struct survey_command *survey)
 {
     struct role *roles = ARENA_ARRAY(survey->arena, struct role, survey->frame.process_count + 2);
@@ -161,7 +166,7 @@ void survey_add_ways(struct survey_command *survey)
                     "the higher load");
     }
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
-        bool is_done = !fault_kind_opens(kind) || !fault_kind_takes(kind, FAULT_KEY_FOR);
+        bool is_done = !survey_has_rows_of(kind);
         if (kind == FAULT_CORRUPT && !survey->left_out[kind] &&
             survey_bound(&survey->frame, METRIC_CORRUPTED) == NULL) {
             note_unfit(survey, kind, "corrupt",
