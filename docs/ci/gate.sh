@@ -12,7 +12,7 @@
 #            whose new reports become the base (fail)
 #
 # Exit status: that of `bascule run`. If that is 0, it is 1 if something became worse, and 2 if BASE cannot be
-# read. Too few runs to compare fail nothing. 3 is no pass: the machine was too busy or lacks what a
+# read. An undecided comparison fails nothing. 3 is no pass: the machine was too busy or lacks what a
 # scenario needs, or nothing was proved, or callers were harmed in a way that nothing bounds. The summary says
 # which; let through only the first.
 set -u
@@ -56,7 +56,7 @@ bascule compare --format markdown "$base" "$reports" >>"$summary" || compared=$?
 case $compared in
 0) say "Nothing is worse than in $base." ;;
 1) say "Worse than in $base." ;;
-3) say "Too few runs to say of everything whether it is worse than in $base." ;;
+3) say "Not everything could be compared with $base; the summary says why." ;;
 *) say "What is in $base cannot be compared with; is it of another version of bascule?" ;;
 esac
 if [ "$compared" -ne 3 ] && [ "$status" -eq 0 ] && [ "${WORSE:-fail}" != tell ]; then
