@@ -31,20 +31,21 @@ function isMadeOf(returned, { status, bytes }) {
 }
 
 /**
- * A word that stands in the body may be the node's, and is left to the scenario's `right`.
+ * A failure that the body tells too is the node's word, and is left to the scenario's `right`.
  * @param {any} returned
  * @param {string} body
  */
 function tellsOfFailure(returned, body) {
     const { ok, success, status, error } = returned ?? {};
-    const signs = {
-        false: returned === false,
-        '"ok"': ok === false,
-        '"success"': success === false,
-        [status]: status >= 400,
-        '"error': error,
-    };
-    return error instanceof Error || Object.entries(signs).some(([word, sign]) => sign && !body.includes(word));
+    /** @type {[unknown, RegExp][]} */
+    const signs = [
+        [returned === false, /\bfalse\b/],
+        [ok === false, /"ok"\s*:\s*false/],
+        [success === false, /"success"\s*:\s*false/],
+        [status >= 400, new RegExp(`"(status|code)\\w*"\\s*:\\s*"?${Number(status)}\\b`)],
+        [error, /"error\w*"\s*:(?!\s*(null|false|""))/],
+    ];
+    return error instanceof Error || signs.some(([sign, told]) => sign && !told.test(body));
 }
 
 /**

@@ -221,6 +221,11 @@ LINES
     node "$root/tests/clients/shapes.mjs"
 }
 
+@test "clients: apiservice tells the failure that a module returns from one that a node's body holds" {
+    has_programs node || skip "node is not installed"
+    node "$root/tests/clients/returns.mjs"
+}
+
 @test "clients: apiservice refuses an option that names nothing" {
     needs apiservice
     run ! drive apiservice '{"nodes": ["ok"]}' mark=markNode
