@@ -132,6 +132,15 @@ YAML
     [[ $output != *note:* ]]
 }
 
+@test "lies: a figure that lacks the bodies of answers says so" {
+    local bound
+    scenario unseen <<<'traffic: {requests: [{path: /api/providers, right: {has: seats}}]}'
+    for bound in 'downtime: 0s' 'success_ratio: 100%' 'latency_ok.p99: < 1s'; do
+        run -3 bascule simulate --seed 1 --report -o out --set "expect={$bound}" unseen.yaml
+        report out/unseen.json '.expectations[0].why | contains("nobody told what their bodies hold")'
+    done
+}
+
 @test "lies: a scenario that expects nothing is told to be no judgement" {
     scenario open <<<'faults: [{at: 3s, kill: all}]'
     run -0 bascule simulate --seed 1 open.yaml

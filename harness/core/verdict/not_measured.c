@@ -80,6 +80,13 @@ static const char *lacking_text(const struct review *review, const struct expect
         is_one_of_many ? "; if another fault is meant, move the bound to its 'expect'" : "");
 }
 
+static bool counts_right_answers(enum metric metric)
+{
+    return metric == METRIC_DOWNTIME || metric == METRIC_SUCCESSES ||
+           metric == METRIC_SUCCESS_RATIO ||
+           (metric >= METRIC_LATENCY_OK_P50 && metric <= METRIC_LATENCY_OK_MAX);
+}
+
 const char *verdict_why_not_measured(const struct review *review,
                                      const struct expectation_result *result)
 {
@@ -96,6 +103,10 @@ const char *verdict_why_not_measured(const struct review *review,
             "its path, have the serving node say 404 for what it lacks, and bring back the nodes "
             "that are down ('for')",
             expectation->name);
+    }
+    if (review->measurement->unjudged_answers > 0 && counts_right_answers(expectation->metric)) {
+        return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name,
+                            verdict_why_unjudged(review));
     }
     if (!verdict_is_per_disturbance(expectation->metric, expectation->fault)) {
         return arena_printf(review->arena, "'%s' could not be measured in this run%s",

@@ -212,6 +212,8 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct measur
 /* Adds the reason if callers got other kinds of answers since the first fault, and the scenario
    does not say that these are right. */
 bool verdict_find_wrong_answers(const struct review *review);
+/* Tells of the answers that nobody could call right or wrong. There have to be some. */
+const char *verdict_why_unjudged(const struct review *review);
 /* Tells of new kinds of answers that are too few for that; NULL if there are none. */
 const char *verdict_suspected_answers(const struct review *review);
 

@@ -158,6 +158,21 @@ static const char *const astray_texts[ASTRAY_WAYS] = {
                      "count that as a failure, take the status out of 'right'",
 };
 
+const char *verdict_why_unjudged(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    return arena_printf(
+        review->arena,
+        "whether %llu answers were right was not to be seen, the first of them to "
+        "'%s': %s",
+        (unsigned long long)measurement->unjudged_answers,
+        entry_name(review, measurement->unjudged_mix),
+        review->scenario->traffic.requests[measurement->unjudged_mix].right.given
+            ? "nobody told what their bodies hold, or they came compressed"
+            : "they tell no length or are too short, and connections were cut meanwhile");
+}
+
 bool verdict_find_wrong_answers(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -166,15 +181,7 @@ bool verdict_find_wrong_answers(const struct review *review)
         return false; /* nothing is judged */
     }
     if (measurement->unjudged_answers > 0) {
-        VERDICT_ADD_REASON(
-            review, REASON_NOT_MEASURED,
-            "whether %llu answers were right was not to be seen, the first of them to "
-            "'%s': %s",
-            (unsigned long long)measurement->unjudged_answers,
-            entry_name(review, measurement->unjudged_mix),
-            review->scenario->traffic.requests[measurement->unjudged_mix].right.given
-                ? "nobody told what their bodies hold, or they came compressed"
-                : "they tell no length or are too short, and connections were cut meanwhile");
+        VERDICT_ADD_REASON(review, REASON_NOT_MEASURED, "%s", verdict_why_unjudged(review));
         return true;
     }
     if (measurement->ailing_destination != NULL) {
