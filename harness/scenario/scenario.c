@@ -196,9 +196,7 @@ bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
          (node->kind != NODE_EXTERNAL || text_equal(node->url.host, scenario->client.direct.host)));
 
     /* Under other faults a program is asked whether it ends or returns. */
-    for (size_t i = 0; node->kind != NODE_EXTERNAL && i < scenario->fault_count; i++) {
-        is_address &= scenario->faults[i].kind == FAULT_RUN;
-    }
+    is_address &= node->kind == NODE_EXTERNAL || scenario_has_only_operations(scenario);
     return is_address && node->kind != NODE_STUB && scenario->client.keepalive &&
            (scenario_is_drill(scenario) || scenario_has_fault(scenario, FAULT_RUN));
 }
@@ -207,6 +205,16 @@ bool scenario_leaves_no_choice(const struct scenario *scenario)
 {
     return scenario->client.profile == PROFILE_NONE || scenario->client.profile == PROFILE_DIRECT ||
            scenario->node_count == 1;
+}
+
+bool scenario_has_only_operations(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind != FAULT_RUN) {
+            return false;
+        }
+    }
+    return true;
 }
 
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind)

@@ -305,6 +305,8 @@ bool scenario_is_drill(const struct scenario *scenario);
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
 /* Has a newcomer who is turned away no other node to go to? */
 bool scenario_leaves_no_choice(const struct scenario *scenario);
+/* Is each fault, if there is any, a `run`? */
+bool scenario_has_only_operations(const struct scenario *scenario);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 /* Does it hit the leader so that the other nodes may miss it, and not only its own callers? */
 bool scenario_fault_deposes(const struct scenario *scenario, const struct fault *fault);

@@ -31,13 +31,9 @@ static bool is_only_connected_to(const struct ability_asker *ability, uint16_t n
 static bool asks_as_callers_do(const struct ability_asker *ability, uint16_t node)
 {
     const struct scenario *scenario = ability->settings.scenario;
-    bool does = ability->nodes[node].stage == ABILITY_WATCHED && ability->path != NULL &&
-                scenario_is_asked_directly(scenario, node);
 
-    for (size_t i = 0; does && i < scenario->fault_count; i++) {
-        does = scenario->faults[i].kind == FAULT_RUN;
-    }
-    return does;
+    return ability->nodes[node].stage == ABILITY_WATCHED && ability->path != NULL &&
+           scenario_is_asked_directly(scenario, node) && scenario_has_only_operations(scenario);
 }
 
 static void ask(struct ability_asker *ability, uint16_t node, struct node_question *question,
