@@ -194,6 +194,16 @@ YAML
     run -0 bascule survey --simulate --only pause --set 'expect={switchover.max: < 3s}' frozen.yaml
 }
 
+@test "survey: a bound that a kill keeps is missed by the row of a frozen node" {
+    local bound
+    scenario killed <<<$'seed: 1\nfaults: [{at: 1s, for: 4s, kill: primary}]'
+    for bound in 'latency.p99: < 1s' 'latency.p90: < 100ms' 'downtime: < 500ms' 'outage: < 500ms' \
+        'detection: < 500ms' 'first_success: < 500ms' 'slow_requests: 0' 'attempts_per_request: < 1.01'; do
+        run -0 bascule simulate --set "expect={$bound}" killed.yaml
+        run -1 bascule survey --simulate --quick --only pause --set "expect={$bound}" killed.yaml
+    done
+}
+
 @test "survey: mistakes start nothing" {
     documented
     run -2 bascule survey
