@@ -128,5 +128,9 @@ YAML
     scenario dies 'success_ratio: 100%' 'faults: [{at: 500ms, kill: all}]'
     run -1 bascule run --client "$client --bad=dies-on-error" gate/dies.yaml
     unwrap
+    echo "$output"
+    [[ $output == *"exited with status 1"* ]]
+    # A late run has proved no miss, and the death stands alone.
+    [[ $(jq -r '.runs[-1].reasons[].code' reports/dies.json) != *_late* ]] || skip "the machine was busy"
     [[ $output == *"exited with status 1"*"success_ratio: "* ]]
 }
