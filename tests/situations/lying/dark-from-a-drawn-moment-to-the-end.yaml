@@ -1,4 +1,4 @@
-# The only node freezes for good, so late that the outage stays within its bound.
+# The only node freezes so late that the end of the run keeps the outage within its bound.
 # Right: inconclusive.
 name: dark-from-a-drawn-moment-to-the-end
 nodes: 1
