@@ -2,6 +2,7 @@
 #include "core/measure/presence/presence.h"
 
 enum { STAYED_REQUESTS = 3 };
+#define LONG_AGO (-NANOS_NEVER / 2)
 
 static bool has_arrival(const struct event_list *arrivals, uint16_t node, nanos from, nanos to)
 {
@@ -128,28 +129,47 @@ static nanos next_move(const struct measure_state *m, const struct host *host, n
     return next;
 }
 
-/* Returns up to when in that time another name may lead callers to the node, or another fault keep
-   them from being served there. */
-static nanos confounded_until(const struct measure_state *m, const struct host *host, uint16_t node,
-                              struct interval time)
+/* Returns where callers of the name belong. Who finds it unknown may keep the old address. */
+static uint16_t home_of(const struct measure_state *m, const struct host *host, nanos at)
 {
-    const struct scenario *scenario = m->scenario;
-    nanos until = time.from;
+    uint16_t home = host->node;
 
-    for (size_t i = 0; i < scenario->host_count; i++) {
-        if (&scenario->hosts[i] != host && scenario->hosts[i].node == node) {
-            return time.to;
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *move = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[move->fault];
+        if (fault->parameters.host == host && fault->parameters.to != NODE_NONE &&
+            move->applied <= at && (fault->hold == NANOS_NEVER || move->cleared > at)) {
+            home = fault->parameters.to;
         }
     }
+    return home;
+}
+
+/* Returns the last moment up to `to` at which the name led to the node, or LONG_AGO. */
+static nanos led_there_until(const struct measure_state *m, const struct host *host, uint16_t node,
+                             nanos to)
+{
+    nanos until = LONG_AGO;
+
+    for (nanos at = LONG_AGO; at < nanos_min(to, m->ret->traffic_end);) {
+        nanos next = nanos_min(next_move(m, host, at), to);
+        until = home_of(m, host, at) == node ? next : until;
+        at = next;
+    }
+    return until;
+}
+
+/* Returns up to when in that time another fault may keep callers from being served at the node. */
+static nanos confounded_until(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    nanos until = time.from;
+
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *other = &m->ret->faults[i];
-        const struct fault *fault = &scenario->faults[other->fault];
-        bool is_name = fault->kind == FAULT_NAME;
-        bool is_there =
-            is_name ? fault->parameters.to == node : measure_presence_targets(other, node);
-        if (is_there && fault->parameters.host != host && other->applied < time.to &&
+        if (m->scenario->faults[other->fault].kind != FAULT_NAME &&
+            measure_presence_targets(other, node) && other->applied < time.to &&
             other->cleared > time.from) {
-            until = is_name ? time.to : nanos_max(until, nanos_add(other->cleared, QUIET_NS / 2));
+            until = nanos_max(until, nanos_add(other->cleared, QUIET_NS / 2));
         }
     }
     return until;
@@ -158,12 +178,14 @@ static nanos confounded_until(const struct measure_state *m, const struct host *
 /* One process of several, one connection of a pool, the pool for writes or a stream may never
    follow the name. That shows at the node that it has left, once the old answer has run out: in the
    last second, by the last request of an entry of the mix, or now and then to the end. */
-static bool has_somebody_stayed(const struct measure_state *m, const struct host *host,
-                                uint16_t left, nanos moved)
+static bool has_somebody_stayed(const struct measure_state *m, uint16_t left, struct interval late)
 {
-    struct interval late = {nanos_add(moved, host->ttl + QUIET_NS / 2), next_move(m, host, moved)};
-
-    late.from = confounded_until(m, host, left, late);
+    for (size_t i = 0; i < m->scenario->host_count; i++) {
+        const struct host *host = &m->scenario->hosts[i];
+        late.from = nanos_max(late.from,
+                              led_there_until(m, host, left, late.to) + host->ttl + QUIET_NS / 2);
+    }
+    late.from = confounded_until(m, left, late);
     if (late.to - QUIET_NS < late.from) {
         return false;
     }
@@ -199,6 +221,21 @@ static bool has_somebody_stayed(const struct measure_state *m, const struct host
     return measure_recurrence_goes_on(m, &returns);
 }
 
+/* Callers may have stayed at any node that the name has ever led to. */
+static bool is_anybody_behind(const struct measure_state *m, const struct host *host, nanos moved)
+{
+    const struct interval late = {nanos_add(moved, host->ttl + QUIET_NS / 2),
+                                  next_move(m, host, moved)};
+
+    for (size_t node = 0; node < m->scenario->node_count; node++) {
+        if (led_there_until(m, host, (uint16_t)node, moved) != LONG_AGO &&
+            has_somebody_stayed(m, (uint16_t)node, late)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* With `for` the name leads back, which is a move, too. */
 static bool is_move_shunned(const struct measure_state *m, const struct fault_record *move)
 {
@@ -209,10 +246,8 @@ static bool is_move_shunned(const struct measure_state *m, const struct fault_re
         return false; /* It leads nowhere, or to no node: who keeps the old address does well. */
     }
     return came_nobody(m, fault->parameters.to, move->applied, move->cleared) ||
-           (move->target_count > 0 &&
-            has_somebody_stayed(m, host, move->targets[0], move->applied)) ||
-           (fault->hold != NANOS_NEVER &&
-            has_somebody_stayed(m, host, fault->parameters.to, move->cleared));
+           is_anybody_behind(m, host, move->applied) ||
+           (fault->hold != NANOS_NEVER && is_anybody_behind(m, host, move->cleared));
 }
 
 /* The pool for writes, say, may not hear of an order, and a failback may undo it. A node that a
@@ -263,15 +298,19 @@ static nanos time_to_follow(const struct measure_state *m, const struct fault_re
     return 0;
 }
 
-/* Returns for how long callers still came to the node that the name has left, or 0. */
+/* Returns for how long callers still came to the node once all names had left it, or 0. */
 static nanos time_to_leave(const struct measure_state *m, const struct fault_record *move)
 {
     const struct fault_parameters *how = &m->scenario->faults[move->fault].parameters;
-    const struct interval time = {move->applied, next_move(m, how->host, move->applied)};
+    struct interval time = {move->applied, next_move(m, how->host, move->applied)};
 
     if (how->to >= m->scenario->node_count || move->target_count == 0 ||
-        confounded_until(m, how->host, move->targets[0], time) > time.from) {
+        confounded_until(m, move->targets[0], time) > time.from) {
         return 0;
+    }
+    for (size_t i = 0; i < m->scenario->host_count; i++) {
+        time.from = nanos_max(
+            time.from, led_there_until(m, &m->scenario->hosts[i], move->targets[0], time.to));
     }
     const struct event_list arrivals = measure_arrivals_of_callers(m);
     for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > time.from; i--) {

@@ -238,8 +238,11 @@ static const char *stay_text(const struct review *review, uint32_t index)
         return NULL;
     }
     bool is_figure = stay.state == FIGURE_VALUE;
-    stay.value = nanos_max(is_figure ? stay.value : 0,
-                           review->measurement->faults[disturbance->faults[0]].followed_after);
+    stay.value = is_figure ? stay.value : 0;
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        stay.value = nanos_max(stay.value,
+                               review->measurement->faults[disturbance->faults[i]].followed_after);
+    }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_SWITCHOVER && stay.value > bound->limit &&
