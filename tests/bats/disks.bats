@@ -90,6 +90,30 @@ failing_over='{attempt_timeout: 700ms, request_deadline: 2s, retry: {attempts: 6
     report "$json" 'is_busy or (.reasons[0].text | test("no caller wrote"))'
 }
 
+@test "disks: nor one under which all writes are refused anyway" {
+    expect='failed_requests: 0, answered_4xx: 99' leased locked a '{at: 100ms, disk: a}' 'careful, locked'
+    sed -i 's/slow: 700ms, requests: \[/slow: 3s, requests: [{path: \/}, /' locked.yaml
+    ends locked 3
+    report "$json" 'is_busy or (.reasons[0].text | test("no write was taken"))'
+}
+
+@test "disks: one that is met when it is nearly over neither keeps a bound nor misses it" {
+    local metric warmup=0s duration=3s
+    for metric in downtime switchover; do
+        expect="$metric: < 1s" leased "$metric" 'a b' '{at: 100ms, for: 2400ms, disk: a}' lazy
+        sed -i '/name: b/s|(dir)/|(dir)/$(name)/|' "$metric.yaml"
+        echo 'mkdir -p "$1"' >before # Each has a lease of its own.
+        ends "$metric" 3
+        report "$json" 'is_busy or any(.reasons[]; .text | test("hold (it|that) longer"))'
+    done
+}
+
+@test "disks: a full one is met by a write that appends by its own flag" {
+    leased flagged a '{at: 500ms, for: 700ms, disk: a, how: full}' flagged
+    ends flagged 0 3
+    grep -q ^ENOSPC flagged.reports/flagged.logs/a*.log
+}
+
 @test "disks: a leader that renews its lease while its sync hangs fails, and the page says why" {
     local warmup=1s duration=5s client=$failing_over expect='switchover: < 3400ms, relapses: < 9, success_ratio: above 0%'
     leased stays 'a b' '{at: 500ms, disk: leader}'

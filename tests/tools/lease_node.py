@@ -1,14 +1,16 @@
 """A small server that syncs each write before it answers, and leads while it holds a lease.
 
-usage: lease_node.py PORT FOLDER [careful]
+usage: lease_node.py PORT FOLDER [careful] [locked] [lazy] [flagged]
 
 The lease is a link beside FOLDER, which stands for a store on another machine. A careful node syncs its own
 disk before each renewal; any other renews whatever its disk does. It prints what became of each write.
+A locked one refuses writes, a lazy one syncs only its 37th, and a flagged one appends by RWF_APPEND.
 """
 
 import errno
 import fcntl
 import http.server
+import itertools
 import json
 import os
 import pathlib
@@ -20,7 +22,8 @@ LEASE_S = 1.0
 folder = pathlib.Path(sys.argv[2])
 folder.mkdir(exist_ok=True)
 lease = folder.parent / "lease"
-log = os.open(folder / "log", os.O_WRONLY | os.O_CREAT | os.O_APPEND)
+log = os.open(folder / "log", os.O_WRONLY | os.O_CREAT | (0 if "flagged" in sys.argv else os.O_APPEND))
+writes = itertools.count(1)
 lock = os.open(folder.parent, os.O_RDONLY)
 
 
@@ -49,8 +52,12 @@ def keep_renewing():
 def store(line):
     began, fate = time.monotonic(), "kept"
     try:
-        os.write(log, line + b"\n")
-        os.fdatasync(log)
+        if "flagged" in sys.argv:
+            os.pwritev(log, [line + b"\n"], 0, os.RWF_APPEND)
+        else:
+            os.write(log, line + b"\n")
+        if "lazy" not in sys.argv or next(writes) == 37:
+            os.fdatasync(log)
     except OSError as error:
         fate = errno.errorcode[error.errno]
     os.write(1, f"{fate} {time.monotonic() - began:.3f}\n".encode())
@@ -71,7 +78,9 @@ class Answer(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         line = self.rfile.read(int(self.headers["Content-Length"]))
-        self.answer(200 if holder() == folder.name and store(line) else 503)
+        if "locked" in sys.argv:
+            return self.answer(401)
+        return self.answer(200 if holder() == folder.name and store(line) else 503)
 
 
 class Server(http.server.ThreadingHTTPServer):

@@ -288,7 +288,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
 
 /* Which requests were under way at any moment of from..to? */
 struct requests_met {
-    bool any, disturbed, write, register_write, register_read;
+    bool any, disturbed, write, taken_write, register_write, register_read;
     nanos longest; /* that one of them took */
 };
 

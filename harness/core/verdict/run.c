@@ -77,25 +77,30 @@ bool verdict_forbids_relapses(const struct review *review, const struct expectat
 /* ---- One expectation ---- */
 
 /* A program of the user's that is told to end may be back before anybody could have shown to have
-   recovered within the bound: that takes the time of the bound and a quiet second behind it. */
-static bool was_back_too_soon(const struct review *review, const struct expectation *expectation,
-                              const struct disturbance *disturbance)
+   recovered within the bound: that takes the time of the bound and a quiet second behind it. So may
+   one that seldom syncs. Returns what to do about it, or NULL if that was not so. */
+static const char *early_return_advice(const struct review *review,
+                                       const struct expectation *expectation,
+                                       const struct disturbance *disturbance)
 {
     if (expectation->metric != METRIC_SWITCHOVER ||
         disturbance->figures[METRIC_SWITCHOVER].state != FIGURE_UNRECOVERED ||
         disturbance->end - disturbance->onset >= nanos_add(expectation->limit, QUIET_NS)) {
-        return false;
+        return NULL;
     }
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[disturbance->faults[i]];
-        bool may_drain = measure_may_drain(review->scenario->faults[fault->fault].kind);
-        for (size_t k = 0; may_drain && k < fault->target_count; k++) {
+        enum fault_kind kind = review->scenario->faults[fault->fault].kind;
+        if (kind == FAULT_DISK && fault->onset >= fault->applied + QUIET_NS) {
+            return "it met its bad disk late, so hold that longer";
+        }
+        for (size_t k = 0; measure_may_drain(kind) && k < fault->target_count; k++) {
             if (review->scenario->nodes[fault->targets[k]].kind != NODE_STUB) {
-                return true;
+                return "use 'kill' with 'for'";
             }
         }
     }
-    return false;
+    return NULL;
 }
 
 /* Faults that come before callers have recovered join the disturbance, and its clock runs on from
@@ -127,13 +132,13 @@ static struct expectation_result judge_disturbance(const struct review *review,
         verdict_judge(expectation, actual, disturbance->lateness_max);
 
     result.disturbance = index;
-    if (result.verdict == VERDICT_FAIL && was_back_too_soon(review, expectation, disturbance)) {
+    const char *advice = early_return_advice(review, expectation, disturbance);
+    if (result.verdict == VERDICT_FAIL && advice != NULL) {
         result.verdict = VERDICT_INCONCLUSIVE;
         result.reason = REASON_NOT_MEASURED;
         result.why = arena_printf(
-            review->arena,
-            "the node was back after %s, too soon to show a switchover; use 'kill' with 'for'",
-            verdict_nanos_text(review->arena, disturbance->end - disturbance->onset));
+            review->arena, "the node was back after %s, too soon to show a switchover; %s",
+            verdict_nanos_text(review->arena, disturbance->end - disturbance->onset), advice);
     }
     if (result.verdict == VERDICT_FAIL && disturbance->fault_count > 1) {
         result.why = joined_text(review, expectation, disturbance);

@@ -18,6 +18,7 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
@@ -203,6 +204,9 @@ static uint64_t offset_of(const struct seccomp_notif *call, uint64_t size)
         /* NOLINTNEXTLINE(cert-err34-c): the kernel's own numbers */
         flags = fscanf(file, "pos: %llu flags: %o", &position, &flags) == 2 ? flags : 0;
         (void)fclose(file);
+    }
+    if (call->data.nr == SYS_pwritev2 && (call->data.args[5] & RWF_APPEND) != 0) {
+        flags |= O_APPEND;
     }
     if ((flags & O_APPEND) != 0 && call->data.nr != SYS_fallocate) {
         return size;

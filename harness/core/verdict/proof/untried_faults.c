@@ -138,6 +138,26 @@ static bool has_failed_health_checks(const struct review *review, const struct f
            !scenario->leader.enabled;
 }
 
+/* A server that seldom syncs may meet its bad disk so late that a bound cannot be missed any more.
+ */
+static bool has_bitten_too_late(const struct review *review, const struct fault_record *record)
+{
+    nanos end = nanos_min(record->cleared, review->measurement->traffic_end);
+
+    if (record->effective == NANOS_NEVER || record->effective < record->applied + QUIET_NS) {
+        return false;
+    }
+    bool is_too_late = end - record->effective < QUIET_NS;
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        is_too_late |=
+            metric_unit(bound->metric) == UNIT_NANOS && bound->metric != METRIC_FAILBACK &&
+            verdict_is_upper_bound_on(review, bound, record->disturbance) &&
+            bound->limit >= end - record->effective && bound->limit < end - record->applied;
+    }
+    return is_too_late;
+}
+
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
@@ -163,6 +183,9 @@ static const char *why_kind_is_unfelt(const struct review *review,
     if (fault->kind == FAULT_UPGRADE) {
         return verdict_why_upgrade_is_unfelt(review, record);
     }
+    if (fault->kind == FAULT_DISK && has_bitten_too_late(review, record)) {
+        return "its node met it only when it was nearly over; hold it longer";
+    }
     /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
     if (fault->kind == FAULT_DISK && !met_by(review, record).disturbed) {
         if (review->scenario->client.page.given) {
@@ -172,6 +195,9 @@ static const char *why_kind_is_unfelt(const struct review *review,
         }
         if (!met_by(review, record).write) {
             return "no caller wrote while it held; add a write to 'traffic.requests'";
+        }
+        if (!met_by(review, record).taken_write) {
+            return "no write was taken while it held; see why the nodes refuse them";
         }
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
