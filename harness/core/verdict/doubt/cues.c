@@ -47,15 +47,31 @@ static const char *why_not(const struct review *review, const struct fault *faul
                             : "; then too little traffic was left to judge it");
 }
 
+/* Nobody knows beforehand how much of the run is left for a flap that waits. */
+static bool lacks_phases(const struct scenario *scenario, const struct fault *fault,
+                         const struct fault_record *first)
+{
+    return fault->hold != NANOS_NEVER &&
+           scenario_fault_applications(scenario, fault, first->planned) <
+               scenario_fault_applications(scenario, fault, 0);
+}
+
 bool verdict_doubt_cues(const struct review *review)
 {
     bool is_missing = false;
 
     for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
         const struct fault *fault = &review->scenario->faults[i];
-        if (fault_waits(fault) && record_of(review->measurement, i) == NULL) {
+        const struct fault_record *record = record_of(review->measurement, i);
+        if (fault_waits(fault) && record == NULL) {
             VERDICT_ADD_REASON(review, REASON_FAULT_NEVER_CAME, "fault '%s' never came: %s",
                                fault->id, why_not(review, fault));
+            is_missing = true;
+        } else if (fault_waits(fault) && lacks_phases(review->scenario, fault, record)) {
+            VERDICT_ADD_REASON(review, REASON_FAULT_NEVER_CAME,
+                               "the last down phases of '%s' never came, as it began only at %s; a "
+                               "longer 'duration' has room for them",
+                               fault->id, verdict_nanos_text(review->arena, record->planned));
             is_missing = true;
         }
     }
