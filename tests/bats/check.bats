@@ -241,3 +241,11 @@ YAML
         [[ $stderr == *"it cannot be simulated: "* ]]
     done
 }
+
+@test "check: a link to a folder that is gone is named" {
+    mkdir -p "$BATS_TEST_TMPDIR/all"
+    echo 'name: here' >"$BATS_TEST_TMPDIR/all/here.yaml"
+    ln -s ../module/scenarios "$BATS_TEST_TMPDIR/all/shared"
+    run -0 bascule check "$BATS_TEST_TMPDIR/all"
+    [[ $output == *"all/shared: warning: the link leads nowhere"* ]]
+}

@@ -127,6 +127,10 @@ static size_t visit(struct file_list *list, FTS *tree, FTSENT *entry)
         if (!hidden && is_wanted(list, entry->fts_name)) {
             files_complain(list->arena, entry->fts_path, "the link leads nowhere");
             list->complaints++;
+        } else if (!hidden && strchr(entry->fts_name, '.') == NULL) {
+            /* It may be meant for a folder, such as a submodule that was not checked out. */
+            (void)fprintf(stderr, "%s: warning: the link leads nowhere, and is left out\n",
+                          utf8_printable(list->arena, entry->fts_path));
         }
         return 0;
     case FTS_F:
