@@ -47,6 +47,17 @@ export const withoutIds = (path) => path.replace(ID, '/*');
 /** Two questions may differ only at the end of a long body. @param {string} text */
 const digestOf = (text) => createHash('sha256').update(text).digest('hex');
 
+/** @type {Map<string, number>} */
+const questionNumbers = new Map();
+
+/** The journal knows a question by a number, since a body may hold a password. @param {Call} call */
+export function questionNumber({ question }) {
+    if (!questionNumbers.has(question)) {
+        questionNumbers.set(question, questionNumbers.size + 1);
+    }
+    return questionNumbers.get(question);
+}
+
 /**
  * @param {{ url: string, method: string, postData?: string }} request @param {string} type as the browser has it
  * @param {number} at @param {import('./tell.mjs').Options} options

@@ -1,6 +1,6 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
-import { describeCall } from './call.mjs';
+import { describeCall, questionNumber } from './call.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
 import { now, oneLine } from './tell.mjs';
@@ -135,7 +135,8 @@ export class Network {
         const { name, node } = call;
         const redirected = this.open.get(id);
         if (redirected?.isData && redirected.pattern !== call.pattern) {
-            this.#tellData(redirected, at, 0); // to a login page, say
+            this.#tellHead('refused', redirected, at); // to a login page, say
+            this.#tellData(redirected, at, 0);
         }
         this.open.set(id, call);
         this.owed.miss(call, at);
@@ -179,6 +180,9 @@ export class Network {
         const mustEnd = !call.isStream && this.#ending.has(`${call.name} ${call.isFetchedStream}`);
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
+        if (status < 500 && call.isData && !call.isStream) {
+            this.#tellHead(status < 400 ? 'accepted' : 'refused', call, event.timestamp * 1000);
+        }
         if (status >= 400 && status < 500 && call.isData && !call.isStream) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
         }
@@ -224,6 +228,11 @@ export class Network {
         }
     }
 
+    /** @param {'accepted' | 'refused'} sign @param {Call} call @param {number} at */
+    #tellHead(sign, call, at) {
+        this.note(sign, { at, text: oneLine(call.pattern), question: questionNumber(call) });
+    }
+
     /** @param {Call} call @param {number} at @param {number} [bytes] of the whole answer */
     #tellData(call, at, bytes) {
         call.toldAt = at;
@@ -233,7 +242,8 @@ export class Network {
             this.#whole.add(pattern);
             this.owed.learn(call);
         }
-        this.note('data', { at, span: at - begunAt, node, text: oneLine(pattern), bytes, relayed: isRelayed });
+        const [text, question] = [oneLine(pattern), questionNumber(call)];
+        this.note('data', { at, span: at - begunAt, node, text, question, bytes, relayed: isRelayed });
     }
 
     /** @param {{ requestId: string, timestamp: number }} event @param {string} [failure] */

@@ -314,13 +314,13 @@ export class Person {
         while (!this.#isStopped) {
             this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask(false));
             await this.#repetition;
+            if (click !== undefined && !this.task) {
+                await this.#linger();
+                this.#repetition = this.#isStopped ? this.#repetition : this.#actOnOpenPage();
+                await this.#repetition;
+            }
             await sleep(every);
             await this.#linger();
-            if (click !== undefined && !this.task && !this.#isStopped) {
-                this.#repetition = this.#actOnOpenPage();
-                await this.#repetition;
-                await this.#linger();
-            }
         }
     }
 

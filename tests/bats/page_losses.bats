@@ -80,7 +80,15 @@ misses() {
     misses /price /hasty /long
 }
 
-@test "page: so is a service that dies together with the node" {
+@test "page: one operation of a path that the second node refuses is no pass, although no body is read" {
+    beside 'operations&follows' 'denies=/graph?orders adds=Cache-Control:no-store'
+    sed -i '/name: primary/s/"]}/", "adds=Cache-Control:no-store"]}/' it.yaml
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /graph have been empty or 4xx'
+}
+
+@test "page: a service that dies together with the node is missed" {
     beside service
     sed -i "s/kill: primary/kill: [primary, prices]/; /^client:/i\\
   - {name: prices, port: 8090, command: [$python, $root/tests/situations/server, 127.0.0.1, '8090']}" it.yaml

@@ -168,6 +168,7 @@ struct page_facts {
     const char *text;   /* never NULL where there is a sign */
     nanos length, span; /* STARVED; span also DATA */
     int32_t bytes;      /* DATA: of the whole answer; -1: it has not ended */
+    uint32_t question;  /* DATA, ACCEPTED, REFUSED: numbers query and body; 0: not told */
     uint8_t sign;       /* enum page_sign */
     uint8_t reason;     /* FLAW */
     bool is_relayed;    /* DATA, FAILED: the page asked a service, not a node itself */

@@ -165,6 +165,7 @@ struct disturbance {
     struct hurt_callers unjudged; /* They were too few, or too late, to make its faults active. */
     /* Of the metrics of disturbances, and of failed_requests. */
     struct figure figures[METRICS];
+    nanos untried_for;  /* of a page: from the onset until somebody did the task */
     nanos lateness_max; /* the largest delay of the harness in it: the error of its figures */
     const uint16_t *served_by; /* nodes that served its requests, in order of their first success */
     size_t served_by_count;

@@ -379,6 +379,9 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if ((page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED) && page->bytes >= 0) {
         add_number(line, "bytes", (uint64_t)page->bytes);
     }
+    if (page->question != 0) {
+        add_number(line, "question", page->question);
+    }
     if (page->sign < PAGE_BEFORE && page->text[0] != '\0') {
         add_string(line, "text", page->text);
     }

@@ -113,6 +113,8 @@ int exec_page_hear(struct instance *instance, const struct exec_line *line, stru
                           .length = time_of(line, "length"),
                           .span = time_of(line, "span"),
                           .bytes = bytes_of(line),
+                          .question = (uint32_t)json_integer_value(
+                              json_object_get(line->document, "question")),
                           .is_relayed = json_is_true(json_object_get(line->document, "relayed")),
                           .sign = (uint8_t)sign,
                           .reason = (uint8_t)reason}},

@@ -435,3 +435,44 @@ TEST(long_dark_time_needs_a_bound_that_counts_it)
     assert_verdict(METRIC_PAGE_WAIT, 200 * MS, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
     assert_verdict(METRIC_PAGE_WELL, RATIO_ONE, VERDICT_PASS, REASONS);
 }
+
+TEST(a_switchover_is_not_proved_if_nobody_tried_within_its_bound)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(6 * S, 6100 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, 3 * S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    assert_verdict(METRIC_SWITCHOVER, 5 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_pause_that_outlasts_the_baseline_is_not_unhealthy)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(-900 * MS, -800 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, 3 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(one_of_the_questions_to_a_path_may_be_refused_or_empty_by_itself)
+{
+    const struct page_facts good = {.sign = PAGE_DATA, .bytes = 400};
+    const struct page_facts cases[][2] = {
+        {{.sign = PAGE_ACCEPTED}, {.sign = PAGE_REFUSED}},
+        {good, {.sign = PAGE_DATA, .bytes = 2}},
+        {good, good},
+    };
+
+    for (size_t i = 0; i < 3; i++) {
+        begin();
+        builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+        for (uint32_t k = 0; k < 36; k++) {
+            nanos at = 100 * MS + k * 250 * MS;
+            struct page_facts facts = cases[i][at > 2 * S && k % 2 == 1];
+            facts.question = 1 + k % 2;
+            tell(at, BACKUP_1, facts);
+        }
+        assert_int_equal(builder_measure()->page.emptied != NULL, i < 2);
+    }
+}

@@ -17,7 +17,8 @@
 /* What people went through in a disturbance. */
 struct experience {
     nanos switchover;
-    nanos worst; /* -1: no repetition touched it */
+    nanos worst;    /* -1: no repetition touched it */
+    nanos tried_at; /* when the first repetition began that tells of it */
     int64_t failed, slow;
     bool is_stuck; /* a tab was disturbed, and not well after that */
     bool is_shown; /* each tab went through its task */
@@ -69,7 +70,10 @@ static void add_tab(const struct measure_state *m, const struct disturbance *dis
             all->switchover = nanos_max(all->switchover, first);
             is_stuck = false;
             is_shown = true;
+        } else {
+            continue;
         }
+        all->tried_at = nanos_min(all->tried_at, record->due);
     }
     all->is_stuck |= is_stuck;
     all->is_shown &= is_shown;
@@ -78,7 +82,7 @@ static void add_tab(const struct measure_state *m, const struct disturbance *dis
 static struct experience experience_of(const struct measure_state *m,
                                        const struct disturbance *disturbance)
 {
-    struct experience all = {.worst = -1, .is_shown = true};
+    struct experience all = {.worst = -1, .tried_at = disturbance->end, .is_shown = true};
 
     for (uint16_t tab = 0; tab < m->scenario->client.page.tabs; tab++) {
         add_tab(m, disturbance, tab, &all);
@@ -148,6 +152,7 @@ static void judge(struct measure_state *m, struct disturbance *disturbance)
 
     disturbance->calm_from = disturbance->onset;
     disturbance->aftermath_end = disturbance->end;
+    disturbance->untried_for = nanos_max(0, all.tried_at - disturbance->onset);
     disturbance->untouched = all.worst < 0;
     disturbance->recovered = all.is_shown && !all.is_stuck;
     disturbance->was_active = disturbance->kind == DISTURBANCE_RECOVERY;

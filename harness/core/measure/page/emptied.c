@@ -1,31 +1,27 @@
-/* Do calls of a page that brought something before the first fault come back empty since, or not at
-   all?
+/* Do calls of a page that brought something before the first fault come back empty since, or
+   refused?
 
      GET /providers   412  412  412  412 ┤ fault ├ 2  2  2  2  2  2      bytes; no pass
 
    A heading over an empty list looks well, so people's waits do not show that. */
+#include "base/text.h"
 #include "core/measure/page/parts.h"
 
 #include <string.h>
 
 enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
-enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
-enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 enum { ROW_BEYOND_CHANCE = 10 };
 enum { KIND_FULL, KIND_HOLLOW };
 
 /* The sizes of the whole answers to one call, from its first full one on: a list may be empty at
    first, and then fill. */
 struct call_history {
+    const char *name;
+    uint32_t question; /* 0: all of them together */
     int32_t *sizes;
     size_t count, capacity;
-    size_t before;                  /* so many came before the first fault */
-    int32_t shortest;               /* of the full ones among them */
-    size_t made_before, made_since; /* after the warm-up, whatever they brought */
-    struct absences {
-        bool is_usual;    /* there was one before the first fault */
-        size_t since;     /* while a node could answer */
-    } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
+    size_t before;    /* so many came before the first fault */
+    int32_t shortest; /* of the full ones among them */
 };
 
 static void add_answer(struct arena *arena, struct call_history *call, int32_t bytes,
@@ -42,21 +38,6 @@ static void add_answer(struct arena *arena, struct call_history *call, int32_t b
     ARENA_GROW(arena, call->sizes, call->count, call->capacity);
     call->sizes[call->count++] = bytes;
     call->before += is_before;
-}
-
-static void add_absence(const struct measure_state *m, struct absences *absences,
-                        const struct event *event)
-{
-    size_t k = measure_dark_after(&m->dark_all, event->at - event->program.page.span);
-    bool touches_dark = k < m->dark_all.count && m->dark_all.items[k].from < event->at;
-
-    absences->is_usual |= event->at < m->ret->first_fault;
-    absences->since += event->at >= m->ret->first_fault && !touches_dark;
-}
-
-static bool are_new(const struct absences *absences)
-{
-    return !absences->is_usual && absences->since >= UNANSWERED_FROM;
 }
 
 /* A page makes few calls, so this asks less than is asked of requests: where none was hollow
@@ -93,50 +74,60 @@ static bool has_emptied(struct arena *arena, const struct call_history *call, do
     return has_first_row(&series) || measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
 }
 
-void measure_page_find_emptied(struct measure_state *m)
+/* Answers are compared in each of these ways. A page need not read a body, and a 204 has none, so
+   heads count too. One path may take all kinds of questions, as with GraphQL. */
+static const struct call_view {
+    bool of_heads, by_question;
+} views[] = {{false, false}, {true, false}, {false, true}, {true, true}};
+
+/* A head counts as a full answer or an empty one. Returns -1 if the sign tells of no answer. */
+static int32_t size_in(struct call_view view, const struct page_facts *told)
+{
+    if (!view.of_heads) {
+        return told->sign == PAGE_DATA ? told->bytes : -1;
+    }
+    return told->sign == PAGE_ACCEPTED ? INT32_MAX : told->sign == PAGE_REFUSED ? 0 : -1;
+}
+
+static size_t find_histories(const struct measure_state *m, struct call_view view,
+                             struct call_history *calls)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
-    struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, PAGE_CALLS_MAX);
-    struct page_measurement *page = &m->ret->page;
-    struct call_names names = {.count = 0};
-    nanos noticed = nanos_add(m->ret->first_fault, QUIET_NS); /* by then the page knows of it */
+    size_t count = 0;
 
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
         const struct page_facts *told = &list->events[i]->program.page;
-        if (told->sign != PAGE_UNANSWERED && (told->sign != PAGE_DATA || told->bytes < 0)) {
+        uint32_t question = view.by_question ? told->question : 0;
+        bool is_before = list->events[i]->at < m->ret->first_fault;
+        size_t k = 0;
+        if (size_in(view, told) < 0) {
             continue;
         }
-        size_t k = measure_page_find_call(&names, told->text);
-        if (k == PAGE_CALLS_MAX) {
-            continue;
+        while (k < count &&
+               (calls[k].question != question || !text_equal(calls[k].name, told->text))) {
+            k++;
         }
-        names.count += k == names.count;
-        names.items[k] = told->text;
-        nanos begun = list->events[i]->at - told->span;
-        calls[k].made_before += begun >= 0 && begun < m->ret->first_fault;
-        calls[k].made_since += begun >= noticed;
-        if (told->sign == PAGE_UNANSWERED) {
-            add_absence(m, &calls[k].unanswered, list->events[i]);
-            if (told->bytes == 0) {
-                add_absence(m, &calls[k].failed, list->events[i]);
-            }
-        } else {
-            add_answer(m->scratch, &calls[k], told->bytes,
-                       list->events[i]->at < m->ret->first_fault);
+        if (k == count && is_before && count < PAGE_CALLS_MAX) {
+            calls[count++] = (struct call_history){.name = told->text, .question = question};
+        }
+        if (k < count) {
+            add_answer(m->scratch, &calls[k], size_in(view, told), is_before);
         }
     }
-    for (size_t k = 0; k < names.count; k++) {
-        const struct call_history *call = &calls[k];
-        if (call->made_before >= HABIT_FROM && call->made_since == 0 &&
-            noticed < m->ret->traffic_end - QUIET_NS) {
-            page->abandoned = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
-        }
-        if (page->emptied == NULL &&
-            has_emptied(m->scratch, call, FALSE_DOUBT_LEVEL / (double)names.count)) {
-            page->emptied = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
-        } else if (page->unanswered == NULL &&
-                   (are_new(&call->unanswered) || are_new(&call->failed))) {
-            page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
+    return count;
+}
+
+void measure_page_find_emptied(struct measure_state *m)
+{
+    struct call_history *calls = ARENA_ARRAY(m->scratch, struct call_history, PAGE_CALLS_MAX);
+
+    for (size_t i = 0; i < sizeof views / sizeof views[0]; i++) {
+        size_t count = find_histories(m, views[i], calls);
+        for (size_t k = 0; k < count; k++) {
+            if (has_emptied(m->scratch, &calls[k], FALSE_DOUBT_LEVEL / (double)count)) {
+                m->ret->page.emptied = arena_copy(m->arena, calls[k].name, strlen(calls[k].name));
+                return;
+            }
         }
     }
 }

@@ -88,6 +88,7 @@ void measure_page_figures(struct measure_state *m)
     m->ret->page.ends_in_failure = measure_page_ends_in_failure(m);
     measure_page_find_sources(m);
     measure_page_find_emptied(m);
+    measure_page_find_missed(m);
     if (m->ret->request_count == 0) {
         return;
     }

@@ -39,4 +39,7 @@ void measure_page_find_sources(struct measure_state *m);
 /* emptied.c */
 void measure_page_find_emptied(struct measure_state *m);
 
+/* missed.c */
+void measure_page_find_missed(struct measure_state *m);
+
 #endif

@@ -19,6 +19,16 @@ static bool any_success_before(const struct measurement *measurement, nanos time
     return false;
 }
 
+/* A page has done its task in the warm-up, and the pause after that may outlast the baseline. */
+static bool has_page_paused(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    return review->scenario->client.page.given && measurement->request_count > 0 &&
+           measurement->requests[0].due > 0 &&
+           measurement->requests[0].due > measurement->first_fault - review->scenario->traffic.slow;
+}
+
 /* Requests pile up in a client program that is too slow for them: more are under way at that moment
    than come within `slow`. */
 const char *verdict_backlog_text(const struct review *review, nanos at)
@@ -146,7 +156,7 @@ void verdict_doubt_baseline(const struct review *review)
         text = arena_printf(review->arena,
                             "streams were silent for too long %llu times before the first fault",
                             (unsigned long long)measurement->baseline_silences);
-    } else if (measurement->first_fault >= baseline_min_ns &&
+    } else if (measurement->first_fault >= baseline_min_ns && !has_page_paused(review) &&
                !any_success_before(measurement, measurement->first_fault)) {
         text = arena_printf(review->arena, "no request succeeded in the %s before the first fault",
                             verdict_nanos_text(review->arena, measurement->first_fault));

@@ -101,6 +101,26 @@ static bool is_open_wait_beyond_bound(const struct review *review)
     return false;
 }
 
+/* An outage that is over before anybody tries is in no figure. */
+static const char *late_try_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_SWITCHOVER && verdict_is_upper_bound_on(review, bound, index) &&
+            disturbance->kind == DISTURBANCE_FAULT && disturbance->was_active &&
+            disturbance->recovered && disturbance->untried_for > bound->limit) {
+            return arena_printf(review->arena,
+                                "nobody tried the page for %s after the fault, so '%s %s' is not "
+                                "proved; shorten 'every'",
+                                verdict_nanos_text(review->arena, disturbance->untried_for),
+                                bound->name, bound->limit_text);
+        }
+    }
+    return NULL;
+}
+
 /* Of a flap or an upgrade one turn is enough. What is over at once tries kept connections. */
 static bool lies_between_calls(const struct measurement *measurement, uint32_t fault)
 {
@@ -240,6 +260,9 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
             review, REASON_FAULT_UNCONFIRMED,
             "no fault met the page: each hit a node that it was not asking ('current' is the "
             "one that it asks), or a service whose path 'from' does not name");
+    }
+    for (uint32_t i = 0; !has_failed && i < measurement->disturbance_count; i++) {
+        verdict_page_add_once(review, REASON_NOT_MEASURED, late_try_text(review, i));
     }
     doubt_calls(review);
     doubt_answers(review);

@@ -1,0 +1,71 @@
+/* Does a page go without calls that were answered before the first fault? */
+#include "core/measure/page/parts.h"
+
+#include <string.h>
+
+enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
+enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
+
+struct call_account {
+    size_t made_before, made_since; /* after the warm-up, whatever they brought */
+    struct absences {
+        bool is_usual;    /* there was one before the first fault */
+        size_t since;     /* while a node could answer */
+    } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
+};
+
+static void add_absence(const struct measure_state *m, struct absences *absences,
+                        const struct event *event)
+{
+    size_t k = measure_dark_after(&m->dark_all, event->at - event->program.page.span);
+    bool touches_dark = k < m->dark_all.count && m->dark_all.items[k].from < event->at;
+
+    absences->is_usual |= event->at < m->ret->first_fault;
+    absences->since += event->at >= m->ret->first_fault && !touches_dark;
+}
+
+static bool are_new(const struct absences *absences)
+{
+    return !absences->is_usual && absences->since >= UNANSWERED_FROM;
+}
+
+void measure_page_find_missed(struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    struct call_account *calls = ARENA_ARRAY(m->scratch, struct call_account, PAGE_CALLS_MAX);
+    struct page_measurement *page = &m->ret->page;
+    struct call_names names = {.count = 0};
+    nanos noticed = nanos_add(m->ret->first_fault, QUIET_NS); /* by then the page knows of it */
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
+        const struct page_facts *told = &list->events[i]->program.page;
+        if (told->sign != PAGE_UNANSWERED && (told->sign != PAGE_DATA || told->bytes < 0)) {
+            continue;
+        }
+        size_t k = measure_page_find_call(&names, told->text);
+        if (k == PAGE_CALLS_MAX) {
+            continue;
+        }
+        names.count += k == names.count;
+        names.items[k] = told->text;
+        nanos begun = list->events[i]->at - told->span;
+        calls[k].made_before += begun >= 0 && begun < m->ret->first_fault;
+        calls[k].made_since += begun >= noticed;
+        if (told->sign == PAGE_UNANSWERED) {
+            add_absence(m, &calls[k].unanswered, list->events[i]);
+            if (told->bytes == 0) {
+                add_absence(m, &calls[k].failed, list->events[i]);
+            }
+        }
+    }
+    for (size_t k = 0; k < names.count; k++) {
+        const struct call_account *call = &calls[k];
+        if (call->made_before >= HABIT_FROM && call->made_since == 0 &&
+            noticed < m->ret->traffic_end - QUIET_NS) {
+            page->abandoned = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
+        }
+        if (page->unanswered == NULL && (are_new(&call->unanswered) || are_new(&call->failed))) {
+            page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
+        }
+    }
+}
