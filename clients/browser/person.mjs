@@ -310,11 +310,14 @@ export class Person {
 
     async #repeatTask() {
         const { click, every, tabs } = this.options;
+        const alternates = click !== undefined && !this.task;
         await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
+        // The first pause is on the page of the rehearsal, the second on one that waits for its click.
+        await sleep(alternates ? every : 0);
         while (!this.#isStopped) {
             this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask(false));
             await this.#repetition;
-            if (click !== undefined && !this.task) {
+            if (alternates) {
                 await this.#linger();
                 this.#repetition = this.#isStopped ? this.#repetition : this.#actOnOpenPage();
                 await this.#repetition;
