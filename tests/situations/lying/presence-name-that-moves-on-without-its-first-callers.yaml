@@ -1,7 +1,7 @@
 # The name moves twice in short order, and half of the requests stay at the first node.
 # Right: inconclusive.
 name: presence-name-that-moves-on-without-its-first-callers
-duration: 5s
+duration: 5500ms
 names: {db.local: old}
 nodes:
   - {name: old, port: 8080, command: [../server, "$(address)", "$(port)"]}

@@ -468,7 +468,7 @@ TEST(one_of_the_questions_to_a_path_may_be_refused_or_empty_by_itself)
         begin();
         builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
         for (uint32_t k = 0; k < 36; k++) {
-            nanos at = 100 * MS + k * 250 * MS;
+            nanos at = 100 * MS + k * (250 * MS);
             struct page_facts facts = cases[i][at > 2 * S && k % 2 == 1];
             facts.question = 1 + k % 2;
             tell(at, BACKUP_1, facts);

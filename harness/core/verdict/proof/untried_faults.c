@@ -158,6 +158,30 @@ static bool has_bitten_too_late(const struct review *review, const struct fault_
     return is_too_late;
 }
 
+/* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
+static const char *why_disk_is_unfelt(const struct review *review,
+                                      const struct fault_record *record)
+{
+    struct requests_met met = met_by(review, record);
+
+    if (has_bitten_too_late(review, record)) {
+        return "its node met it only when it was nearly over; hold it longer";
+    }
+    if (met.disturbed) {
+        return NULL;
+    }
+    if (review->scenario->client.page.given) {
+        return record->was_shunned
+                   ? "the page wrote nothing while it held; give it a task that does"
+                   : NULL;
+    }
+    if (!met.write) {
+        return "no caller wrote while it held; add a write to 'traffic.requests'";
+    }
+    return met.taken_write ? NULL
+                           : "no write was taken while it held; see why the nodes refuse them";
+}
+
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
@@ -183,22 +207,8 @@ static const char *why_kind_is_unfelt(const struct review *review,
     if (fault->kind == FAULT_UPGRADE) {
         return verdict_why_upgrade_is_unfelt(review, record);
     }
-    if (fault->kind == FAULT_DISK && has_bitten_too_late(review, record)) {
-        return "its node met it only when it was nearly over; hold it longer";
-    }
-    /* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
-    if (fault->kind == FAULT_DISK && !met_by(review, record).disturbed) {
-        if (review->scenario->client.page.given) {
-            return record->was_shunned
-                       ? "the page wrote nothing while it held; give it a task that does"
-                       : NULL;
-        }
-        if (!met_by(review, record).write) {
-            return "no caller wrote while it held; add a write to 'traffic.requests'";
-        }
-        if (!met_by(review, record).taken_write) {
-            return "no write was taken while it held; see why the nodes refuse them";
-        }
+    if (fault->kind == FAULT_DISK) {
+        return why_disk_is_unfelt(review, record);
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
         return "the node that lost its data answered no read at the end; see its log, or, if only "
