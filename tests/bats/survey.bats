@@ -204,6 +204,16 @@ YAML
     done
 }
 
+@test "survey: a long row does not dilute the failures that a ratio allows" {
+    scenario diluted <<'YAML'
+seed: 1
+traffic: {rate: 20/s, requests: [{path: /api/raft/status}, {method: POST, path: /api/reservations, body: {seat: $(request)}}]}
+expect: {success_ratio: 98%, downtime: < 30s}
+YAML
+    run -1 bascule survey --simulate --only pause diluted.yaml
+    run -0 bascule survey --simulate --only pause --set expect.success_ratio=80% diluted.yaml
+}
+
 @test "survey: mistakes start nothing" {
     documented
     run -2 bascule survey

@@ -236,6 +236,23 @@ const struct scenario *survey_frame_of(const struct survey_command *survey, enum
     return frame;
 }
 
+/* A longer row would dilute the failures of one switchover. So no more requests may fail than the
+   ratio allows in the scenario itself. Returns NULL if that needs no bound of its own. */
+static const char *ratio_budget_text(const struct survey_command *survey,
+                                     const struct scenario *frame)
+{
+    const struct scenario *given = survey->given;
+    const struct expectation *ratio = survey_bound(frame, METRIC_SUCCESS_RATIO);
+
+    if (ratio == NULL || frame->duration <= given->duration ||
+        survey_bound(frame, METRIC_FAILED_REQUESTS) != NULL) {
+        return NULL;
+    }
+    int64_t requests = rate_first_from(&given->traffic, given->duration);
+    return arena_printf(survey->arena, "at most %lld",
+                        (long long)(requests * (RATIO_ONE - ratio->limit) / RATIO_ONE));
+}
+
 void survey_bound_row(struct survey_command *survey, const struct survey_way *way,
                       const char *fault, struct scenario *draft)
 {
@@ -243,7 +260,7 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
     const struct expectation *wait = is_left(way) ? NULL : longest_wait(survey, frame, way);
 
     draft->expectations =
-        ARENA_ARRAY(survey->arena, struct expectation, frame->expectation_count + 1);
+        ARENA_ARRAY(survey->arena, struct expectation, frame->expectation_count + 2);
     for (size_t i = 0; i < frame->expectation_count; i++) {
         struct expectation bound = frame->expectations[i];
         /* The node is down for a third of the time. Who fails all writes then has no failover. */
@@ -261,6 +278,12 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
                 survey_note(&survey->table, why, way->name);
             }
         }
+    }
+    const char *budget = survey_comes_and_goes(way->kind) ? NULL : ratio_budget_text(survey, frame);
+    if (budget != NULL) {
+        (void)try_bound(
+            survey, draft, fault,
+            (struct expectation){.metric = METRIC_FAILED_REQUESTS, .limit_text = budget});
     }
     if (wait != NULL) {
         (void)try_bound(
