@@ -47,13 +47,12 @@ static const char *why_not(const struct review *review, const struct fault *faul
                             : "; then too little traffic was left to judge it");
 }
 
-/* Nobody knows beforehand how much of the run is left for a flap that waits. */
-static bool lacks_phases(const struct scenario *scenario, const struct fault *fault,
+/* Nobody knows beforehand how much of the run is left for a fault that waits. One that is held for
+   the whole duration is meant to stay. */
+static bool is_cut_short(const struct scenario *scenario, const struct fault *fault,
                          const struct fault_record *first)
 {
-    return fault->hold != NANOS_NEVER &&
-           scenario_fault_applications(scenario, fault, first->planned) <
-               scenario_fault_applications(scenario, fault, 0);
+    return fault->hold < scenario->duration && first->planned + fault->hold > scenario->duration;
 }
 
 bool verdict_doubt_cues(const struct review *review)
@@ -67,10 +66,10 @@ bool verdict_doubt_cues(const struct review *review)
             VERDICT_ADD_REASON(review, REASON_FAULT_NEVER_CAME, "fault '%s' never came: %s",
                                fault->id, why_not(review, fault));
             is_missing = true;
-        } else if (fault_waits(fault) && lacks_phases(review->scenario, fault, record)) {
+        } else if (fault_waits(fault) && is_cut_short(review->scenario, fault, record)) {
             VERDICT_ADD_REASON(review, REASON_FAULT_NEVER_CAME,
-                               "the last down phases of '%s' never came, as it began only at %s; a "
-                               "longer 'duration' has room for them",
+                               "the end of '%s' never came, as it began only at %s; a "
+                               "longer 'duration' has room for its 'for'",
                                fault->id, verdict_nanos_text(review->arena, record->planned));
             is_missing = true;
         }
