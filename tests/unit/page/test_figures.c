@@ -476,3 +476,16 @@ TEST(one_of_the_questions_to_a_path_may_be_refused_or_empty_by_itself)
         assert_int_equal(builder_measure()->page.emptied != NULL, i < 2);
     }
 }
+
+TEST(a_poll_that_ends_with_its_first_failure_is_missed)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 4 * S, NANOS_NEVER);
+    for (nanos at = S; at < 4 * S; at += S) {
+        sign(at, PAGE_ACCEPTED);
+    }
+    sign(5 * S, PAGE_UNANSWERED);
+    assert_non_null(builder_measure()->page.unanswered);
+    sign(6 * S, PAGE_ACCEPTED);
+    assert_null(builder_measure()->page.unanswered);
+}

@@ -8,9 +8,12 @@ enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 
 struct call_account {
     size_t made_before, made_since; /* after the warm-up, whatever they brought */
+    size_t heads_before;
+    nanos last_head, longest_pause; /* between two of those */
     struct absences {
-        bool is_usual;    /* there was one before the first fault */
-        size_t since;     /* while a node could answer */
+        bool is_usual; /* there was one before the first fault */
+        size_t since;  /* while a node could answer */
+        nanos last;
     } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
 };
 
@@ -21,12 +24,26 @@ static void add_absence(const struct measure_state *m, struct absences *absences
     bool touches_dark = k < m->dark_all.count && m->dark_all.items[k].from < event->at;
 
     absences->is_usual |= event->at < m->ret->first_fault;
+    absences->last = event->at;
     absences->since += event->at >= m->ret->first_fault && !touches_dark;
 }
 
-static bool are_new(const struct absences *absences)
+static void add_head(const struct measure_state *m, struct call_account *call, nanos at)
 {
-    return !absences->is_usual && absences->since >= UNANSWERED_FROM;
+    if (at < m->ret->first_fault && call->heads_before++ > 0) {
+        call->longest_pause = nanos_max(call->longest_pause, at - call->last_head);
+    }
+    call->last_head = at;
+}
+
+/* One absence is enough if a poll has ended with it, and has left out turns since. */
+static bool are_new(const struct measure_state *m, const struct call_account *call,
+                    const struct absences *absences)
+{
+    bool has_ended = call->heads_before >= HABIT_FROM && absences->last > call->last_head &&
+                     m->ret->traffic_end - absences->last > 2 * call->longest_pause;
+
+    return !absences->is_usual && absences->since >= (has_ended ? 1 : UNANSWERED_FROM);
 }
 
 void measure_page_find_missed(struct measure_state *m)
@@ -39,7 +56,8 @@ void measure_page_find_missed(struct measure_state *m)
 
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
         const struct page_facts *told = &list->events[i]->program.page;
-        if (told->sign != PAGE_UNANSWERED && (told->sign != PAGE_DATA || told->bytes < 0)) {
+        if (told->sign != PAGE_UNANSWERED && told->sign != PAGE_ACCEPTED &&
+            (told->sign != PAGE_DATA || told->bytes < 0)) {
             continue;
         }
         size_t k = measure_page_find_call(&names, told->text);
@@ -48,6 +66,10 @@ void measure_page_find_missed(struct measure_state *m)
         }
         names.count += k == names.count;
         names.items[k] = told->text;
+        if (told->sign == PAGE_ACCEPTED) {
+            add_head(m, &calls[k], list->events[i]->at);
+            continue;
+        }
         nanos begun = list->events[i]->at - told->span;
         calls[k].made_before += begun >= 0 && begun < m->ret->first_fault;
         calls[k].made_since += begun >= noticed;
@@ -64,7 +86,8 @@ void measure_page_find_missed(struct measure_state *m)
             noticed < m->ret->traffic_end - QUIET_NS) {
             page->abandoned = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }
-        if (page->unanswered == NULL && (are_new(&call->unanswered) || are_new(&call->failed))) {
+        if (page->unanswered == NULL &&
+            (are_new(m, call, &call->unanswered) || are_new(m, call, &call->failed))) {
             page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }
     }
