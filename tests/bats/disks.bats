@@ -108,6 +108,14 @@ failing_over='{attempt_timeout: 700ms, request_deadline: 2s, retry: {attempts: 6
     done
 }
 
+@test "disks: a pass tells that callers wrote only to another node" {
+    leased aside 'a b' '{at: 100ms, disk: b}' careful
+    sed -i '/name: b/s|(dir)/|(dir)/$(name)/|' aside.yaml
+    echo 'mkdir -p "$1"' >before # Each has a lease of its own.
+    ends aside 0
+    report "$json" 'is_busy or (.notes | tostring | contains("to which no caller wrote"))'
+}
+
 @test "disks: a full one is met by a write that appends by its own flag" {
     leased flagged a '{at: 500ms, for: 700ms, disk: a, how: full}' flagged
     ends flagged 0 3

@@ -109,6 +109,12 @@ YAML
     report reports/cold.json '.verdict == "pass" or all(.reasons[]; .code | test("_late$|baseline_unhealthy"))'
 }
 
+@test "lies: a pass tells that another name excuses the callers at the old node" {
+    local name=presence-names-that-both-leave-callers-behind
+    bascule run -o out --set 'faults=[{at: 500ms, name: a.local, to: new}]' "$situations/lying/$name.yaml" || true
+    report "out/$name.json" 'is_busy or (.notes | tostring | contains("left another name"))'
+}
+
 @test "lies: a pass names the fault that met no stream" {
     scenario stays <<'YAML'
 duration: 14s

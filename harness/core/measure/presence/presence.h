@@ -6,7 +6,8 @@
      made_up.c   which successes no node can have given
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
-     shunned.c   whether they come to a new version, or follow a name */
+     shunned.c   whether they come to a new version, or follow an order
+     moves.c     whether they follow a name */
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 #define BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 
@@ -20,6 +21,13 @@ bool measure_presence_targets(const struct fault_record *fault, uint16_t node);
 /* Before disturbances are looked for: fills was_active and was_met of each fault. */
 void measure_presence_of_faults(struct measure_state *m);
 void measure_presence_find_shunned(struct measure_state *m);
+/* Is it certain that no request came to the node in that time? A trial is no return. */
+bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, nanos from,
+                                  nanos to);
+bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t node,
+                                     struct interval time);
+/* Fills was_shunned, followed_after and left_a_name. */
+void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move);
 /* Once requests belong to them: fills was_active and unreached, and met_nobody of the run. */
 void measure_presence_of_disturbances(struct measure_state *m);
 

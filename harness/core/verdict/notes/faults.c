@@ -63,6 +63,28 @@ static bool was_not_drained(const struct measurement *measurement,
     return count >= VERDICT_CALLERS_MIN;
 }
 
+/* A replica gets its writes from other nodes, so this is no reason for doubt. */
+static bool went_writes_elsewhere(const struct run_result *run, const struct fault_record *record)
+{
+    const struct traffic *traffic = &run->scenario->traffic;
+    bool any = false;
+
+    for (size_t i = 0; i < run->measurement.request_count; i++) {
+        const struct request_record *request = &run->measurement.requests[i];
+        if (request->ended < record->applied || request->due >= record->cleared ||
+            request->mix >= traffic->request_count ||
+            !measure_is_write(traffic->requests[request->mix].method)) {
+            continue;
+        }
+        if (request->disturbed || request->attempts > 1 || request->place == NODE_NONE ||
+            verdict_share_a_node(&request->place, 1, record->targets, record->target_count)) {
+            return false;
+        }
+        any = true;
+    }
+    return any;
+}
+
 static const char *what_pass_leaves_open(const struct run_result *run,
                                          const struct fault_record *record)
 {
@@ -71,6 +93,14 @@ static const char *what_pass_leaves_open(const struct run_result *run,
 
     if (fault->kind == FAULT_UNHEALTHY && was_not_drained(&run->measurement, record)) {
         return "did not drain its node: callers still came to it in its last second";
+    }
+    if (record->left_a_name) {
+        return "left another name on the old node, so nobody knows whether all callers followed; "
+               "move that one too";
+    }
+    if (fault->kind == FAULT_DISK && went_writes_elsewhere(run, record)) {
+        return "hit a node to which no caller wrote; it was tried only if others pass writes on to "
+               "it";
     }
     if (fault->kind == FAULT_NAME && scenario->traffic.stream_count > 0 &&
         scenario_has_node(scenario, NODE_COMMAND)) {

@@ -225,6 +225,22 @@ static const char *newcomers_text(const struct review *review)
                         last_newcomer_text(review), allowance);
 }
 
+/* Returns NULL if no upper bound speaks for that disturbance. */
+static const struct expectation *tightest_bound(const struct review *review, enum metric metric,
+                                                uint32_t index)
+{
+    const struct expectation *found = NULL;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == metric && verdict_is_upper_bound_on(review, bound, index) &&
+            (found == NULL || bound->limit < found->limit)) {
+            found = bound;
+        }
+    }
+    return found;
+}
+
 /* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
 static const char *stay_text(const struct review *review, uint32_t index)
 {
@@ -233,8 +249,7 @@ static const char *stay_text(const struct review *review, uint32_t index)
 
     if (disturbance->kind != DISTURBANCE_FAULT || disturbance->fault_count == 0 ||
         review->scenario->faults[review->measurement->faults[disturbance->faults[0]].fault].kind !=
-            FAULT_NAME ||
-        verdict_is_bounded(review, METRIC_FIRST_SUCCESS, index)) {
+            FAULT_NAME) {
         return NULL;
     }
     bool is_figure = stay.state == FIGURE_VALUE;
@@ -243,20 +258,19 @@ static const char *stay_text(const struct review *review, uint32_t index)
         stay.value = nanos_max(stay.value,
                                review->measurement->faults[disturbance->faults[i]].followed_after);
     }
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        if (bound->metric == METRIC_SWITCHOVER && stay.value > bound->limit &&
-            verdict_is_upper_bound_on(review, bound, index)) {
-            return arena_printf(
-                review->arena,
-                "callers followed the name only after %s, which '%s' leaves out, "
-                "as the old node served them; if that is allowed, %s: < %s'",
-                verdict_nanos_text(review->arena, stay.value), bound->name,
-                is_figure ? "add to expect: 'first_success" : "make it 'switchover",
-                verdict_nanos_text(review->arena, (stay.value / NANOS_PER_S + 1) * NANOS_PER_S));
-        }
+    const struct expectation *bound = tightest_bound(review, METRIC_SWITCHOVER, index);
+    const struct expectation *own = tightest_bound(review, METRIC_FIRST_SUCCESS, index);
+    if (bound == NULL || stay.value <= bound->limit || (own != NULL && stay.value <= own->limit)) {
+        return NULL;
     }
-    return NULL;
+    return arena_printf(
+        review->arena,
+        "callers followed the name only after %s, which '%s' leaves out, "
+        "as the old node served them; if that is allowed, %s '%s: < %s'",
+        verdict_nanos_text(review->arena, stay.value), bound->name,
+        is_figure && own == NULL ? "add to expect:" : "make it",
+        is_figure ? "first_success" : "switchover",
+        verdict_nanos_text(review->arena, (stay.value / NANOS_PER_S + 1) * NANOS_PER_S));
 }
 
 static const char *warmup_text(const struct review *review)

@@ -1,0 +1,195 @@
+/* Did all callers follow the move of a name, and how soon? docs/names.md, "In the report". */
+#include "core/measure/presence/presence.h"
+
+#define LONG_AGO (-NANOS_NEVER / 2)
+
+/* Returns when the name is moved again after that time, or else when traffic ends. */
+static nanos next_move(const struct measure_state *m, const struct host *host, nanos after)
+{
+    nanos next = m->ret->traffic_end;
+
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *move = &m->ret->faults[i];
+        if (m->scenario->faults[move->fault].parameters.host == host) {
+            next = move->applied > after ? nanos_min(next, move->applied) : next;
+            next = move->cleared > after ? nanos_min(next, move->cleared) : next;
+        }
+    }
+    return next;
+}
+
+/* Returns where callers of the name belong. Who finds it unknown may keep the old address. */
+static uint16_t home_of(const struct measure_state *m, const struct host *host, nanos at)
+{
+    uint16_t home = host->node;
+
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *move = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[move->fault];
+        if (fault->parameters.host == host && fault->parameters.to != NODE_NONE &&
+            move->applied <= at && (fault->hold == NANOS_NEVER || move->cleared > at)) {
+            home = fault->parameters.to;
+        }
+    }
+    return home;
+}
+
+/* Returns the last moment up to `to` at which the name led to the node, or LONG_AGO. */
+static nanos led_there_until(const struct measure_state *m, const struct host *host, uint16_t node,
+                             nanos to)
+{
+    nanos until = LONG_AGO;
+
+    for (nanos at = LONG_AGO; at < nanos_min(to, m->ret->traffic_end);) {
+        nanos next = nanos_min(next_move(m, host, at), to);
+        until = home_of(m, host, at) == node ? next : until;
+        at = next;
+    }
+    return until;
+}
+
+/* Returns up to when in that time another fault may keep callers from being served at the node. */
+static nanos confounded_until(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    nanos until = time.from;
+
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *other = &m->ret->faults[i];
+        if (m->scenario->faults[other->fault].kind != FAULT_NAME &&
+            measure_presence_targets(other, node) && other->applied < time.to &&
+            other->cleared > time.from) {
+            until = nanos_max(until, nanos_add(other->cleared, QUIET_NS / 2));
+        }
+    }
+    return until;
+}
+
+/* One process of several, one connection of a pool, the pool for writes or a stream may never
+   follow the name. That shows at the node that it has left, once the old answer has run out: in the
+   last second, by the last request of an entry of the mix, or now and then to the end. */
+static bool has_somebody_stayed(const struct measure_state *m, uint16_t left, struct interval late)
+{
+    for (size_t i = 0; i < m->scenario->host_count; i++) {
+        const struct host *host = &m->scenario->hosts[i];
+        late.from = nanos_max(late.from,
+                              led_there_until(m, host, left, late.to) + host->ttl + QUIET_NS / 2);
+    }
+    late.from = confounded_until(m, left, late);
+    if (late.to - QUIET_NS < late.from) {
+        return false;
+    }
+    nanos interval = 0;
+    for (size_t i = 0; i < m->scenario->traffic.stream_count; i++) {
+        interval = nanos_max(interval, m->scenario->traffic.streams[i].interval);
+    }
+    struct interval lately = {nanos_max(late.from, late.to - nanos_max(QUIET_NS, interval)),
+                              late.to};
+    if (measure_presence_has_fed_stream(m, left, lately)) {
+        return true;
+    }
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    bool *is_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count);
+    struct recurrence returns = {.count = 0};
+    for (size_t i = 0; i < arrivals.count; i++) {
+        if (arrivals.events[i]->node == left && arrivals.events[i]->at >= late.from &&
+            arrivals.events[i]->at < late.to) {
+            measure_recurrence_add(m, &returns, arrivals.events[i]->at);
+        }
+    }
+    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at >= late.from; i--) {
+        const struct event *event = arrivals.events[i - 1];
+        uint16_t mix = m->replies[measure_arrived_request(event)].mix;
+        if (event->at >= late.to) {
+            continue;
+        }
+        if (event->node == left && (event->at >= late.to - QUIET_NS || !is_seen[mix])) {
+            return true;
+        }
+        is_seen[mix] = true;
+    }
+    return measure_recurrence_goes_on(m, &returns);
+}
+
+/* Callers may have stayed at any node that the name has ever led to. */
+static bool is_anybody_behind(const struct measure_state *m, const struct host *host, nanos moved)
+{
+    const struct interval late = {nanos_add(moved, host->ttl + QUIET_NS / 2),
+                                  next_move(m, host, moved)};
+
+    for (size_t node = 0; node < m->scenario->node_count; node++) {
+        if (led_there_until(m, host, (uint16_t)node, moved) != LONG_AGO &&
+            has_somebody_stayed(m, (uint16_t)node, late)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns how long it took until the first caller came to where the name leads, or 0. */
+static nanos time_to_follow(const struct measure_state *m, const struct fault_record *move)
+{
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+
+    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < move->cleared; i++) {
+        const struct event *event = arrivals.events[i];
+        if (event->at >= move->applied &&
+            event->node == m->scenario->faults[move->fault].parameters.to) {
+            return event->at - move->applied;
+        }
+    }
+    return 0;
+}
+
+/* Returns from when no name led to the node in that time: its end, if one still did. */
+static nanos nameless_from(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    for (size_t i = 0; i < m->scenario->host_count; i++) {
+        time.from = nanos_max(time.from, led_there_until(m, &m->scenario->hosts[i], node, time.to));
+    }
+    return time.from;
+}
+
+/* Finds for how long callers still came to the node once all names had left it. */
+static void time_leaving(const struct measure_state *m, struct fault_record *move, uint16_t node,
+                         nanos moved)
+{
+    const struct host *host = m->scenario->faults[move->fault].parameters.host;
+    const struct interval time = {moved, next_move(m, host, moved)};
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+
+    if (time.from >= time.to || home_of(m, host, moved) == node ||
+        confounded_until(m, node, time) > time.from) {
+        return;
+    }
+    nanos from = nameless_from(m, node, time);
+    move->left_a_name |=
+        from == time.to && !measure_presence_came_nobody(m, node, time.to - QUIET_NS, time.to);
+    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > from; i--) {
+        const struct event *event = arrivals.events[i - 1];
+        if (event->node == node && event->at < time.to) {
+            move->followed_after = nanos_max(move->followed_after, event->at - from);
+            return;
+        }
+    }
+}
+
+void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move)
+{
+    const struct fault *fault = &m->scenario->faults[move->fault];
+    const struct fault_parameters *how = &fault->parameters;
+
+    move->followed_after = time_to_follow(m, move);
+    if (how->to >= m->scenario->node_count) {
+        return; /* It leads nowhere, or to no node: who keeps the old address does well. */
+    }
+    move->was_shunned = measure_presence_came_nobody(m, how->to, move->applied, move->cleared) ||
+                        is_anybody_behind(m, how->host, move->applied);
+    if (move->target_count > 0) {
+        time_leaving(m, move, move->targets[0], move->applied);
+    }
+    /* With `for` the name leads back, which is a move, too. */
+    if (fault->hold != NANOS_NEVER) {
+        move->was_shunned |= is_anybody_behind(m, how->host, move->cleared);
+        time_leaving(m, move, how->to, move->cleared);
+    }
+}
