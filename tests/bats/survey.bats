@@ -212,6 +212,9 @@ expect: {success_ratio: 98%, downtime: < 30s}
 YAML
     run -1 bascule survey --simulate --only pause diluted.yaml
     run -0 bascule survey --simulate --only pause --set expect.success_ratio=80% diluted.yaml
+    run -1 bascule survey --simulate --only pause --set expect.failed_requests=100 diluted.yaml
+    run -1 bascule survey --simulate --only pause --set 'expect={successes: 195, failed_requests: 100}' diluted.yaml
+    says 'judged by the failures that it leaves room for'
 }
 
 @test "survey: mistakes start nothing" {

@@ -56,17 +56,21 @@ static double writes_in(const struct survey_command *survey, nanos time)
 }
 
 /* A row has another duration, so of `successes` there remains how many requests it lets fail. */
-static const char *budget_text(const struct survey_command *survey, double writes)
+static double room_of_successes(const struct scenario *given)
 {
-    const struct scenario *given = survey->given;
     const struct expectation *bound = survey_bound(given, METRIC_SUCCESSES);
 
-    if (bound != NULL && bound->comparison > COMPARISON_AT_MOST) {
-        int64_t room = rate_first_from(&given->traffic, given->duration) - bound->limit -
-                       (bound->comparison == COMPARISON_GREATER);
-        writes = fmin(writes, fmax(0, (double)room));
+    if (bound == NULL || bound->comparison <= COMPARISON_AT_MOST) {
+        return INFINITY;
     }
-    return arena_printf(survey->arena, "at most %.0f", writes);
+    return fmax(0, (double)(rate_first_from(&given->traffic, given->duration) - bound->limit -
+                            (bound->comparison == COMPARISON_GREATER)));
+}
+
+static const char *budget_text(const struct survey_command *survey, double failures)
+{
+    return arena_printf(survey->arena, "at most %.0f",
+                        fmin(failures, room_of_successes(survey->given)));
 }
 
 static void add_bound(struct scenario *scenario, struct expectation bound)
@@ -139,7 +143,9 @@ void survey_take_bounds(struct survey_command *survey, const struct scenario *gi
         const struct expectation *bound = &given->expectations[i];
         const char *text = arena_printf(survey->arena, "%s %s", bound->name, bound->limit_text);
         const struct expectation *common = bound_for(given, bound->name, FAULT_KINDS);
-        if (!limits_harm(bound)) {
+        if (bound->metric == METRIC_SUCCESSES && isfinite(room_of_successes(given))) {
+            survey_note(&survey->table, "judged by the failures that it leaves room for", text);
+        } else if (!limits_harm(bound)) {
             survey_note(&survey->table, "not judged, as it describes the scenario's own faults",
                         text);
         } else if (bound == common) {
@@ -236,21 +242,20 @@ const struct scenario *survey_frame_of(const struct survey_command *survey, enum
     return frame;
 }
 
-/* A longer row would dilute the failures of one switchover. So no more requests may fail than the
-   ratio allows in the scenario itself. Returns NULL if that needs no bound of its own. */
-static const char *ratio_budget_text(const struct survey_command *survey,
-                                     const struct scenario *frame)
+/* Returns how many requests the bounds on successes let fail in the scenario itself, or INFINITY. A
+   longer row would dilute the failures of one switchover in its ratio. */
+static double room_in_row(const struct survey_command *survey, const struct survey_way *way)
 {
     const struct scenario *given = survey->given;
-    const struct expectation *ratio = survey_bound(frame, METRIC_SUCCESS_RATIO);
+    const struct expectation *ratio = survey_bound(&survey->frame, METRIC_SUCCESS_RATIO);
 
-    if (ratio == NULL || frame->duration <= given->duration ||
-        survey_bound(frame, METRIC_FAILED_REQUESTS) != NULL) {
-        return NULL;
+    if (ratio == NULL || survey->frame.duration <= given->duration ||
+        survey_comes_and_goes(way->kind)) {
+        return room_of_successes(given);
     }
-    int64_t requests = rate_first_from(&given->traffic, given->duration);
-    return arena_printf(survey->arena, "at most %lld",
-                        (long long)(requests * (RATIO_ONE - ratio->limit) / RATIO_ONE));
+    int64_t room =
+        rate_first_from(&given->traffic, given->duration) * (RATIO_ONE - ratio->limit) / RATIO_ONE;
+    return fmin((double)room, room_of_successes(given));
 }
 
 void survey_bound_row(struct survey_command *survey, const struct survey_way *way,
@@ -258,6 +263,7 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
 {
     const struct scenario *frame = survey_frame_of(survey, way->kind);
     const struct expectation *wait = is_left(way) ? NULL : longest_wait(survey, frame, way);
+    double room = room_in_row(survey, way);
 
     draft->expectations =
         ARENA_ARRAY(survey->arena, struct expectation, frame->expectation_count + 2);
@@ -267,6 +273,9 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
         if (way->kind == FAULT_FLAP && bound.metric == METRIC_FAILED_REQUESTS &&
             survey->has_own_budget) {
             bound.limit_text = budget_text(survey, ceil(writes_in(survey, survey->hold) / 6));
+        }
+        if (bound.metric == METRIC_FAILED_REQUESTS && room < (double)bound.limit) {
+            bound.limit_text = budget_text(survey, room);
         }
         if (bound.metric == METRIC_STREAM_GAP && !is_left(way)) {
             bound.limit_text =
@@ -279,11 +288,10 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
             }
         }
     }
-    const char *budget = survey_comes_and_goes(way->kind) ? NULL : ratio_budget_text(survey, frame);
-    if (budget != NULL) {
-        (void)try_bound(
-            survey, draft, fault,
-            (struct expectation){.metric = METRIC_FAILED_REQUESTS, .limit_text = budget});
+    if (isfinite(room) && survey_bound(frame, METRIC_FAILED_REQUESTS) == NULL) {
+        (void)try_bound(survey, draft, fault,
+                        (struct expectation){.metric = METRIC_FAILED_REQUESTS,
+                                             .limit_text = budget_text(survey, room)});
     }
     if (wait != NULL) {
         (void)try_bound(
