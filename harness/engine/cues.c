@@ -114,6 +114,13 @@ void engine_cues_see(struct engine *engine, const struct event *event)
     }
 }
 
+/* Have so many requests that were due since then ended, and all before them? */
+static bool have_ended(struct engine *engine, uint32_t count, nanos since)
+{
+    return engine->all_ended >= count &&
+           pacer_due_of(&engine->pacer, engine->all_ended - count) > since;
+}
+
 /* The measurement asks for no more than this, so the next fault has a disturbance of its own. */
 static bool has_recovered(struct engine *engine, nanos since)
 {
@@ -123,8 +130,7 @@ static bool has_recovered(struct engine *engine, nanos since)
     for (uint32_t stream = 0; stream < engine->stream_count; stream++) {
         until = nanos_min(until, engine->cues->event_due[stream]);
     }
-    return until > from + QUIET_NS && engine->all_ended >= QUIET_REQUESTS &&
-           pacer_due_of(&engine->pacer, engine->all_ended - QUIET_REQUESTS) > from;
+    return until > from + QUIET_NS && have_ended(engine, QUIET_REQUESTS, from);
 }
 
 static bool is_back(const struct engine *engine, uint32_t fault)
@@ -142,6 +148,12 @@ static bool has_new_leader(struct engine *engine, const struct waiting_fault *wa
 {
     struct fault_slot *slot = &engine->faults[waiting->fault];
 
+    /* Where load is spread another node serves at once, so each has to have had its turn. */
+    if (engine->leaders == NULL && scenario_client_spreads(&engine->scenario->client) &&
+        (engine_known_until(engine) <= since ||
+         !have_ended(engine, (uint32_t)engine->scenario->node_count, since))) {
+        return false;
+    }
     for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
         if (waiting->has_led[node] || !leads(engine, node, since)) {
             continue;
