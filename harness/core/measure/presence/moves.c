@@ -48,17 +48,19 @@ static nanos led_there_until(const struct measure_state *m, const struct host *h
     return until;
 }
 
-/* Returns up to when in that time another fault may keep callers from being served at the node. */
+/* Returns up to when in that time another fault may keep callers from the node, or let them arrive
+   late. A milder one excuses nobody: a sick node is the usual reason for a move. */
 static nanos confounded_until(const struct measure_state *m, uint16_t node, struct interval time)
 {
     nanos until = time.from;
 
-    for (size_t i = 0; i < m->ret->fault_count; i++) {
-        const struct fault_record *other = &m->ret->faults[i];
-        if (m->scenario->faults[other->fault].kind != FAULT_NAME &&
-            measure_presence_targets(other, node) && other->applied < time.to &&
-            other->cleared > time.from) {
-            until = nanos_max(until, nanos_add(other->cleared, QUIET_NS / 2));
+    for (size_t i = 0; i < m->effect_count; i++) {
+        const struct effect *effect = &m->effects[i];
+        if (effect->node == node && effect->fault != FAULT_NONE && effect->from < time.to &&
+            effect->to > time.from &&
+            (effect->unable ||
+             measure_harm_least_wait(measure_effect_fault(m, effect)) > QUIET_NS / 2)) {
+            until = nanos_max(until, nanos_add(effect->to, QUIET_NS / 2));
         }
     }
     return until;

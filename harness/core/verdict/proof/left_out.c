@@ -245,32 +245,31 @@ static const struct expectation *tightest_bound(const struct review *review, enu
 static const char *stay_text(const struct review *review, uint32_t index)
 {
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
-    struct figure stay = disturbance->figures[METRIC_FIRST_SUCCESS];
+    struct figure first = disturbance->figures[METRIC_FIRST_SUCCESS];
+    bool is_figure = first.state == FIGURE_VALUE;
+    nanos stay = 0;
 
-    if (disturbance->kind != DISTURBANCE_FAULT || disturbance->fault_count == 0 ||
-        review->scenario->faults[review->measurement->faults[disturbance->faults[0]].fault].kind !=
-            FAULT_NAME) {
-        return NULL;
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        const struct fault_record *move = &review->measurement->faults[disturbance->faults[i]];
+        if (i == 0 && is_figure && review->scenario->faults[move->fault].kind == FAULT_NAME) {
+            stay = first.value;
+        }
+        stay = nanos_max(stay, move->followed_after);
     }
-    bool is_figure = stay.state == FIGURE_VALUE;
-    stay.value = is_figure ? stay.value : 0;
-    for (size_t i = 0; i < disturbance->fault_count; i++) {
-        stay.value = nanos_max(stay.value,
-                               review->measurement->faults[disturbance->faults[i]].followed_after);
-    }
-    const struct expectation *bound = tightest_bound(review, METRIC_SWITCHOVER, index);
     const struct expectation *own = tightest_bound(review, METRIC_FIRST_SUCCESS, index);
-    if (bound == NULL || stay.value <= bound->limit || (own != NULL && stay.value <= own->limit)) {
+    const struct expectation *bound = tightest_bound(review, METRIC_SWITCHOVER, index);
+    bound = bound != NULL ? bound : own;
+    if (bound == NULL || stay <= bound->limit || (own != NULL && stay <= own->limit)) {
         return NULL;
     }
-    return arena_printf(
-        review->arena,
-        "callers followed the name only after %s, which '%s' leaves out, "
-        "as the old node served them; if that is allowed, %s '%s: < %s'",
-        verdict_nanos_text(review->arena, stay.value), bound->name,
-        is_figure && own == NULL ? "add to expect:" : "make it",
-        is_figure ? "first_success" : "switchover",
-        verdict_nanos_text(review->arena, (stay.value / NANOS_PER_S + 1) * NANOS_PER_S));
+    return arena_printf(review->arena,
+                        "callers followed the name only after %s, which '%s' leaves out, "
+                        "as the old node served them; if that is allowed, %s '%s: < %s'",
+                        verdict_nanos_text(review->arena, stay), bound->name,
+                        is_figure && own == NULL ? "add to expect:" : "make it",
+                        is_figure ? "first_success" : "switchover",
+                        verdict_nanos_text(review->arena, (stay / NANOS_PER_S + 1) * NANOS_PER_S));
 }
 
 static const char *warmup_text(const struct review *review)

@@ -1,0 +1,13 @@
+# The node gets a little slower, its name moves, and all callers follow at once.
+# Right: pass.
+name: presence-name-that-all-follow-from-a-sick-node
+duration: 4s
+warmup: 0s
+names: {db.local: old}
+nodes: [{name: old, port: 8080}, {name: new, port: 8080}]
+services:
+  - {name: front, port: 8090, command: [../balancer, "$(address)", "$(port)", "db.local:8080"]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /api/providers}, {method: POST, path: /api/reservations, body: {seat: "$(request)"}}]}
+faults: [{at: 300ms, slow: old, by: 20ms}, {at: 500ms, name: db.local, to: new}]
+expect: {switchover: < 1s, first_success: < 1s}
