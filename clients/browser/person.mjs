@@ -312,12 +312,11 @@ export class Person {
         const { click, every, tabs } = this.options;
         const alternates = click !== undefined && !this.task;
         await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
-        // The first pause is on the page of the rehearsal, the second on one that waits for its click.
-        await sleep(alternates ? every : 0);
-        while (!this.#isStopped) {
+        // The first pause is on a page whose task is done, and every second one on a page that waits for its click.
+        for (let isFirst = true; !this.#isStopped; isFirst = false) {
             this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask(false));
             await this.#repetition;
-            if (alternates) {
+            if (alternates && !isFirst) {
                 await this.#linger();
                 this.#repetition = this.#isStopped ? this.#repetition : this.#actOnOpenPage();
                 await this.#repetition;

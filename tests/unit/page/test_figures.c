@@ -489,3 +489,15 @@ TEST(a_poll_that_ends_with_its_first_failure_is_missed)
     sign(6 * S, PAGE_ACCEPTED);
     assert_null(builder_measure()->page.unanswered);
 }
+
+TEST(a_loop_fails_although_it_let_no_repetition_end)
+{
+    begin();
+    builder.scenario.traffic.slow = 9 * S;
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    sign(1900 * MS, PAGE_BEGAN);
+    tell(3 * S, NODE_NONE,
+         (struct page_facts){.sign = PAGE_FLAW, .reason = REASON_PAGE_REQUEST_LOOP});
+    assert_verdict(METRIC_SWITCHOVER, 4 * S, VERDICT_FAIL, REASON_NO_TRAFFIC);
+    assert_int_equal(builder_measure()->metrics[METRIC_PAGE_LOOPS].value, 1);
+}

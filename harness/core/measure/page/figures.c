@@ -49,6 +49,9 @@ static void fill_counts(struct measure_state *m)
             needed += !measure_dark_excuses(&m->dark_all, at, measure_page_allowed_wait(m));
         }
     }
+    if (ret->request_count == 0 && told[REASON_PAGE_REQUEST_LOOP] == 0) {
+        return; /* Without a repetition a count of 0 says nothing; a loop may be why none ended. */
+    }
     if (needed > 0 || reloads == 0) {
         ret->metrics[METRIC_PAGE_RELOADS] = figure_of(needed);
     }
@@ -89,6 +92,7 @@ void measure_page_figures(struct measure_state *m)
     measure_page_find_sources(m);
     measure_page_find_emptied(m);
     measure_page_find_missed(m);
+    fill_counts(m);
     if (m->ret->request_count == 0) {
         return;
     }
@@ -99,5 +103,4 @@ void measure_page_figures(struct measure_state *m)
     metrics[METRIC_PAGE_WELL] =
         figure_of(broken + blank < RATIO_ONE ? RATIO_ONE - broken - blank : 0);
     fill_waits(m->ret);
-    fill_counts(m);
 }
