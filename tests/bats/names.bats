@@ -84,6 +84,13 @@ answers() { # answers NAME COUNT: the last so many that the client got.
     report out/unseen.json 'is_busy or (.notes | tostring | contains("whether streams followed"))'
 }
 
+@test "a move that is too short for all to follow passes with a note" {
+    sed "s|\.\./|$root/tests/situations/|; s/^duration: .*/duration: 2s/; s/^expect: .*/expect: {failed_requests: 0}/
+        s/^name: .*/name: brief/" "$root/tests/situations/lying/presence-name-that-writes-follow-late.yaml" >brief.yaml
+    run bascule run --seed 1 -o out brief.yaml
+    report out/brief.json 'is_busy or (.notes | tostring | contains("callers still came to the old node"))'
+}
+
 @test "a name leads nowhere for a while, and then where it led before" {
     by_name gone again "{at: 900ms, for: 600ms, name: db.local, to: nowhere}, $move,
         {at: 2s, name: db.local, to: primary}"

@@ -159,8 +159,7 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
     const struct interval time = {moved, next_move(m, host, moved)};
     const struct event_list arrivals = measure_arrivals_of_callers(m);
 
-    if (time.from >= time.to || home_of(m, host, moved) == node ||
-        confounded_until(m, node, time) > time.from) {
+    if (time.from >= time.to || home_of(m, host, moved) == node) {
         return;
     }
     nanos from = nameless_from(m, node, time);
@@ -168,8 +167,10 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
         from == time.to && !measure_presence_came_nobody(m, node, time.to - QUIET_NS, time.to);
     for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > from; i--) {
         const struct event *event = arrivals.events[i - 1];
-        if (event->node == node && event->at < time.to) {
+        if (event->node == node && event->at < time.to &&
+            confounded_until(m, node, (struct interval){moved, event->at}) < event->at) {
             move->followed_after = nanos_max(move->followed_after, event->at - from);
+            move->was_brief |= event->at >= time.to - QUIET_NS / 2;
             return;
         }
     }

@@ -98,6 +98,10 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         return "left another name on the old node, so nobody knows whether all callers followed; "
                "move that one too";
     }
+    if (record->was_brief) {
+        return "was over while callers still came to the old node, so nobody knows whether all "
+               "follow; let each move hold for 1.5 s more than the 'ttl'";
+    }
     if (fault->kind == FAULT_DISK && went_writes_elsewhere(run, record)) {
         return "hit a node to which no caller wrote; it was tried only if others pass writes on to "
                "it";
