@@ -29,7 +29,9 @@ struct cues {
     struct fault_progress *faults;
     struct waiting_fault *waiting;
     size_t waiting_count;
-    nanos *event_due; /* by stream: its next event */
+    nanos *event_due;                 /* by stream: its next event */
+    nanos waited_out[QUIET_REQUESTS]; /* the due times of the last callers who did not give up */
+    uint64_t waited_out_count;
 };
 
 void engine_cues_init(struct engine *engine)
@@ -105,6 +107,10 @@ void engine_cues_see(struct engine *engine, const struct event *event)
         see_fault(engine, event);
     } else if (event->kind == EVENT_REQUEST_END) {
         engine_operations_see_end(engine, event);
+        if (event->request_end.outcome != OUTCOME_CANCELLED) {
+            engine->cues->waited_out[engine->cues->waited_out_count++ % QUIET_REQUESTS] =
+                pacer_due_of(&engine->pacer, event->request_end.request);
+        }
     } else if (event->kind == EVENT_STREAM_EVENT && !event->stream.dropped) {
         nanos *due = &engine->cues->event_due[event->stream.stream];
         if (event->at - *due > traffic->slow) {
@@ -117,7 +123,7 @@ void engine_cues_see(struct engine *engine, const struct event *event)
 /* Have so many requests that were due since then ended, and all before them? */
 static bool have_ended(struct engine *engine, uint32_t count, nanos since)
 {
-    return engine->all_ended >= count &&
+    return engine_known_until(engine) > since && engine->all_ended >= count &&
            pacer_due_of(&engine->pacer, engine->all_ended - count) > since;
 }
 
@@ -129,6 +135,12 @@ static bool has_recovered(struct engine *engine, nanos since)
 
     for (uint32_t stream = 0; stream < engine->stream_count; stream++) {
         until = nanos_min(until, engine->cues->event_due[stream]);
+    }
+    /* Nobody knows what a caller who gave up would have met. */
+    for (size_t i = 0; i < QUIET_REQUESTS; i++) {
+        if (engine->cues->waited_out[i] <= from) {
+            return false;
+        }
     }
     return until > from + QUIET_NS && have_ended(engine, QUIET_REQUESTS, from);
 }
@@ -150,8 +162,7 @@ static bool has_new_leader(struct engine *engine, const struct waiting_fault *wa
 
     /* Where load is spread another node serves at once, so each has to have had its turn. */
     if (engine->leaders == NULL && scenario_client_spreads(&engine->scenario->client) &&
-        (engine_known_until(engine) <= since ||
-         !have_ended(engine, (uint32_t)engine->scenario->node_count, since))) {
+        !have_ended(engine, (uint32_t)engine->scenario->node_count, since)) {
         return false;
     }
     for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
