@@ -99,10 +99,13 @@ YAML
         '[.expectations[] | select(.verdict == "fail") | [.metric, .limit]] | unique == [["stream_gap", 1000]]'
 }
 
-@test "survey: a load that rises after its faults is named as not tried" {
+@test "survey: a load that rises after its faults, or falls in them, is named as not tried" {
     scenario rising <<<'traffic: {rate: [10/s, {at: 9s, rate: 20/s}]}'
     run -0 bascule survey --quick --simulate --only kill rising.yaml
     says 'the higher load: not tried'
+    scenario falling <<<'traffic: {rate: [90/s, {at: 3s, rate: 20/s}]}'
+    run -0 bascule survey --quick --simulate --only kill falling.yaml
+    says 'the first load: not tried'
 }
 
 @test "survey: the worst come first, with the figures of their reports and scenarios that fail again" {
@@ -211,6 +214,7 @@ traffic: {rate: 20/s, requests: [{path: /api/raft/status}, {method: POST, path: 
 expect: {success_ratio: 98%, downtime: < 30s}
 YAML
     run -1 bascule survey --simulate --only pause diluted.yaml
+    says 'leaves room for 4 failures'
     run -0 bascule survey --simulate --only pause --set expect.success_ratio=80% diluted.yaml
     run -1 bascule survey --simulate --only pause --set expect.failed_requests=100 diluted.yaml
     run -1 bascule survey --simulate --only pause --set 'expect={successes: 195, failed_requests: 100}' diluted.yaml

@@ -242,15 +242,13 @@ const struct scenario *survey_frame_of(const struct survey_command *survey, enum
     return frame;
 }
 
-/* Returns how many requests the bounds on successes let fail in the scenario itself, or INFINITY. A
-   longer row would dilute the failures of one switchover in its ratio. */
-static double room_in_row(const struct survey_command *survey, const struct survey_way *way)
+/* A longer row would dilute the failures of one switchover in its ratio. */
+double survey_room_for_failures(const struct survey_command *survey)
 {
     const struct scenario *given = survey->given;
     const struct expectation *ratio = survey_bound(&survey->frame, METRIC_SUCCESS_RATIO);
 
-    if (ratio == NULL || survey->frame.duration <= given->duration ||
-        survey_comes_and_goes(way->kind)) {
+    if (ratio == NULL || survey->frame.duration <= given->duration) {
         return room_of_successes(given);
     }
     int64_t room =
@@ -263,7 +261,8 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
 {
     const struct scenario *frame = survey_frame_of(survey, way->kind);
     const struct expectation *wait = is_left(way) ? NULL : longest_wait(survey, frame, way);
-    double room = room_in_row(survey, way);
+    double room = survey_comes_and_goes(way->kind) ? room_of_successes(survey->given)
+                                                   : survey_room_for_failures(survey);
 
     draft->expectations =
         ARENA_ARRAY(survey->arena, struct expectation, frame->expectation_count + 2);

@@ -10,6 +10,7 @@
 
 #include "scenario/write/scenario_write.h"
 
+#include <math.h>
 #include <string.h>
 
 #define MARGIN       (2 * NANOS_PER_S) /* beyond a bound, and after the heal */
@@ -96,6 +97,12 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
         terms = arena_printf(arena, "%s %s %s%s", terms, frame->expectations[i].name,
                              frame->expectations[i].limit_text,
                              i + 1 < frame->expectation_count ? "," : ".");
+    }
+    double room = survey_room_for_failures(survey);
+    if (isfinite(room)) {
+        terms = arena_printf(arena,
+                             "%s The scenario's bound on successes leaves room for %.0f failures.",
+                             terms, room);
     }
     survey->table.terms = arena_printf(arena,
                                        "%s On a spare, and under flap and loss, the longest wait "

@@ -218,7 +218,8 @@ static void simulate_rows(struct survey_command *survey, struct survey_row **row
         command.inputs.scenarios[i] =
             varied(survey, rows[i]->scenario, SURVEY_SIMULATED, survey->frame.seed, moments);
     }
-    (void)printf("simulating %zu ways to fail, each at %u moments\n", table->count, moments);
+    (void)printf("simulating %zu %s at %u moments\n", table->count,
+                 table->count == 1 ? "way to fail," : "ways to fail, each", moments);
     (void)fflush(stdout);
     run_rows(survey, &command, rows);
     survey->command.view = command.view;

@@ -152,6 +152,19 @@ bool survey_has_rows_of(enum fault_kind kind)
     return fault_kind_opens(kind) && fault_kind_takes(kind, FAULT_KEY_FOR);
 }
 
+/* Nodes that cannot bear the first rate may be rescued by a lower one while the fault holds. */
+static bool does_load_fall(const struct survey_command *survey)
+{
+    const struct traffic *traffic = &survey->frame.traffic;
+
+    for (size_t i = 0; i < traffic->change_count; i++) {
+        if (traffic->changes[i].rate_micro < traffic->rate_micro) {
+            return traffic->changes[i].at < SURVEY_LEAD_IN + survey->cycle + survey->hold;
+        }
+    }
+    return false;
+}
+
 void survey_add_ways(struct survey_command *survey)
 {
     struct role *roles = ARENA_ARRAY(survey->arena, struct role, survey->frame.process_count + 2);
@@ -164,6 +177,11 @@ void survey_add_ways(struct survey_command *survey)
         survey_note(&survey->table,
                     "not tried (faults begin in the first seconds; use --set traffic.rate=RATE)",
                     "the higher load");
+    } else if (does_load_fall(survey)) {
+        survey_note(
+            &survey->table,
+            "not tried to the end of a fault (it falls before; use --set traffic.rate=RATE)",
+            "the first load");
     }
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         bool is_done = !survey_has_rows_of(kind);
