@@ -455,6 +455,15 @@ TEST(a_pause_that_outlasts_the_baseline_is_not_unhealthy)
     assert_verdict(METRIC_SWITCHOVER, 3 * S, VERDICT_PASS, REASONS);
 }
 
+TEST(a_page_that_waits_through_the_baseline_has_not_paused)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 2500 * MS, BACKUP_1);
+    repetition(3 * S, 3100 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, 3 * S, VERDICT_INCONCLUSIVE, REASON_BASELINE_UNHEALTHY);
+}
+
 TEST(one_of_the_questions_to_a_path_may_be_refused_or_empty_by_itself)
 {
     const struct page_facts good = {.sign = PAGE_DATA, .bytes = 400};
@@ -496,8 +505,9 @@ TEST(a_loop_fails_although_it_let_no_repetition_end)
     builder.scenario.traffic.slow = 9 * S;
     builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
     sign(1900 * MS, PAGE_BEGAN);
+    assert_verdict(METRIC_FAILED_REQUESTS, 0, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
     tell(3 * S, NODE_NONE,
          (struct page_facts){.sign = PAGE_FLAW, .reason = REASON_PAGE_REQUEST_LOOP});
-    assert_verdict(METRIC_SWITCHOVER, 4 * S, VERDICT_FAIL, REASON_NO_TRAFFIC);
+    assert_verdict(METRIC_SWITCHOVER, 4 * S, VERDICT_FAIL, REASON_NOT_MEASURED);
     assert_int_equal(builder_measure()->metrics[METRIC_PAGE_LOOPS].value, 1);
 }

@@ -17,6 +17,12 @@ static void find_no_traffic(const struct review *review)
             return;
         }
     }
+    if (measurement->page.open_wait > 0) {
+        VERDICT_ADD_REASON(review, REASON_NOT_MEASURED,
+                           "the page's task was neither done nor overdue when the run ended; raise "
+                           "'duration', or lower 'traffic.slow'");
+        return;
+    }
     VERDICT_ADD_REASON(
         review, REASON_NO_TRAFFIC, "%s",
         measurement->request_count == 0
