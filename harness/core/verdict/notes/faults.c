@@ -163,7 +163,10 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "came only between the leader and its callers; to try an election, use 'pause', "
                "'kill' or 'partition'";
     } else if (has_spared_streams(run, record)) {
-        what = "met no stream, so the bounds on streams say nothing of it";
+        what = fault->kind == FAULT_RUN
+                   ? "ended no stream, and none was opened after it: the bounds on streams speak "
+                     "only of those that were open"
+                   : "met no stream, so the bounds on streams say nothing of it";
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other, or only through a "
                "service";

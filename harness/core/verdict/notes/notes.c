@@ -117,9 +117,10 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
         note_unverified_writes(arena, run);
     }
     if (run->measurement.streams.is_mixed_otherwise) {
-        reason_list_add(&run->notes, arena, REASONS, "stream",
-                        "in the end a stream had other kinds of messages than before, or lacked "
-                        "one; see whether that is meant");
+        reason_list_add(
+            &run->notes, arena, REASONS, "stream",
+            "late in the run a stream had other kinds of messages than before, or lacked "
+            "one; see whether that is meant");
     }
     if (run->measurement.page.abandoned != NULL) {
         add(arena, run,
