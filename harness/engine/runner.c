@@ -146,7 +146,7 @@ static int run_with_reruns(struct runner *runner, uint32_t number, uint32_t *rer
         was_unwell = reason_list_has(&run->reasons, REASON_BASELINE_UNHEALTHY);
         *reruns_left -= is_spoiled;
         runner->planned++;
-        run->superseded = true;
+        verdict_replace_run(runner->arena, run);
         run = add_run(runner, number, run->index);
     }
 }

@@ -26,6 +26,7 @@
          page_harm.c           the same questions, of a page
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
+       rerun.c               may another run take its place?
        notes/notes.c         what has a reader to know, whatever the verdict?
          faults.c              which fault tried less than it was meant to?
          disks.c               what did a node with a bad disk say of itself?
@@ -232,6 +233,8 @@ const char *verdict_growing_queue(const struct review *review);
 /* Names a way in which callers were harmed that no expectation bounds, and the line that is missing
    in `expect`. NULL if there is none. */
 const char *verdict_hidden_harm(const struct review *review);
+/* Likewise, but only damage to data, which noise cannot fake. */
+const char *verdict_hidden_damage(const struct review *review);
 
 /* The same of callers who waited, and of streams that said nothing. */
 const char *verdict_hidden_wait(const struct review *review);
@@ -278,6 +281,11 @@ bool verdict_is_each_wait_bounded(const struct review *review, uint32_t disturba
 /* Says that somebody waited for so long, and offers the bound on that metric which allows it. */
 const char *verdict_wait_text(const struct review *review, const char *who, nanos longest,
                               enum metric metric);
+
+/* ---- rerun.c ---- */
+
+/* Keeps a noisy run from being replaced if it shows damage that is unbounded, or misses a pool. */
+void verdict_keep_damage(const struct review *review, struct run_result *run);
 
 /* ---- notes/ ---- */
 

@@ -14,7 +14,7 @@
    becomes inconclusive, unless noise cannot have caused it. The worst of its expectations is the
    verdict of the run, with three exceptions: with a doubt left it is no pass, a client that died or
    broke the protocol has failed, and a run that would pass must prove something and hide nothing
-   (proof/). If nothing but noise speaks against it (scenario/reasons.def), it asks for a rerun.
+   (proof/). If nothing but noise speaks against it, it asks for a rerun (rerun.c).
 
    docs/metrics.md, "When a run may pass", states the rules. */
 #include "core/verdict/page.h"
@@ -448,21 +448,5 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
             VERDICT_ADD_REASON(&review, result->reason, "%s", result->why);
         }
     }
-}
-
-/* A busy machine makes callers wait, but it does not make nodes refuse them, or answer wrong. */
-static bool may_be_noise(const struct run_result *run, enum reason reason)
-{
-    return reason != REASONS && reason_is_noise(reason) &&
-           !(reason == REASON_BASELINE_UNHEALTHY && run->measurement.baseline_rejected > 0);
-}
-
-bool verdict_wants_rerun(const struct run_result *run)
-{
-    for (size_t i = 0; i < run->reasons.count; i++) {
-        if (!may_be_noise(run, run->reasons.items[i].reason)) {
-            return false;
-        }
-    }
-    return run->verdict == VERDICT_INCONCLUSIVE && run->reasons.count > 0;
+    verdict_keep_damage(&review, run);
 }

@@ -137,7 +137,7 @@ bool verdict_is_noise_proof(const struct expectation_result *result,
         return !reason_list_has(reasons, REASON_LOG_FULL);
     }
     return metric == METRIC_DUPLICATES || metric == METRIC_CORRUPTED ||
-           metric == METRIC_STALE_READS || metric == METRIC_DIVERGED;
+           metric == METRIC_STALE_READS || metric == METRIC_STALENESS || metric == METRIC_DIVERGED;
 }
 
 bool verdict_reason_is_global(enum reason reason)

@@ -55,6 +55,7 @@ struct expectation_result {
 struct run_result {
     uint32_t index;    /* from 0 */
     uint32_t rerun_of; /* index of the noisy run that it replaces; UINT32_MAX: none */
+    bool has_damage;   /* to data, beside noise: no rerun may take its place */
     bool superseded;   /* a rerun took its place */
     uint64_t seed;
     const struct scenario *scenario; /* with the chaos of this run's seed resolved */
@@ -113,6 +114,8 @@ int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int6
 
 /* True if the run is inconclusive for noise alone and may be run again. */
 bool verdict_wants_rerun(const struct run_result *run);
+/* Lets the run count no more, and notes the bounds that it had missed. */
+void verdict_replace_run(struct arena *arena, struct run_result *run);
 
 /* Did chance aim faults, and did they meet no caller in any run? */
 bool verdict_has_chance_missed(const struct scenario_result *result);

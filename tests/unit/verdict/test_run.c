@@ -38,6 +38,7 @@ TEST(what_noise_cannot_fake_fails_all_the_same)
         {METRIC_DUPLICATES, COMPARISON_EQUAL, 0, 1, REASON_STARTS_LATE, VERDICT_FAIL},
         {METRIC_DUPLICATES, COMPARISON_LESS, 1, 1, REASON_STARTS_LATE, VERDICT_FAIL},
         {METRIC_LOST, COMPARISON_AT_MOST, 0, 1, REASON_STARTS_LATE, VERDICT_FAIL},
+        {METRIC_STALENESS, COMPARISON_LESS, S, 4 * S, REASON_STARTS_LATE, VERDICT_FAIL},
         {METRIC_CORRUPTED, COMPARISON_EQUAL, 0, 1, REASON_INTERRUPTED, VERDICT_FAIL},
         {METRIC_LOST, COMPARISON_EQUAL, 0, 1, REASON_LOG_FULL, VERDICT_INCONCLUSIVE},
         {METRIC_DUPLICATES, COMPARISON_EQUAL, 0, 1, REASON_LOG_FULL, VERDICT_FAIL},
@@ -54,6 +55,42 @@ TEST(what_noise_cannot_fake_fails_all_the_same)
         fixture_problem(0, cases[i].doubt, "doubt");
         assert_int_equal(fixture_judge(), cases[i].verdict);
     }
+}
+
+TEST(no_rerun_wipes_out_damage_that_is_unbounded_or_pooled)
+{
+    static const struct {
+        enum metric bounded;
+        int64_t lost;
+        bool wants_rerun;
+    } cases[] = {
+        {METRIC_FAILED_REQUESTS, 0, true},
+        {METRIC_FAILED_REQUESTS, 1, false},
+        {METRIC_LOST, 2, true},
+        {METRIC_LOST, 3, false},
+    };
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        fixture_init();
+        fixture_expect(cases[i].bounded, COMPARISON_AT_MOST, 2);
+        fixture.expectations[0].pooled = POOLED_MAX;
+        fixture.run.measurement.metrics[METRIC_LOST] = figure_of(cases[i].lost);
+        fixture_problem(0, REASON_STARTS_LATE, "doubt");
+        assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+        assert_int_equal(verdict_wants_rerun(&fixture.run), cases[i].wants_rerun);
+    }
+}
+
+TEST(a_replaced_run_names_the_bound_that_it_missed)
+{
+    fixture_init();
+    fixture_expect(METRIC_SWITCHOVER, COMPARISON_LESS, 5 * S);
+    fixture_expect(METRIC_STREAM_LOST, COMPARISON_EQUAL, 0);
+    fixture.run.scenario = &fixture.scenario;
+    fixture.run.measurement.metrics[METRIC_STREAM_LOST] = figure_of(5);
+    verdict_replace_run(&fixture.arena, &fixture.run);
+    assert_int_equal(fixture.run.notes.count, 1);
+    assert_non_null(strstr(fixture.run.notes.items[0].text, "'stream_lost' with 5"));
 }
 
 TEST(client_that_breaks_after_the_fault_fails)

@@ -281,36 +281,47 @@ static const char *altered_text(const struct review *review)
                               count);
 }
 
-static const char *wrong_answers_text(const struct review *review)
+/* Returns the earlier text, if there is one, or else one for a count that nothing bounds. */
+static const char *or_count_text(const char *earlier, const struct review *review,
+                                 enum metric metric, const char *what)
 {
-    static const struct {
-        enum metric metric;
-        const char *what;
-    } lies[] = {
-        {METRIC_CORRUPTED, "callers got another body than the node had sent"},
-        {METRIC_LOST, "callers were told of a success that no node has"},
-        {METRIC_DUPLICATES, "callers had their write executed more than once"},
-        {METRIC_STREAM_LOST, "events of streams were lost"},
-        {METRIC_STREAM_DUPLICATED, "events of streams came more than once"},
-    };
+    struct figure figure = review->measurement->metrics[metric];
 
-    for (size_t i = 0; i < sizeof(lies) / sizeof(lies[0]); i++) {
-        struct figure figure = review->measurement->metrics[lies[i].metric];
-        if (figure.state == FIGURE_VALUE && figure.value > 0 &&
-            !verdict_is_bounded(review, lies[i].metric, DISTURBANCE_NONE)) {
-            return arena_printf(review->arena, "%lld %s; add to expect: '%s: 0'",
-                                (long long)figure.value, lies[i].what, metric_word(lies[i].metric));
-        }
+    if (earlier != NULL || figure.state != FIGURE_VALUE || figure.value <= 0 ||
+        verdict_is_bounded(review, metric, DISTURBANCE_NONE)) {
+        return earlier;
     }
-    return NULL;
+    return arena_printf(review->arena, "%lld %s; add to expect: '%s: 0'", (long long)figure.value,
+                        what, metric_word(metric));
+}
+
+const char *verdict_hidden_damage(const struct review *review)
+{
+    const char *text = verdict_register_harm(review);
+
+    text = or_count_text(text, review, METRIC_CORRUPTED,
+                         "callers got another body than the node had sent");
+    text =
+        or_count_text(text, review, METRIC_LOST, "callers were told of a success that no node has");
+    return or_count_text(text, review, METRIC_DUPLICATES,
+                         "callers had their write executed more than once");
+}
+
+static const char *events_text(const struct review *review)
+{
+    const char *text =
+        or_count_text(NULL, review, METRIC_STREAM_LOST, "events of streams were lost");
+
+    return or_count_text(text, review, METRIC_STREAM_DUPLICATED,
+                         "events of streams came more than once");
 }
 
 const char *verdict_hidden_harm(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        verdict_register_harm, wrong_answers_text, sent_twice_text,  unreached_text,
-        damage_text,           failures_text,      giving_up_text,   verdict_hidden_wait,
-        unnumbered_text,       altered_text,       verdict_left_out, verdict_rare_entry,
+        verdict_hidden_damage, events_text,   sent_twice_text,  unreached_text,
+        damage_text,           failures_text, giving_up_text,   verdict_hidden_wait,
+        unnumbered_text,       altered_text,  verdict_left_out, verdict_rare_entry,
     };
     const char *text = NULL;
 

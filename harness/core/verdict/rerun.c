@@ -1,0 +1,68 @@
+/* May another run take the place of one that noise has spoiled? Noise is a column of
+   scenario/reasons.def. A race may show in one run only, so what that run has found must not vanish
+   with it: damage to data stands, and any other bound that it missed is named. */
+#include "core/verdict/parts.h"
+
+/* A busy machine makes callers wait, but it does not make nodes refuse them, or answer wrong. */
+static bool may_be_noise(const struct run_result *run, enum reason reason)
+{
+    return reason != REASONS && reason_is_noise(reason) &&
+           !(reason == REASON_BASELINE_UNHEALTHY && run->measurement.baseline_rejected > 0);
+}
+
+bool verdict_wants_rerun(const struct run_result *run)
+{
+    for (size_t i = 0; i < run->reasons.count; i++) {
+        if (!may_be_noise(run, run->reasons.items[i].reason)) {
+            return false;
+        }
+    }
+    return !run->has_damage && run->verdict == VERDICT_INCONCLUSIVE && run->reasons.count > 0;
+}
+
+static bool has_spoiled_a_pool(const struct review *review)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        struct expectation_result result =
+            verdict_judge_in_run(review, &review->scenario->expectations[i]);
+        if (result.verdict == VERDICT_FAIL && verdict_is_noise_proof(&result, review->reasons)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void verdict_keep_damage(const struct review *review, struct run_result *run)
+{
+    if (review->scenario->expectation_count == 0 || !verdict_wants_rerun(run)) {
+        return;
+    }
+    const char *hidden = verdict_hidden_damage(review);
+    if (hidden != NULL) {
+        VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM, "%s", hidden);
+    }
+    run->has_damage = hidden != NULL || has_spoiled_a_pool(review);
+}
+
+void verdict_replace_run(struct arena *arena, struct run_result *run)
+{
+    const struct review review = {
+        .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
+
+    run->superseded = true;
+    for (size_t i = 0; i < run->scenario->expectation_count; i++) {
+        const struct expectation *bound = &run->scenario->expectations[i];
+        struct expectation_result result = verdict_judge_in_run(&review, bound);
+        /* Reports tell of the failed requests of such a run by themselves. */
+        if (result.verdict == VERDICT_FAIL && bound->metric != METRIC_FAILED_REQUESTS) {
+            reason_list_add(
+                &run->notes, arena, REASONS, "rerun",
+                arena_printf(
+                    arena,
+                    "run %u was made again, and had missed '%s' with %s; if noise does not "
+                    "explain that, look for it with --repeat",
+                    (unsigned)run->index, bound->name,
+                    verdict_figure_text(arena, bound->metric, result.actual)));
+        }
+    }
+}
