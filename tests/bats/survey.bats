@@ -108,6 +108,29 @@ YAML
     says 'the first load: not tried'
 }
 
+@test "survey: where load is spread each node is taken away" {
+    scenario uneven <<'YAML'
+seed: 1
+nodes: [{name: small, stub: {capacity: 30/s, queue: 10}}, {name: big}]
+client: {order: round-robin}
+traffic: {rate: 40/s}
+YAML
+    run -1 bascule survey --simulate --only kill uneven.yaml
+    report surveys/uneven/survey-kill-serving-simulated.json '.verdict == "pass"'
+    report surveys/uneven/survey-kill-big-simulated.json '.verdict == "fail"'
+}
+
+@test "survey: a row lasts until the client has returned" {
+    scenario cold <<'YAML'
+seed: 1
+nodes: [{name: a, stub: {capacity: 120/s, warm: 20s}}, {name: b}]
+client: {failback: 5s}
+expect: {downtime: < 200ms}
+YAML
+    run -1 bascule survey --simulate --only kill cold.yaml
+    run -0 bascule survey --simulate --only kill --set client.failback=sticky cold.yaml
+}
+
 @test "survey: the worst come first, with the figures of their reports and scenarios that fail again" {
     local file twice cured
     documented
@@ -256,8 +279,10 @@ YAML
     [ "$status" = 1 ]
     says 'pause serving never'
     says 'pause load-balancer never'
-    run bascule run out/survey-pause-serving.yaml
-    report reports/survey-pause-serving.json '.verdict == "fail" or is_busy'
+    # The three servers fare alike, so chance decides which of them are among the worst.
+    local written=(out/survey-pause-*.yaml)
+    run bascule run "${written[0]}"
+    report "reports/$(basename "${written[0]}" .yaml).json" '.verdict == "fail" or is_busy'
     is_gone
 }
 

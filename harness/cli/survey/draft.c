@@ -71,7 +71,10 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
     survey->cycle = checks->enabled && !checks->failed_only ? checks->interval : CYCLE_USUAL;
     /* A fault that ended within a bound on time would keep it without the client's help. */
     nanos longest = target;
-    nanos failback = 0;
+    /* Callers may be hurt on their way back, if the scenario itself lasts long enough for that. */
+    bool waits =
+        given->client.failback == FAILBACK_AFTER && given->client.failback_after < given->duration;
+    nanos failback = waits ? given->client.failback_after + survey->cycle : 0;
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         const struct scenario *own = survey_frame_of(survey, kind);
         for (size_t i = 0; survey_has_rows_of(kind) && i < own->expectation_count; i++) {

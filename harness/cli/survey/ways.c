@@ -9,7 +9,7 @@
 
 /* What is late is so many times later than `traffic.slow`, so that nobody can call it an answer. */
 #define LATE_TIMES 4
-/* A longer name of a service would not fit into the name of a scenario. */
+/* A longer name of a node or service would not fit into the name of a scenario. */
 #define ROLE_MAX   28
 
 static const struct variant {
@@ -35,7 +35,7 @@ struct role {
     const char *word;
     const char *target;
     bool is_spare;
-    bool is_service;
+    bool is_minor; /* It is only killed and frozen. */
 };
 
 static size_t find_roles(const struct survey_command *survey, struct role *roles)
@@ -52,23 +52,27 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
     if (frame->node_count > 1 && !spreads && !frame->client.page.given) {
         roles[count++] = (struct role){"spare", frame->nodes[1].name, .is_spare = true};
     }
-    for (size_t i = frame->node_count; i < frame->process_count; i++) {
+    /* Where all nodes serve, the others may do without the first and not without the second. */
+    for (size_t i = spreads ? 1 : frame->node_count; i < frame->process_count; i++) {
         const char *name = frame->nodes[i].name;
+        const char *numbered =
+            i < frame->node_count
+                ? arena_printf(survey->arena, "node-%zu", i + 1)
+                : arena_printf(survey->arena, "service-%zu", i - frame->node_count + 1);
         bool is_fit = strlen(name) <= ROLE_MAX &&
                       name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0' &&
-                      !text_equal(name, "serving") && !text_equal(name, "spare");
-        roles[count++] = (struct role){
-            is_fit ? name : arena_printf(survey->arena, "service-%zu", i - frame->node_count + 1),
-            name, .is_service = true};
+                      !text_equal(name, "serving") && !text_equal(name, "spare") &&
+                      !(frame->leader.enabled && text_equal(name, "leader"));
+        roles[count++] = (struct role){is_fit ? name : numbered, name, .is_minor = true};
     }
     return count;
 }
 
-/* A service is only killed and frozen. So is a spare node, where time is short and real. */
+/* A spare node is only killed and frozen, too, where time is short and real. */
 static bool is_tried(const struct survey_command *survey, enum fault_kind kind,
                      const struct role *role)
 {
-    bool is_minor = role->is_service || (role->is_spare && survey->quick && !survey->can_simulate);
+    bool is_minor = role->is_minor || (role->is_spare && survey->quick && !survey->can_simulate);
 
     return !survey->left_out[kind] && (!is_minor || kind == FAULT_KILL || kind == FAULT_PAUSE);
 }
