@@ -316,3 +316,17 @@ YAML
     [[ $output == *"a node died in runs of HEAD"* ]]
     compared 0 head base
 }
+
+@test "compare: streams that are silent for longer are worse" {
+    scenario fed <<'YAML'
+traffic: {rate: 0/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+faults: [{at: 2s..3s, for: 1s, pause: all}]
+expect: {stream_gap: < 10s}
+YAML
+    bascule simulate --seed 1 --repeat 8 --report -o base fed.yaml
+    sed -i 's/for: 1s/for: 4s/' fed.yaml
+    bascule simulate --seed 1 --repeat 8 --report -o head fed.yaml
+    compared 1 base head
+    [[ $output == *stream_gap* ]]
+    compared 0 head base
+}

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define STREAM_PAUSE_MS 1000 /* A stream is often silent for so long when all is well. */
+
 /* ---- Spans ---- */
 
 static struct changes_span span_of(const struct archive *archive, const char *name)
@@ -122,8 +124,10 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         bool none = row.base.sample.count == 0 && row.head.sample.count == 0;
         bool idle = i == ARCHIVE_SWITCHOVER && !asked && is_all_never(row.base.sample) &&
                     is_all_never(row.head.sample);
-        /* Each row more asks for more runs, so downtime gets none where the switchover tells it. */
-        double told = i == ARCHIVE_DOWNTIME && !sample_is_infinite(switchover) ? switchover : 0;
+        /* Each row more asks for more runs, so a time gets none where the switchover tells it. */
+        double told =
+            archive_is_time(row.metric) && !sample_is_infinite(switchover) ? switchover : 0;
+        told += i == ARCHIVE_STREAM_GAP ? STREAM_PAUSE_MS : 0;
         bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
         bool of_all_runs =
             row.base.sample.count == runs_of(base) && row.head.sample.count == runs_of(head);
