@@ -258,11 +258,12 @@ static int check_complete(const struct matching *m)
     return 0;
 }
 
-/* Another node may lead this time: among servers that elect one, or behind a cue. If it were
-   spared, nothing would be tried. */
+/* Another node may lead or serve this time: among servers that elect one, behind a cue, or where a
+   client or balancer of the user's chooses. If it were spared, nothing would be tried. */
 static bool asks_again(const struct scenario *scenario, const struct fault *fault)
 {
-    bool may_differ = false;
+    bool is_current = fault->target == TARGET_CURRENT;
+    bool may_differ = is_current && !scenario_client_is_seen(&scenario->client);
 
     for (size_t i = 0; i < scenario->node_count; i++) {
         may_differ |= scenario->nodes[i].kind != NODE_STUB;
@@ -270,7 +271,7 @@ static bool asks_again(const struct scenario *scenario, const struct fault *faul
     for (size_t i = 0; i < scenario->fault_count; i++) {
         may_differ |= fault_waits(&scenario->faults[i]);
     }
-    return fault->target == TARGET_LEADER && may_differ;
+    return (is_current || fault->target == TARGET_LEADER) && may_differ;
 }
 
 /* Copies the scenario with the recorded times and targets. Faults that were not recorded stay as

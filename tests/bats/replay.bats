@@ -180,6 +180,21 @@ YAML
     report replays/vote.json '.runs[-1].faults[0].targets == ["green"]'
 }
 
+@test "replay: the current node of a client program is the one that it asks now" {
+    scenario own <<YAML
+warmup: 300ms
+duration: 1s
+client: {exec: [$python, $root/tests/clients/echo, --bad=no-failover]}
+traffic: {rate: 20/s}
+faults: [{at: 600ms, kill: current}]
+expect: {failed_requests: 0}
+YAML
+    bascule run --port-base "$(free_ports 3)" -o reports own.yaml || true
+    jq '.runs[].faults[0].targets = ["backup-2"]' reports/own.json | sealed >elsewhere.json
+    bascule replay --allow-commands elsewhere.json || true
+    report replays/own.json '.runs[-1].faults[0].targets == ["primary"] and .verdict != "pass"'
+}
+
 @test "replay: a report is never replaced by its own replay" {
     calm calm
     bascule simulate -o old calm.yaml >/dev/null
