@@ -76,6 +76,9 @@ YAML
     jq -e '.verdict == "pass"' out/survey-kill-spare.json || skip 'the machine is too busy'
     grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
     says "by more than 'slow_requests at most 10' allows"
+    run bascule survey --quick -j 2 --only kill --set 'expect={switchover: < 1s}' -o bare waits.yaml
+    jq -e '.verdict == "pass"' bare/survey-kill-spare.json || skip 'the machine is too busy'
+    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
 }
 
 @test "survey: a sound system is not doubted for a figure of a fault that hit nothing" {
@@ -129,6 +132,8 @@ expect: {downtime: < 200ms}
 YAML
     run -1 bascule survey --simulate --only kill cold.yaml
     run -0 bascule survey --simulate --only kill --set client.failback=sticky cold.yaml
+    run -1 bascule survey --seed 1 --simulate --only kill \
+        "$root/tests/situations/lying/load-on-a-node-that-returns-late-and-cold.yaml"
 }
 
 @test "survey: the worst come first, with the figures of their reports and scenarios that fail again" {

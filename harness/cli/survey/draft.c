@@ -87,7 +87,11 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
         }
     }
     survey->hold = longest + nanos_max(MARGIN, survey->quick ? 0 : longest);
-    frame->duration = SURVEY_LEAD_IN + survey->cycle + survey->hold + MARGIN + failback;
+    nanos start = 0;
+    for (size_t i = 0; i < frame->node_count; i++) {
+        start = nanos_max(start, frame->nodes[i].stub.start_delay);
+    }
+    frame->duration = SURVEY_LEAD_IN + survey->cycle + survey->hold + start + MARGIN + failback;
     for (size_t i = 0; i < frame->traffic.change_count; i++) {
         const struct rate_change *change = &frame->traffic.changes[i];
         frame->duration = nanos_max(frame->duration, change->at + change->over + MARGIN);

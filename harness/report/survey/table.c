@@ -94,11 +94,16 @@ static const char *doubt_of_spare(struct arena *arena, const struct survey_row *
                                 bound->name, bound->limit_text);
         }
     }
-    return !survey_comes_and_goes(row->scenario->faults[0].kind) &&
-                   document_worst(document, "switchover").state == DOCUMENT_NEVER &&
-                   document_worst(document, "failed_requests").value > 0
-               ? "requests failed and callers did not recover while the fault held, so the budget "
-                 "would not last through a longer one"
+    if (survey_comes_and_goes(row->scenario->faults[0].kind) ||
+        document_worst(document, "switchover").state != DOCUMENT_NEVER) {
+        return NULL;
+    }
+    if (document_worst(document, "failed_requests").value > 0) {
+        return "requests failed and callers did not recover while the fault held, so the budget "
+               "would not last through a longer one";
+    }
+    return document_worst(document, "slow_requests").value >= QUIET_REQUESTS
+               ? "callers were slow for as long as the fault of a spare held"
                : NULL;
 }
 

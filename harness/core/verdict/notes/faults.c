@@ -48,6 +48,13 @@ static bool has_spared_streams(const struct run_result *run, const struct fault_
            disturbance->fault_count == 1 && !disturbance->met_stream;
 }
 
+static const char *spared_streams_text(const struct fault *fault)
+{
+    return fault->kind == FAULT_RUN ? "ended no stream, and none was opened after it: the bounds "
+                                      "on streams speak only of those that were open"
+                                    : "met no stream, so the bounds on streams say nothing of it";
+}
+
 static bool was_not_drained(const struct measurement *measurement,
                             const struct fault_record *record)
 {
@@ -147,7 +154,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
     }
     if ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
         verdict_never_returned(measurement, fault, record)) {
-        what = "was over, but its node was not ready again when the run ended: see its log";
+        what = "was over, but its node was not ready again when the run ended: see its log, or "
+               "give its return more time";
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&
                record->disturbance != DISTURBANCE_NONE &&
                !measurement->disturbances[record->disturbance].was_active) {
@@ -163,10 +171,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "came only between the leader and its callers; to try an election, use 'pause', "
                "'kill' or 'partition'";
     } else if (has_spared_streams(run, record)) {
-        what = fault->kind == FAULT_RUN
-                   ? "ended no stream, and none was opened after it: the bounds on streams speak "
-                     "only of those that were open"
-                   : "met no stream, so the bounds on streams say nothing of it";
+        what = spared_streams_text(fault);
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other, or only through a "
                "service";
