@@ -330,3 +330,12 @@ YAML
     [[ $output == *stream_gap* ]]
     compared 0 head base
 }
+
+@test "compare: a client that dies only in HEAD may have cut the worst off" {
+    series base 8
+    jq '.runs[] |= (.verdict = "fail" | .reasons = [{code: "client_died", text: "it exited"}])' base/frozen.json |
+        sealed >died.json
+    compared 3 base died.json
+    [[ $output == *"the client or a node died"* ]]
+    compared 0 died.json base
+}

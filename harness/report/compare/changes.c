@@ -56,6 +56,16 @@ static bool expects_switchover(struct changes_span span)
     return false;
 }
 
+static bool has_lost_client(struct changes_span span)
+{
+    for (size_t i = 0; i < span.count; i++) {
+        if (span.items[i].lost_client) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* ---- Figures ---- */
 
 /* Leaves the values in order of runs in *ret_values, too. */
@@ -192,6 +202,7 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         add_rows(arena, base, head, scenario);
         bool one_empty = scenario->base_runs == 0 || scenario->head_runs == 0;
         changes->unusable += one_empty && !scenario->skipped ? 1 : 0;
+        changes->has_death |= has_lost_client(head) && !has_lost_client(base);
         for (size_t i = 0; i < head.count; i++) {
             changes->has_death |= head.items[i].hides_death;
         }

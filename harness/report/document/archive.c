@@ -69,6 +69,16 @@ static bool is_doubted(const struct document_run *run)
     return false;
 }
 
+static bool has_reason(const struct document_run *run, const char *code)
+{
+    for (size_t i = 0; i < run->reasons.count; i++) {
+        if (text_equal(run->reasons.items[i].code, code)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void take_runs(struct arena *arena, const struct document *document,
                       struct archive_report *ret)
 {
@@ -78,11 +88,10 @@ static void take_runs(struct arena *arena, const struct document *document,
         if (run->superseded) {
             continue;
         }
+        ret->lost_client |= has_reason(run, "client_died") || has_reason(run, "client_protocol");
         if (is_doubted(run)) {
             ret->doubted++;
-            for (size_t k = 0; k < run->reasons.count; k++) {
-                ret->hides_death |= text_equal(run->reasons.items[k].code, "node_died");
-            }
+            ret->hides_death |= has_reason(run, "node_died");
             continue;
         }
         if (run->resolution_ms.state == DOCUMENT_VALUE &&

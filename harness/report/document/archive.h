@@ -67,6 +67,7 @@ struct archive_report {
     size_t run_count;
     size_t doubted;   /* runs left out, because bascule doubts its own measurement */
     bool hides_death; /* in one of these a node ended by itself */
+    bool lost_client; /* it died or broke the protocol, which cut a run short */
     struct document_figure switchover_ms, outage_ms; /* the worst of all runs, as tables show it */
 };
 
