@@ -20,6 +20,7 @@
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
+         impatience.c          ... since they gave up before they were slow?
          rare_entries.c        ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          passing_failback.c    does a `failback` rest on a moment between two faults?
@@ -240,6 +241,11 @@ const char *verdict_hidden_damage(const struct review *review);
 const char *verdict_hidden_wait(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
+/* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
+const char *verdict_kept_by_impatience(const struct review *review);
+/* Returns how many of those who were due in that time gave up, if their share is over three times
+   what the usual time makes likely, or else 0. */
+uint64_t verdict_gave_up_more(const struct measurement *measurement, nanos from, nanos to);
 /* Names an entry of the mix that failed for longer than a bound on `downtime` that was kept. */
 const char *verdict_rare_entry(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */

@@ -1,6 +1,6 @@
 /* May another run take the place of one that noise has spoiled? Noise is a column of
    scenario/reasons.def. A race may show in one run only, so what that run has found must not vanish
-   with it: damage to data stands, and any other bound that it missed is named. */
+   with it: damage to data stands, and other harm is named. */
 #include "core/verdict/parts.h"
 
 /* A busy machine makes callers wait, but it does not make nodes refuse them, or answer wrong. */
@@ -32,6 +32,21 @@ static bool has_spoiled_a_pool(const struct review *review)
     return false;
 }
 
+/* Returns the harm that would have kept the run from passing if there had been no noise, or NULL.
+ */
+static const char *unbounded_harm_of(const struct review *review, const struct run_result *run)
+{
+    struct run_result quiet = *run;
+    struct review aside = *review;
+
+    quiet.reasons = (struct reason_list){.count = 0};
+    aside.reasons = &quiet.reasons;
+    return !review->scenario->client.page.given && verdict_find_hollow(&aside, &quiet) &&
+                   quiet.reasons.items[0].reason == REASON_UNBOUNDED_HARM
+               ? quiet.reasons.items[0].text
+               : NULL;
+}
+
 void verdict_keep_damage(const struct review *review, struct run_result *run)
 {
     if (review->scenario->expectation_count == 0 || !verdict_wants_rerun(run)) {
@@ -42,6 +57,7 @@ void verdict_keep_damage(const struct review *review, struct run_result *run)
         VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM, "%s", hidden);
     }
     run->has_damage = hidden != NULL || has_spoiled_a_pool(review);
+    run->harm_beside_noise = unbounded_harm_of(review, run);
 }
 
 void verdict_replace_run(struct arena *arena, struct run_result *run)
@@ -50,6 +66,11 @@ void verdict_replace_run(struct arena *arena, struct run_result *run)
         .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
 
     run->superseded = true;
+    if (run->harm_beside_noise != NULL) {
+        reason_list_add(&run->notes, arena, REASONS, "rerun",
+                        arena_printf(arena, "run %u was made again, and had shown this: %s",
+                                     (unsigned)run->index, run->harm_beside_noise));
+    }
     for (size_t i = 0; i < run->scenario->expectation_count; i++) {
         const struct expectation *bound = &run->scenario->expectations[i];
         struct expectation_result result = verdict_judge_in_run(&review, bound);

@@ -67,7 +67,8 @@ struct run_result {
     struct expectation_result
         *results; /* one a (not pooled) expectation of the scenario, in its order */
     size_t result_count;
-    struct reason_list notes; /* they change no verdict */
+    const char *harm_beside_noise; /* that no expectation bounds; NULL */
+    struct reason_list notes;      /* they change no verdict */
     struct measurement measurement;
     nanos wall_ns;            /* of the run, preparation and clean-up included; 0 in simulation */
     int64_t started_realtime; /* 0 in simulation */
@@ -114,7 +115,7 @@ int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int6
 
 /* True if the run is inconclusive for noise alone and may be run again. */
 bool verdict_wants_rerun(const struct run_result *run);
-/* Lets the run count no more, and notes the bounds that it had missed. */
+/* Lets the run count no more, and notes the harm that it had shown. */
 void verdict_replace_run(struct arena *arena, struct run_result *run);
 
 /* Did chance aim faults, and did they meet no caller in any run? */

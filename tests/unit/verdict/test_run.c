@@ -81,6 +81,30 @@ TEST(no_rerun_wipes_out_damage_that_is_unbounded_or_pooled)
     }
 }
 
+TEST(no_rerun_wipes_out_writes_that_were_sent_twice)
+{
+    fixture_init();
+    fixture_expect(METRIC_SWITCHOVER, COMPARISON_LESS, 5 * S);
+    fixture.run.measurement.writes_sent_twice = 1;
+    fixture_problem(0, REASON_STARTS_LATE, "doubt");
+    assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+    assert_false(verdict_wants_rerun(&fixture.run));
+}
+
+TEST(a_replaced_run_names_its_unbounded_harm)
+{
+    fixture_init();
+    fixture_expect(METRIC_SWITCHOVER, COMPARISON_LESS, 5 * S);
+    fixture.run.scenario = &fixture.scenario;
+    fixture.run.measurement.metrics[METRIC_STREAM_LOST] = figure_of(5);
+    fixture_problem(0, REASON_STARTS_LATE, "doubt");
+    assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+    assert_true(verdict_wants_rerun(&fixture.run));
+    verdict_replace_run(&fixture.arena, &fixture.run);
+    assert_int_equal(fixture.run.notes.count, 1);
+    assert_non_null(strstr(fixture.run.notes.items[0].text, "5 events of streams were lost"));
+}
+
 TEST(a_replaced_run_names_the_bound_that_it_missed)
 {
     fixture_init();

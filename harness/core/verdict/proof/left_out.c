@@ -111,41 +111,6 @@ static const char *below_slow_text(const struct review *review, const struct exp
                               verdict_nanos_text(review->arena, callers.longest));
 }
 
-/* Callers who give up soon are no `downtime`, also while nobody at all is answered. */
-static const char *impatient_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-    struct figure cancelled = measurement->metrics[METRIC_CANCELLED];
-    nanos down = measurement->metrics[METRIC_DOWNTIME].value;
-
-    if (cancelled.state != FIGURE_VALUE || cancelled.value == 0) {
-        return NULL;
-    }
-    struct gaps gaps = verdict_find_gaps(review);
-    for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
-            gap++;
-        }
-        if (gap < gaps.count && gaps.items[gap].from < record->due && record->cancelled &&
-            record->ended - record->due <= review->scenario->traffic.slow) {
-            down += rate_span(&review->scenario->traffic, record->due, 1);
-        }
-    }
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
-            down > bound->limit && down > measurement->metrics[METRIC_DOWNTIME].value) {
-            return arena_printf(
-                review->arena,
-                "'%s' leaves out callers who gave up while nobody was answered, and "
-                "would be %s with them; 'outage' in its place counts them",
-                bound->name, verdict_nanos_text(review->arena, down));
-        }
-    }
-    return NULL;
-}
-
 /* One event from another node ends `stream_switchover`, even a greeting that nothing follows. */
 static const char *greeting_text(const struct review *review)
 {
@@ -349,6 +314,6 @@ const char *verdict_left_out(const struct review *review)
     }
     text = text != NULL ? text : newcomers_text(review);
     text = text != NULL ? text : warmup_text(review);
-    text = text != NULL ? text : impatient_text(review);
+    text = text != NULL ? text : verdict_kept_by_impatience(review);
     return text != NULL ? text : greeting_text(review);
 }

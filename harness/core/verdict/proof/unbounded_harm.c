@@ -132,22 +132,6 @@ static bool has_given_up(const struct measurement *measurement, const struct req
            (record->disturbed || is_in_disturbance);
 }
 
-/* More load or an order to the client opens no disturbance. Returns how many gave up since then, if
-   their share is over three times what the time before makes likely. */
-static uint64_t count_if_risen(const struct measurement *measurement)
-{
-    uint64_t requests[2] = {0}; /* before, and since */
-    uint64_t cancelled[2] = {0};
-
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        requests[record->ended >= measurement->usual_until]++;
-        cancelled[record->ended >= measurement->usual_until] += record->cancelled;
-    }
-    bool has_risen = cancelled[1] * requests[0] > 3 * (cancelled[0] + 3) * requests[1];
-    return has_risen && cancelled[1] >= QUIET_REQUESTS ? cancelled[1] : 0;
-}
-
 static const char *giving_up_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -161,7 +145,8 @@ static const char *giving_up_text(const struct review *review)
     if (all > measurement->request_count / 2) {
         count = all; /* most callers do not just change their mind */
     } else if (count == 0) {
-        count = count_if_risen(measurement);
+        /* More load or an order to the client opens no disturbance. */
+        count = verdict_gave_up_more(measurement, 0, NANOS_NEVER);
     }
     return count == 0 || verdict_is_bounded(review, METRIC_CANCELLED, DISTURBANCE_NONE)
                ? NULL
@@ -303,8 +288,9 @@ const char *verdict_hidden_damage(const struct review *review)
                          "callers got another body than the node had sent");
     text =
         or_count_text(text, review, METRIC_LOST, "callers were told of a success that no node has");
-    return or_count_text(text, review, METRIC_DUPLICATES,
+    text = or_count_text(text, review, METRIC_DUPLICATES,
                          "callers had their write executed more than once");
+    return text != NULL ? text : sent_twice_text(review);
 }
 
 static const char *events_text(const struct review *review)
@@ -319,9 +305,9 @@ static const char *events_text(const struct review *review)
 const char *verdict_hidden_harm(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        verdict_hidden_damage, events_text,   sent_twice_text,  unreached_text,
-        damage_text,           failures_text, giving_up_text,   verdict_hidden_wait,
-        unnumbered_text,       altered_text,  verdict_left_out, verdict_rare_entry,
+        verdict_hidden_damage, events_text,      unreached_text,      damage_text,
+        failures_text,         giving_up_text,   verdict_hidden_wait, unnumbered_text,
+        altered_text,          verdict_left_out, verdict_rare_entry,
     };
     const char *text = NULL;
 

@@ -1,0 +1,96 @@
+/* Was a bound on time kept only because callers gave up before they counted as slow? */
+#include "core/verdict/parts.h"
+#include "scenario/rate.h"
+
+/* Ten of so many give up where one node of three is bad. */
+#define LATE_REQUESTS 40
+
+uint64_t verdict_gave_up_more(const struct measurement *measurement, nanos from, nanos to)
+{
+    uint64_t requests[2] = {0}; /* in the usual time, and in that one */
+    uint64_t cancelled[2] = {0};
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        bool is_later = record->ended >= measurement->usual_until;
+        if (!is_later || (record->due >= from && record->due < to)) {
+            requests[is_later]++;
+            cancelled[is_later] += record->cancelled;
+        }
+    }
+    bool has_risen = cancelled[1] * requests[0] > 3 * (cancelled[0] + 3) * requests[1];
+    return has_risen && cancelled[1] >= QUIET_REQUESTS ? cancelled[1] : 0;
+}
+
+/* Callers who give up soon are no `downtime`, also while nobody at all is answered. */
+static const char *downtime_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos down = measurement->metrics[METRIC_DOWNTIME].value;
+    struct gaps gaps = verdict_find_gaps(review);
+
+    for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
+            gap++;
+        }
+        if (gap < gaps.count && gaps.items[gap].from < record->due && record->cancelled &&
+            record->ended - record->due <= review->scenario->traffic.slow) {
+            down += rate_span(&review->scenario->traffic, record->due, 1);
+        }
+    }
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
+            down > bound->limit && down > measurement->metrics[METRIC_DOWNTIME].value) {
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out callers who gave up while nobody was answered, and "
+                "would be %s with them; 'outage' in its place counts them",
+                bound->name, verdict_nanos_text(review->arena, down));
+        }
+    }
+    return NULL;
+}
+
+/* Nor are they disturbed, so a stretch is quiet as soon as ten others have been served in it. */
+static const char *switchover_text(const struct review *review, uint32_t index)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+
+    for (size_t i = 0; disturbance->was_active && i < scenario->expectation_count; i++) {
+        const struct expectation *bound = &scenario->expectations[i];
+        struct figure figure = disturbance->figures[METRIC_SWITCHOVER];
+        if (bound->metric != METRIC_SWITCHOVER ||
+            !verdict_is_upper_bound_on(review, bound, index) || figure.state != FIGURE_VALUE ||
+            figure.value > bound->limit) {
+            continue;
+        }
+        nanos from = nanos_min(nanos_add(disturbance->onset, bound->limit), disturbance->end);
+        nanos to = from + nanos_max(QUIET_NS, rate_span(&scenario->traffic, from, LATE_REQUESTS));
+        if (verdict_gave_up_more(review->measurement, from, nanos_min(to, disturbance->end)) > 0) {
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out callers who gave up before they were slow, and many "
+                "still did when its time was over; to count them, set 'traffic.slow' below the "
+                "time after which they do",
+                bound->name);
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_kept_by_impatience(const struct review *review)
+{
+    struct figure cancelled = review->measurement->metrics[METRIC_CANCELLED];
+
+    if (cancelled.state != FIGURE_VALUE || cancelled.value == 0) {
+        return NULL;
+    }
+    const char *text = downtime_text(review);
+    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+        text = switchover_text(review, i);
+    }
+    return text;
+}
