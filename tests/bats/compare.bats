@@ -339,3 +339,15 @@ YAML
     [[ $output == *"the client or a node died"* ]]
     compared 0 died.json base
 }
+
+@test "compare: more callers who give up are worse" {
+    scenario hasty <<'YAML'
+nodes: [{name: a, stub: {capacity: 500/s}}]
+client: {profile: none}
+traffic: {cancel: {ratio: 100%, after: 400ms}, rate: [100/s, {at: 3s, rate: 200/s}]}
+YAML
+    bascule simulate --seed 1 --repeat 8 --report -o base hasty.yaml
+    bascule simulate --seed 1 --repeat 8 --report -o head --set nodes.0.stub.capacity=120/s hasty.yaml
+    compared 1 base head
+    [[ $output == *cancelled* ]]
+}

@@ -11,13 +11,9 @@
 const char *archive_metric_word(enum archive_metric metric)
 {
     static const char *const words[] = {
-        "switchover",    "outage",
-        "worst_latency", "downtime",
-        "stream_gap",    "failed_requests",
-        "success_ratio", "duplicates",
-        "lost",          "corrupted",
-        "stale_reads",   "diverged",
-        "stream_lost",   "stream_duplicated",
+        "switchover",      "outage",        "worst_latency", "downtime",    "stream_gap",
+        "failed_requests", "success_ratio", "cancelled",     "duplicates",  "lost",
+        "corrupted",       "stale_reads",   "diverged",      "stream_lost", "stream_duplicated",
         "unrecovered",
     };
 
