@@ -20,7 +20,7 @@
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
-         impatience.c          ... since they gave up before they were slow?
+         impatience.c          ... since callers gave up?
          rare_entries.c        ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          passing_failback.c    does a `failback` rest on a moment between two faults?

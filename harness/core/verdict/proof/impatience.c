@@ -1,4 +1,4 @@
-/* Was a bound on time kept only because callers gave up before they counted as slow? */
+/* Was a bound on time kept only because callers gave up? */
 #include "core/verdict/parts.h"
 #include "scenario/rate.h"
 
@@ -22,20 +22,26 @@ uint64_t verdict_gave_up_more(const struct measurement *measurement, nanos from,
     return has_risen && cancelled[1] >= QUIET_REQUESTS ? cancelled[1] : 0;
 }
 
-/* Callers who give up soon are no `downtime`, also while nobody at all is answered. */
+/* Callers who give up soon are no `downtime`, also while nobody at all is answered, or behind a
+   caller who waited in vain. */
 static const char *downtime_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     nanos down = measurement->metrics[METRIC_DOWNTIME].value;
     struct gaps gaps = verdict_find_gaps(review);
+    bool was_last_down = false;
 
     for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
+        bool is_slow = record->ended - record->due > review->scenario->traffic.slow;
+        if (!record->cancelled || is_slow) {
+            was_last_down = is_slow || record->failed;
+            continue;
+        }
         while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
             gap++;
         }
-        if (gap < gaps.count && gaps.items[gap].from < record->due && record->cancelled &&
-            record->ended - record->due <= review->scenario->traffic.slow) {
+        if (was_last_down || (gap < gaps.count && gaps.items[gap].from < record->due)) {
             down += rate_span(&review->scenario->traffic, record->due, 1);
         }
     }
@@ -45,8 +51,9 @@ static const char *downtime_text(const struct review *review)
             down > bound->limit && down > measurement->metrics[METRIC_DOWNTIME].value) {
             return arena_printf(
                 review->arena,
-                "'%s' leaves out callers who gave up while nobody was answered, and "
-                "would be %s with them; 'outage' in its place counts them",
+                "'%s' leaves out callers who gave up while nobody was answered in time, and "
+                "would be %s with them; to count them, set 'traffic.slow' below the time after "
+                "which they do",
                 bound->name, verdict_nanos_text(review->arena, down));
         }
     }
@@ -81,6 +88,34 @@ static const char *switchover_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
+/* Nor are they in a latency, although each has waited for at least so long. */
+static const char *latency_text(const struct review *review, const struct expectation *bound)
+{
+    static const size_t thousandths_beyond[] = {500, 100, 10, 1, 0}; /* from p50 to max */
+    const struct measurement *measurement = review->measurement;
+    nanos patience = review->scenario->traffic.cancel_after;
+    size_t beyond = 0;
+
+    if (bound->metric < METRIC_LATENCY_P50 || bound->metric > METRIC_LATENCY_MAX ||
+        !verdict_is_upper_bound(bound) || patience <= bound->limit ||
+        measurement->metrics[bound->metric].value > bound->limit) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        beyond += measurement->requests[i].ended - measurement->requests[i].due > bound->limit;
+    }
+    if (beyond * 1000 <=
+        measurement->request_count * thousandths_beyond[bound->metric - METRIC_LATENCY_P50]) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "'%s' leaves out callers who gave up after %s, and would be missed with them; "
+        "if only those who were served are meant, bound '%s' in its place",
+        bound->name, verdict_nanos_text(review->arena, patience),
+        metric_word((enum metric)(METRIC_LATENCY_OK_P50 + (bound->metric - METRIC_LATENCY_P50))));
+}
+
 const char *verdict_kept_by_impatience(const struct review *review)
 {
     struct figure cancelled = review->measurement->metrics[METRIC_CANCELLED];
@@ -91,6 +126,9 @@ const char *verdict_kept_by_impatience(const struct review *review)
     const char *text = downtime_text(review);
     for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
         text = switchover_text(review, i);
+    }
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        text = latency_text(review, &review->scenario->expectations[i]);
     }
     return text;
 }

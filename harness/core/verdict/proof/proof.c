@@ -177,7 +177,8 @@ static const char *needless_order_text(const struct review *review)
                    measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_ABSENT &&
                    measurement->request_count > 0 && review->scenario->expectation_count > 0 &&
                    !verdict_is_bounded(review, METRIC_SWITCH_TIME, DISTURBANCE_NONE)
-               ? "'switch_to' named the node that served already, and nothing else was done; name "
+               ? "'switch_to' named the node that served already, or was refused, and nothing else "
+                 "was done; name "
                  "another one"
                : NULL;
 }

@@ -132,6 +132,25 @@ static bool has_given_up(const struct measurement *measurement, const struct req
            (record->disturbed || is_in_disturbance);
 }
 
+/* Did all callers of an entry of the mix give up, so that nobody knows whether it is ever served?
+ */
+static bool is_an_entry_given_up(const struct review *review)
+{
+    for (size_t mix = 0; mix < review->scenario->traffic.request_count; mix++) {
+        size_t count = 0;
+        bool has_any_stayed = false;
+        for (size_t i = 0; !has_any_stayed && i < review->measurement->request_count; i++) {
+            const struct request_record *record = &review->measurement->requests[i];
+            count += record->mix == mix;
+            has_any_stayed = record->mix == mix && !record->cancelled;
+        }
+        if (!has_any_stayed && count >= QUIET_REQUESTS) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *giving_up_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -142,7 +161,7 @@ static const char *giving_up_text(const struct review *review)
         all += measurement->requests[i].cancelled;
         count += has_given_up(measurement, &measurement->requests[i]);
     }
-    if (all > measurement->request_count / 2) {
+    if (all > measurement->request_count / 2 || is_an_entry_given_up(review)) {
         count = all; /* most callers do not just change their mind */
     } else if (count == 0) {
         /* More load or an order to the client opens no disturbance. */

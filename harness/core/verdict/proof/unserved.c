@@ -8,11 +8,14 @@
 #include "scenario/rate.h"
 
 /* `downtime` counts those who wait or get a 4xx too, a budget only avoidable failures. */
-enum unserved { UNSERVED_DOWN, UNSERVED_FAILED, UNSERVED_SLOW };
+enum unserved { UNSERVED_DOWN, UNSERVED_FAILED, UNSERVED_SLOW, UNSERVED_GONE };
 
 static bool was_unserved(const struct traffic *traffic, const struct request_record *record,
                          enum unserved how)
 {
+    if (how == UNSERVED_GONE) {
+        return record->cancelled;
+    }
     if (how == UNSERVED_SLOW) {
         return record->disturbed && !record->failed;
     }
@@ -149,6 +152,20 @@ static nanos last_onset(const struct review *review)
     return last == NANOS_NEVER ? measurement->faults[measurement->fault_count - 1].onset : last;
 }
 
+/* Some callers may change their minds at any time, so it takes more of them than usual. */
+static nanos unended_giving_up(const struct review *review, bool has_settled)
+{
+    nanos wait = 0;
+
+    if (verdict_gave_up_more(review->measurement, lately(review), NANOS_NEVER) > 0) {
+        wait = nanos_max(unended_entry(review, UNSERVED_GONE),
+                         has_settled ? unended_share(review, UNSERVED_GONE, lately(review)) : 0);
+    }
+    return wait == 0 && has_settled && review->measurement->metrics[METRIC_CANCELLED].value > 0
+               ? unended_entry(review, UNSERVED_DOWN)
+               : wait;
+}
+
 /* Returns for how long callers had been using this budget up at the end, or 0. A share that goes on
    failing uses up any count, but not any ratio. Soon after a fault failures are no news, unless a
    whole entry has not come out of them. */
@@ -164,9 +181,7 @@ static nanos unended_spending(const struct review *review, const struct expectat
                          bound->fault == measurement->faults[measurement->fault_count - 1].fault;
 
     if (bound->metric == METRIC_CANCELLED && is_upper) {
-        return has_settled && measurement->metrics[METRIC_CANCELLED].value > 0
-                   ? unended_entry(review, UNSERVED_DOWN)
-                   : 0;
+        return unended_giving_up(review, has_settled);
     }
     if (bound->metric == METRIC_RELAPSES && is_upper && bound->limit > 0) { /* One may never end. */
         return has_settled && is_of_the_end ? unended_entry(review, UNSERVED_DOWN) : 0;
