@@ -51,8 +51,7 @@ const struct expectation *survey_bound(const struct scenario *scenario, enum met
 /* These give the frame the user's bounds, and those that are missing for that switchover. */
 void survey_take_bounds(struct survey_command *survey, const struct scenario *given);
 void survey_add_usual_bounds(struct survey_command *survey, nanos target);
-/* Returns how many requests the bounds on successes let fail in the scenario itself, or INFINITY.
- */
+/* Returns how many requests the bounds on successes let fail in the scenario, or INFINITY. */
 double survey_room_for_failures(const struct survey_command *survey);
 /* Gives a draft that has none the bounds that can be judged beside its fault. */
 void survey_bound_row(struct survey_command *survey, const struct survey_way *way,

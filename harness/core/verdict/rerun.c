@@ -32,8 +32,7 @@ static bool has_spoiled_a_pool(const struct review *review)
     return false;
 }
 
-/* Returns the harm that would have kept the run from passing if there had been no noise, or NULL.
- */
+/* Returns the harm that would have kept the run from passing without the noise, or NULL. */
 static const char *unbounded_harm_of(const struct review *review, const struct run_result *run)
 {
     struct run_result quiet = *run;

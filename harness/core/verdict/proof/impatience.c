@@ -2,7 +2,7 @@
 #include "core/verdict/parts.h"
 #include "scenario/rate.h"
 
-/* Ten of so many give up where one node of three is bad. */
+/* So many requests are looked at, so that ten give up even if only one node of three is bad. */
 #define LATE_REQUESTS 40
 
 uint64_t verdict_gave_up_more(const struct measurement *measurement, nanos from, nanos to)

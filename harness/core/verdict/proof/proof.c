@@ -178,8 +178,7 @@ static const char *needless_order_text(const struct review *review)
                    measurement->request_count > 0 && review->scenario->expectation_count > 0 &&
                    !verdict_is_bounded(review, METRIC_SWITCH_TIME, DISTURBANCE_NONE)
                ? "'switch_to' named the node that served already, or was refused, and nothing else "
-                 "was done; name "
-                 "another one"
+                 "was done; name another one"
                : NULL;
 }
 

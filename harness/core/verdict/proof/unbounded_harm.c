@@ -132,8 +132,7 @@ static bool has_given_up(const struct measurement *measurement, const struct req
            (record->disturbed || is_in_disturbance);
 }
 
-/* Did all callers of an entry of the mix give up, so that nobody knows whether it is ever served?
- */
+/* Did all callers of an entry of the mix give up, so that nobody knows whether it is served? */
 static bool is_an_entry_given_up(const struct review *review)
 {
     for (size_t mix = 0; mix < review->scenario->traffic.request_count; mix++) {
