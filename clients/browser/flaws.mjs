@@ -43,7 +43,9 @@ export function diagnose(sight, network, options) {
     const { since, error, whole, changedAt = -Infinity } = sight;
     const calls = network.calls.filter((call) => call.isData);
     const lastOfEach = [...new Map(calls.map((call) => [call.name, call])).values()];
-    const failed = lastOfEach.filter(({ failedAt = 0 }) => failedAt > since).at(-1);
+    // The last true figure may have been drawn after its stream had failed.
+    const from = sight.isWatching ? Math.min(since, network.failingSince) : since;
+    const failed = lastOfEach.filter(({ failedAt = -Infinity }) => failedAt >= from).at(-1);
     const stray = network.calls.find((call) => call.isStray && call.isWanted);
     const hasData = network.data.some(({ at }) => at > since) &&
         !(sight.isWatching && network.failingSince < changedAt);

@@ -397,6 +397,21 @@ TEST(a_failure_that_nothing_follows_is_no_pass_although_nobody_is_overdue)
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
 }
 
+TEST(old_data_that_are_drawn_after_a_failure_do_not_make_it_good)
+{
+    begin();
+    builder.scenario.client.page.changes = "#figure";
+    builder.scenario.client.page.every = 9 * S;
+    sign(1 * S, PAGE_BEGAN);
+    answer(1 * S, 1990 * MS, PRIMARY, "GET /events", -1);
+    tell(2 * S, PRIMARY, (struct page_facts){.sign = PAGE_FAILED});
+    tell(2020 * MS, PRIMARY, (struct page_facts){.sign = PAGE_DONE});
+    sign(2020 * MS, PAGE_BEGAN);
+    assert_true(builder_measure()->page.ends_in_failure);
+    answer(2005 * MS, 2010 * MS, BACKUP_1, "GET /events", -1);
+    assert_false(builder_measure()->page.ends_in_failure);
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();
@@ -459,7 +474,8 @@ TEST(a_page_that_waits_through_the_baseline_has_not_paused)
 {
     begin();
     builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
-    repetition(1 * S, 2500 * MS, BACKUP_1);
+    builder.scenario.traffic.slow = 3 * S;
+    repetition(0, 2500 * MS, BACKUP_1);
     repetition(3 * S, 3100 * MS, BACKUP_1);
     assert_verdict(METRIC_SWITCHOVER, 3 * S, VERDICT_INCONCLUSIVE, REASON_BASELINE_UNHEALTHY);
 }

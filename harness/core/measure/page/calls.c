@@ -177,12 +177,15 @@ void measure_page_find_sources(struct measure_state *m)
     }
 }
 
-/* The driver lets the last repetition go on past the end, until it is done or overdue. */
+/* The driver lets the last repetition go on past the end, until it is done or overdue. A page that
+   stays open may draw its last data after the failure, which does not make that good. */
 bool measure_page_ends_in_failure(const struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     uint32_t waiting = 0; /* a bit for each tab */
     uint32_t failed = 0;
+    uint32_t unfed = 0; /* it has had neither data nor a change since */
+    bool stays_open = m->scenario->client.page.changes != NULL;
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
@@ -191,11 +194,16 @@ bool measure_page_ends_in_failure(const struct measure_state *m)
         if (sign == PAGE_BEGAN) {
             waiting |= tab;
         } else if (sign == PAGE_DONE) {
+            bool is_old = stays_open && (unfed & tab) != 0 && event->at < m->ret->traffic_end;
+            failed &= is_old ? ~0U : ~tab;
             waiting &= ~tab;
-            failed &= ~tab;
+            unfed &= ~tab;
+        } else if (sign == PAGE_DATA) {
+            unfed &= ~tab;
         } else if (sign == PAGE_FAILED && event->node != NODE_NONE &&
                    event->at < m->ret->traffic_end) {
             failed |= tab & waiting;
+            unfed |= tab;
         }
     }
     return failed != 0;
