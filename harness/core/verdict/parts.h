@@ -243,9 +243,9 @@ const char *verdict_hidden_wait(const struct review *review);
 const char *verdict_left_out(const struct review *review);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
 const char *verdict_kept_by_impatience(const struct review *review);
-/* Returns how many of those who were due in that time gave up, if their share is over three times
+/* Returns how many of those who were due in that time gave up, if their share is far over
    what the usual time makes likely, or else 0. */
-uint64_t verdict_gave_up_more(const struct measurement *measurement, nanos from, nanos to);
+uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to);
 /* Names an entry of the mix that failed for longer than a bound on `downtime` that was kept. */
 const char *verdict_rare_entry(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */

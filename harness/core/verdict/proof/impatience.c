@@ -5,20 +5,29 @@
 /* So many requests are looked at, so that ten give up even if only one node of three is bad. */
 #define LATE_REQUESTS 40
 
-uint64_t verdict_gave_up_more(const struct measurement *measurement, nanos from, nanos to)
+/* A short past makes almost any share likely. But if nobody waited that long in it, it is no excuse
+   for more than one caller in so many. */
+#define UNPRECEDENTED_ONE_IN 10
+
+uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
 {
+    const struct measurement *measurement = review->measurement;
+    bool has_precedent = false;
     uint64_t requests[2] = {0}; /* in the usual time, and in that one */
     uint64_t cancelled[2] = {0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         bool is_later = record->ended >= measurement->usual_until;
+        has_precedent |=
+            !is_later && record->ended - record->due >= review->scenario->traffic.cancel_after;
         if (!is_later || (record->due >= from && record->due < to)) {
             requests[is_later]++;
             cancelled[is_later] += record->cancelled;
         }
     }
-    bool has_risen = cancelled[1] * requests[0] > 3 * (cancelled[0] + 3) * requests[1];
+    bool has_risen = cancelled[1] * requests[0] > 3 * (cancelled[0] + 3) * requests[1] ||
+                     (!has_precedent && cancelled[1] * UNPRECEDENTED_ONE_IN > requests[1]);
     return has_risen && cancelled[1] >= QUIET_REQUESTS ? cancelled[1] : 0;
 }
 
@@ -76,7 +85,7 @@ static const char *switchover_text(const struct review *review, uint32_t index)
         }
         nanos from = nanos_min(nanos_add(disturbance->onset, bound->limit), disturbance->end);
         nanos to = from + nanos_max(QUIET_NS, rate_span(&scenario->traffic, from, LATE_REQUESTS));
-        if (verdict_gave_up_more(review->measurement, from, nanos_min(to, disturbance->end)) > 0) {
+        if (verdict_gave_up_more(review, from, nanos_min(to, disturbance->end)) > 0) {
             return arena_printf(
                 review->arena,
                 "'%s' leaves out callers who gave up before they were slow, and many "

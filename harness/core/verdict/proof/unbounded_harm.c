@@ -164,7 +164,7 @@ static const char *giving_up_text(const struct review *review)
         count = all; /* most callers do not just change their mind */
     } else if (count == 0) {
         /* More load or an order to the client opens no disturbance. */
-        count = verdict_gave_up_more(measurement, 0, NANOS_NEVER);
+        count = verdict_gave_up_more(review, 0, NANOS_NEVER);
     }
     return count == 0 || verdict_is_bounded(review, METRIC_CANCELLED, DISTURBANCE_NONE)
                ? NULL

@@ -157,7 +157,7 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
 {
     nanos wait = 0;
 
-    if (verdict_gave_up_more(review->measurement, lately(review), NANOS_NEVER) > 0) {
+    if (verdict_gave_up_more(review, lately(review), NANOS_NEVER) > 0) {
         wait = nanos_max(unended_entry(review, UNSERVED_GONE),
                          has_settled ? unended_share(review, UNSERVED_GONE, lately(review)) : 0);
     }
