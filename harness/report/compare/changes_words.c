@@ -172,7 +172,7 @@ const char *changes_words_verdict(struct arena *arena, const struct changes *cha
                             TEXT_PLURAL(changes->unusable), better);
     }
     if (changes->has_death) {
-        return arena_printf(arena, TEXT_DEATH_LEFT_OUT, better);
+        return arena_printf(arena, TEXT_DIED_IN_HEAD, better);
     }
     return arena_printf(arena, TEXT_NOTHING_WORSE, better);
 }

@@ -86,7 +86,7 @@
 #define TEXT_NOTHING_TO_COMPARE "nothing to compare: no scenario has figures in both"
 #define TEXT_TOO_FEW_RUNS       "too few runs to say: %zu figure%s%s"
 #define TEXT_NO_RUN_COUNTS      "nothing can be said of %zu scenario%s: no run of it counts%s"
-#define TEXT_DEATH_LEFT_OUT     "it may be worse: the client or a node died in runs of HEAD%s"
+#define TEXT_DIED_IN_HEAD       "it may be worse: the client or a node died in runs of HEAD%s"
 #define TEXT_NOTHING_WORSE      "nothing is worse%s"
 #define TEXT_FIGURES_TESTED     "%zu figure%s tested%s at 5%% (Mann-Whitney, one-sided, p by Holm)"
 #define TEXT_TOGETHER           " together"

@@ -170,7 +170,7 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
         if (event->node == node && event->at < time.to &&
             confounded_until(m, node, (struct interval){moved, event->at}) < event->at) {
             move->followed_after = nanos_max(move->followed_after, event->at - from);
-            move->was_brief |= event->at >= time.to - QUIET_NS / 2;
+            move->was_cut_short |= event->at >= time.to - QUIET_NS / 2;
             return;
         }
     }

@@ -19,14 +19,14 @@ static bool any_success_before(const struct measurement *measurement, nanos time
     return false;
 }
 
-/* A page has done its task in the warm-up, and the pause after that may outlast the baseline. */
+/* A page has done its task in the warm-up, and the pause after that may outlast the baseline. A
+   repetition that is overdue before the fault is found in page.c. */
 static bool has_page_paused(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
     return review->scenario->client.page.given && measurement->request_count > 0 &&
-           measurement->requests[0].due > 0 &&
-           measurement->requests[0].due > measurement->first_fault - review->scenario->traffic.slow;
+           measurement->requests[0].due > 0;
 }
 
 /* Requests pile up in a client program that is too slow for them: more are under way at that moment

@@ -105,7 +105,7 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         return "left another name on the old node, so nobody knows whether all callers followed; "
                "move that one too";
     }
-    if (record->was_brief) {
+    if (record->was_cut_short) {
         return "was over while callers still came to the old node, so nobody knows whether all "
                "follow; let each move hold for 1.5 s more than the 'ttl'";
     }
