@@ -33,7 +33,7 @@ export class Person {
     #toldAt = 0;
     #lookedAt = 0;
     #triedAt = 0;
-    #isStopped = false;
+    #stoppedAt = Infinity;
     #hasToldLoop = false;
     #alertsWhenWell = false;
 
@@ -43,6 +43,10 @@ export class Person {
         this.tab = tab;
         this.options = options;
         this.task = task;
+    }
+
+    get #isStopped() {
+        return this.#stoppedAt !== Infinity;
     }
 
     /** Signs of one tab keep their order. @param {string} sign @param {number} at @param {object} [facts] */
@@ -333,8 +337,22 @@ export class Person {
         const { content } = this.#sight.isWatching ? this.#sight
             : await read(this.tab.page.locator(changes)).catch(() => this.#sight);
         this.#sight = { since, changes: 0, isWatching: true, content, lastTrue: content };
-        if (await this.#persist(since)) {
+        const hasChanged = await this.#persist(since);
+        if (hasChanged) {
             this.#tell('began', this.#toldAt);
+        }
+        return hasChanged;
+    }
+
+    /** Only a change after the end shows that the page has got over a call that failed just before it.
+     * @param {string} changes */
+    async #watch(changes) {
+        this.#tell('began', now());
+        for (let hasChanged = true; hasChanged && this.#toldAt < this.#stoppedAt;) {
+            hasChanged = await this.#awaitChange(changes);
+            await this.#lookAtPictures();
+            this.tab.network.owed.tell(now());
+            this.tab.network.tellHanging(this.options.allowed);
         }
     }
 
@@ -344,19 +362,13 @@ export class Person {
         if (changes === undefined) {
             return this.#repeatTask();
         }
-        this.#tell('began', now());
-        while (!this.#isStopped) {
-            this.#repetition = this.#awaitChange(changes);
-            await this.#repetition;
-            await this.#lookAtPictures();
-            this.tab.network.owed.tell(now());
-            this.tab.network.tellHanging(this.options.allowed);
-        }
+        this.#repetition = this.#watch(changes);
+        await this.#repetition;
     }
 
     /** Lets the repetition end that is under way, so that the last picture is not of a page half loaded. */
     stop() {
-        this.#isStopped = true;
+        this.#stoppedAt = now();
         return this.#repetition;
     }
 }

@@ -184,27 +184,25 @@ bool measure_page_ends_in_failure(const struct measure_state *m)
     const struct event_list *list = &m->events[EVENT_CLIENT];
     uint32_t waiting = 0; /* a bit for each tab */
     uint32_t failed = 0;
-    uint32_t unfed = 0; /* it has had neither data nor a change since */
-    bool stays_open = m->scenario->client.page.changes != NULL;
+    uint32_t unfed = 0; /* it has had no data since */
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         enum page_sign sign = event->program.page.sign;
         uint32_t tab = 1U << event->program.client;
+        if (sign == PAGE_DATA || (sign == PAGE_DONE && event->at >= m->ret->traffic_end)) {
+            unfed &= ~tab;
+        }
         if (sign == PAGE_BEGAN) {
             waiting |= tab;
         } else if (sign == PAGE_DONE) {
-            bool is_old = stays_open && (unfed & tab) != 0 && event->at < m->ret->traffic_end;
-            failed &= is_old ? ~0U : ~tab;
             waiting &= ~tab;
-            unfed &= ~tab;
-        } else if (sign == PAGE_DATA) {
-            unfed &= ~tab;
+            failed &= ~tab;
         } else if (sign == PAGE_FAILED && event->node != NODE_NONE &&
                    event->at < m->ret->traffic_end) {
             failed |= tab & waiting;
             unfed |= tab;
         }
     }
-    return failed != 0;
+    return failed != 0 || (unfed != 0 && m->scenario->client.page.changes != NULL);
 }
