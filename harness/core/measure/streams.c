@@ -218,6 +218,23 @@ static void merge_silences(struct measure_state *m)
     m->disturbed_count = count;
 }
 
+/* A stream that is closed gets no next event, however long its interval. But some servers close it
+   after each event, and did so before the first fault. */
+static bool ends_closed(const struct measure_state *m, const struct caller *caller,
+                        nanos last_event)
+{
+    if (caller->opening_count == 0) {
+        return false;
+    }
+    const struct opening *last = &caller->openings[caller->opening_count - 1];
+    bool any_event = caller->events.count > 0;
+    bool is_habit = any_event && last_event >= last->from && caller->opening_count > 1 &&
+                    caller->openings[0].to < m->ret->first_fault;
+
+    return !is_habit && last->to < m->ret->traffic_end && (!any_event || last_event <= last->to) &&
+           m->ret->traffic_end - last_event > m->scenario->traffic.slow;
+}
+
 void measure_streams_classify(struct measure_state *m)
 {
     nanos longest = 0;
@@ -230,7 +247,8 @@ void measure_streams_classify(struct measure_state *m)
         while (next_silence(m, &m->callers[i], &next, &silence)) {
             nanos length = silence.to - silence.from;
             longest = nanos_max(longest, length);
-            if (silence.is_cut && measure_streams_is_too_long(m, i, silence.to - silence.from)) {
+            if (silence.is_cut && (measure_streams_is_too_long(m, i, length) ||
+                                   ends_closed(m, &m->callers[i], silence.from))) {
                 m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, length);
             }
             judge_silence(m, i, silence);

@@ -86,6 +86,28 @@ TEST(numbers_tell_what_is_missing)
     assert_int_equal(measured->silent_at_end, 0);
 }
 
+TEST(a_closed_stream_of_rare_events_is_silent_unless_that_is_its_habit)
+{
+    static const struct traffic_stream rare = {
+        .kind = STREAM_SSE, .path = "/events", .count = 1, .interval = 15 * S};
+
+    begin(9 * S);
+    builder.scenario.traffic.streams = &rare;
+    builder_traffic();
+    opens(0, 0, PRIMARY);
+    comes(0, 1 * S, PRIMARY);
+    assert_int_equal(builder_measure()->silent_at_end, 0);
+    ends(0, 2 * S, PRIMARY);
+    assert_int_equal(builder_measure()->silent_at_end, 8 * S);
+    opens(0, 3 * S, PRIMARY);
+    comes(0, 4 * S, PRIMARY);
+    ends(0, 5 * S, PRIMARY);
+    assert_int_equal(builder_measure()->silent_at_end, 0);
+    opens(0, 6 * S, PRIMARY);
+    ends(0, 7 * S, PRIMARY);
+    assert_int_equal(builder_measure()->silent_at_end, 5 * S);
+}
+
 /* The last event of the warm-up is where the first silence begins. */
 TEST(silence_begins_in_the_warm_up)
 {

@@ -267,8 +267,9 @@ static const char *silence_text(const struct review *review)
                      review->arena,
                      "a stream had been silent for %s when the run ended, and nothing "
                      "bounds that; a longer 'duration' tells for how long, and 'stream_gap: "
-                     "< 5s' in expect whether that is good enough",
-                     verdict_nanos_text(review->arena, measurement->silent_at_end));
+                     "< %s' in expect whether that is good enough",
+                     verdict_nanos_text(review->arena, measurement->silent_at_end),
+                     verdict_nanos_text(review->arena, patience / NANOS_PER_S * NANOS_PER_S));
 }
 
 /* Events that come, but late or of another sort, keep every bound on silence. */
