@@ -64,6 +64,22 @@ allowance() {
     [ "$followed" -ge 30 ]
 }
 
+@test "lies: a pass names an order that was refused, and does not say that a fault which hurt met nobody" {
+    scenario refused <<'YAML'
+faults: [{at: 1s, for: 5s, kill: primary}, {at: 3s, switch_to: primary}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 refused.yaml
+    [[ $output == *"note: the client refused 'switch_to-2'"* ]]
+    scenario later <<'YAML'
+traffic: {requests: [{path: /api/providers, weight: 9}, {method: POST, path: /api/reservations, body: {seat: x}}]}
+faults: [{at: 3s, respond: backup-1, status: 503, ratio: 10%}, {at: 4s, switch_to: backup-1}]
+expect: {failed_requests: 10}
+YAML
+    run -0 bascule simulate --seed 1 later.yaml
+    [[ $output == *"failed 1"* && $output != *"no fault met"* ]]
+}
+
 @test "lies: a pass names the entry of the mix that missed all faults" {
     scenario rare <<'YAML'
 duration: 5s

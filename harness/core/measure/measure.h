@@ -75,6 +75,9 @@ struct request_record {
     bool unavoidable;  /* it failed or was slow, but dark time excuses it */
 };
 
+/* How many of a thousand requests may be slower than that `latency`, `latency_ok` or `service`? */
+size_t measure_thousandths_beyond(enum metric metric);
+
 /* Does a request of that entry that ended so count as downtime, as far as its end alone tells? */
 bool measure_is_down(const struct traffic *traffic, uint16_t mix, nanos due,
                      const struct event *end);

@@ -4,13 +4,20 @@
 
 #include "core/stats.h"
 
+enum { RANKS = METRIC_LATENCY_OK_P50 - METRIC_LATENCY_P50 };
+static const unsigned ranks[RANKS] = {500, 900, 990, 999, 1000};
+
+size_t measure_thousandths_beyond(enum metric metric)
+{
+    return 1000 - ranks[(metric - METRIC_LATENCY_P50) % RANKS];
+}
+
 struct latency_summary measure_totals_summary(int64_t *samples, size_t count)
 {
     if (count == 0) {
         return (struct latency_summary){.p50 = {.state = FIGURE_ABSENT}};
     }
-    static const unsigned ranks[] = {500, 900, 990, 999, 1000};
-    stats_settle(samples, count, ranks, sizeof(ranks) / sizeof(ranks[0]));
+    stats_settle(samples, count, ranks, RANKS);
     return (struct latency_summary){
         .p50 = figure_of(stats_rank(samples, count, 500)),
         .p90 = figure_of(stats_rank(samples, count, 900)),

@@ -14,6 +14,7 @@
          changed_answers.c     are callers answered differently since the first fault?
          cut_waits.c           was a bound kept only because the run ended?
          unserved.c            ... while callers were still unserved?
+         percentiles.c         ... while they were slower than a percentile allows?
          growing_queue.c       was a queue still growing then?
          untried_faults.c      did a fault leave untried what it is there to try?
          untried_upgrades.c    ... or an upgrade?
@@ -228,6 +229,10 @@ const char *verdict_open_budget(const struct review *review);
 const char *verdict_growing_count(const struct review *review);
 /* Returns for how long the callers of some address had not been served in time at the end, or 0. */
 nanos verdict_unended_downtime(const struct review *review);
+/* Is it a bound on a percentile that holds, although twice the share that it allows was beyond it
+ * up to the end? */
+bool verdict_ends_beyond_percentile(const struct measurement *measurement,
+                                    const struct expectation *bound);
 /* Names waits that were still growing then. */
 const char *verdict_growing_queue(const struct review *review);
 
@@ -302,7 +307,8 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
 
 /* Which requests were under way at any moment of from..to? */
 struct requests_met {
-    bool any, disturbed, write, taken_write, register_write, register_read;
+    bool any, disturbed, write, taken_write, numbered_write, register_write, register_read;
+    bool stumbled; /* one had no success at its first attempt */
     nanos longest; /* that one of them took */
 };
 

@@ -27,6 +27,24 @@ TEST(stream_without_numbers_is_named_beside_one_that_has_them)
     assert_non_null(strstr(fixture_reason(&fixture.run.notes, "stream"), "/prices have no number"));
 }
 
+TEST(writes_beside_a_register_are_named_where_no_log_tells_of_them)
+{
+    static const struct traffic_request pay = {.method = METHOD_POST, .path = "/pay"};
+
+    fixture_init();
+    fixture.run.scenario = &fixture.scenario;
+    fixture.scenario.registers.enabled = true;
+    fixture.scenario.traffic.requests = &pay;
+    fixture.scenario.traffic.request_count = 1;
+    fixture.run.measurement.metrics[METRIC_DUPLICATES] = figure_of(0);
+    verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
+    size_t before = fixture.run.notes.count;
+    fixture.run.measurement.metrics[METRIC_DUPLICATES].state = FIGURE_ABSENT;
+    verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
+    assert_true(fixture.run.notes.count > before);
+    assert_non_null(strstr(fixture.run.notes.items[before].text, "leaves out POST /pay"));
+}
+
 TEST(a_share_of_connections_for_which_nobody_waited)
 {
     silence_a_share();

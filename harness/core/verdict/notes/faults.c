@@ -148,6 +148,12 @@ static void note_fault(struct arena *arena, struct run_result *run,
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "fault '%s' met no caller: its node was never asked", fault->id));
     }
+    if (record->refusal != NULL && run->verdict == VERDICT_PASS) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "fault",
+            arena_printf(arena, "the client refused '%s' (%s), so no move by that order was tried",
+                         fault->id, record->refusal));
+    }
     if (!record->opens || record->effective == NANOS_NEVER || fault->by_chance ||
         fault->kind == FAULT_FLAP || fault->kind == FAULT_UPGRADE) {
         return;

@@ -74,28 +74,48 @@ static bool was_no_active_node_named(const struct run_result *run)
     return run->measurement.status_count > 0 && run->scenario->client.order == ORDER_PRIMARY_FIRST;
 }
 
+/* Stubs keep a log of all writes. Of other servers only those are known that are asked for. */
+static void note_unasked_writes(struct arena *arena, struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+    bool has_only_register = scenario->registers.enabled &&
+                             run->measurement.metrics[METRIC_DUPLICATES].state == FIGURE_ABSENT;
+
+    for (size_t i = 0; i < scenario->traffic.request_count; i++) {
+        const struct traffic_request *entry = &scenario->traffic.requests[i];
+        const char *method = http_method_word(entry->method);
+        if (!measure_is_write(entry->method) || entry->role != REGISTER_NO_ROLE) {
+            continue;
+        }
+        if (has_only_register) {
+            add(arena, run,
+                arena_printf(arena,
+                             "'lost' speaks of the register, and leaves out %s %s; a scenario with "
+                             "'verify' can ask for that",
+                             method, entry->path));
+            return;
+        }
+        if (scenario->verify.enabled && !scenario_request_is_numbered_write(entry)) {
+            add(arena, run,
+                arena_printf(arena, "'verify' leaves out %s %s, whose body has no $(request)",
+                             method, entry->path));
+            return;
+        }
+    }
+}
+
 static void note_unverified_writes(struct arena *arena, struct run_result *run)
 {
     const struct measurement *measurement = &run->measurement;
     const struct traffic *traffic = &run->scenario->traffic;
     bool was_taken = measurement->first_fault == NANOS_NEVER;
 
-    for (size_t i = 0; i < traffic->request_count; i++) {
-        const struct traffic_request *entry = &traffic->requests[i];
-        if (measure_is_write(entry->method) && entry->role == REGISTER_NO_ROLE &&
-            !scenario_request_is_numbered_write(entry)) {
-            add(arena, run,
-                arena_printf(arena, "'verify' leaves out %s %s, whose body has no $(request)",
-                             http_method_word(entry->method), entry->path));
-            break;
-        }
-    }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         was_taken |= record->success && record->status <= 303 &&
                      record->due >= measurement->first_fault &&
                      record->mix < traffic->request_count &&
-                     measure_is_write(traffic->requests[record->mix].method);
+                     scenario_request_is_numbered_write(&traffic->requests[record->mix]);
     }
     if (!was_taken) {
         add(arena, run,
@@ -113,6 +133,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     if (answers != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);
     }
+    note_unasked_writes(arena, run);
     if (run->scenario->verify.enabled) {
         note_unverified_writes(arena, run);
     }

@@ -100,7 +100,6 @@ static const char *switchover_text(const struct review *review, uint32_t index)
 /* Nor are they in a latency, although each has waited for at least so long. */
 static const char *latency_text(const struct review *review, const struct expectation *bound)
 {
-    static const size_t thousandths_beyond[] = {500, 100, 10, 1, 0}; /* from p50 to max */
     const struct measurement *measurement = review->measurement;
     nanos patience = review->scenario->traffic.cancel_after;
     size_t beyond = 0;
@@ -113,8 +112,7 @@ static const char *latency_text(const struct review *review, const struct expect
     for (size_t i = 0; i < measurement->request_count; i++) {
         beyond += measurement->requests[i].ended - measurement->requests[i].due > bound->limit;
     }
-    if (beyond * 1000 <=
-        measurement->request_count * thousandths_beyond[bound->metric - METRIC_LATENCY_P50]) {
+    if (beyond * 1000 <= measurement->request_count * measure_thousandths_beyond(bound->metric)) {
         return NULL;
     }
     return arena_printf(

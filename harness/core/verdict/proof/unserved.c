@@ -190,7 +190,7 @@ static nanos unended_spending(const struct review *review, const struct expectat
         return is_of_the_end ? unended_entry(review, UNSERVED_SLOW) : 0;
     }
     if (!is_count && !is_ratio) {
-        return 0;
+        return verdict_ends_beyond_percentile(measurement, bound) ? 2 * QUIET_NS : 0;
     }
     nanos wait = unended_entry(review, UNSERVED_FAILED);
     if (!has_settled) {
@@ -257,12 +257,13 @@ const char *verdict_open_budget(const struct review *review)
         }
         nanos wait = unended_spending(review, bound, has_settled);
         if (wait > 0) {
+            bool is_of_waits =
+                bound->metric == METRIC_SLOW_REQUESTS || metric_unit(bound->metric) == UNIT_NANOS;
             return arena_printf(review->arena,
                                 "some or all callers had %s for %s when the run ended; a longer "
                                 "'duration', or a fault that is over before the end, tells whether "
                                 "'%s' holds; if that may last for good, bound 'successes' too",
-                                bound->metric == METRIC_SLOW_REQUESTS ? "been kept waiting"
-                                                                      : "gone unserved",
+                                is_of_waits ? "been kept waiting" : "gone unserved",
                                 verdict_nanos_text(review->arena, wait), bound->name);
         }
         const char *text = small_share_text(review, bound);

@@ -66,6 +66,24 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
            met_by(review, record).longest < VERDICT_BLINK_NS;
 }
 
+/* Health checks are among the requests of which a share is slowed. A client that gave the node up
+   for them was tried. */
+static bool has_slowed_no_caller(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    if (fault->kind != FAULT_SLOW || fault->parameters.ratio_ppm == RATIO_ONE ||
+        !record->was_active || record->disturbance == DISTURBANCE_NONE ||
+        !scenario_client_is_seen(&review->scenario->client)) {
+        return false;
+    }
+    const struct figure *figures = review->measurement->disturbances[record->disturbance].figures;
+    struct requests_met met = met_by(review, record);
+    return met.any && !met.stumbled &&
+           met.longest < fault->parameters.by - fault->parameters.jitter &&
+           figures[METRIC_DETECTION].state == FIGURE_ABSENT;
+}
+
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
    then makes it dark, and no bound on `switchover` or waits is held against it. Returns the fault
    that was to be over by then; NULL if there is none, or if the time without answers is bounded. */
@@ -110,7 +128,8 @@ static bool were_writes_spared(const struct review *review, const struct fault *
         if (!fault->by_chance && &scenario->faults[record->fault] != fault) {
             continue;
         }
-        if (met_by(review, record).write) {
+        struct requests_met met = met_by(review, record);
+        if (scenario->verify.enabled ? met.numbered_write : met.write) {
             return false;
         }
         any_long |= record->opens && (record->was_active || counts_all) &&
@@ -235,6 +254,10 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     if (has_silenced_no_caller(review, record)) {
         return "no caller had to wait, so it may have hit only health checks; raise 'of'";
     }
+    if (has_slowed_no_caller(review, record)) {
+        return "no caller had to wait, so it may have hit only health checks; raise 'ratio' or the "
+               "rate";
+    }
     if (verdict_had_no_turn(review->scenario, review->measurement, record) &&
         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) {
         return "no request went to its node while it held; hold it longer, raise the rate, or hit "
@@ -272,8 +295,9 @@ const char *verdict_unfelt_fault(const struct review *review)
         if (were_writes_spared(review, &review->scenario->faults[i])) {
             return arena_printf(
                 review->arena,
-                "no write came while fault '%s' held, so nobody knows what becomes of "
+                "no write%s came while fault '%s' held, so nobody knows what becomes of "
                 "one; raise the 'weight' of writes, or the rate",
+                review->scenario->verify.enabled ? " that 'verify' asks for" : "",
                 review->scenario->faults[i].id);
         }
     }
