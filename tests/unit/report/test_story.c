@@ -64,6 +64,10 @@ TEST_WITH(a_pass_that_proves_little, fixture_setup, fixture_teardown)
     for (size_t i = 0; i < measurement->disturbance_count; i++) {
         measurement->disturbances[i].was_active = false;
     }
+    assert_null(told(fixture).remark); /* Callers have failed all the same. */
+    for (size_t i = 0; i < measurement->disturbance_count; i++) {
+        measurement->disturbances[i].figures[METRIC_FAILED_REQUESTS] = figure_of(0);
+    }
     assert_non_null(strstr(told(fixture).remark, "no fault met a caller"));
     struct disturbance met = measurement->disturbances[0];
     met.was_active = true;

@@ -11,7 +11,7 @@
 /* Fewer may have met the few bad moments of a node that mostly answers. */
 enum { ROW_MIN = 5 };
 
-/* Requests of one entry that failed or were slow, without a good one between them. */
+/* Requests of one entry that got no right answer or were slow, without a good one between them. */
 struct row {
     size_t count;
     nanos from;
@@ -25,14 +25,14 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
     uint32_t judged_in =
         record->unavoidable ? DISTURBANCE_NONE : verdict_judged_in(review->measurement, record);
 
-    if (!record->failed) {
+    if (record->success) {
         return record->disturbed &&
                !verdict_is_each_wait_bounded(review, judged_in, record->success);
     }
+    enum metric count = record->unavoidable ? METRIC_UNAVOIDABLE : METRIC_FAILED_REQUESTS;
     return !verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) &&
            !verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE) &&
-           !verdict_is_bounded(review,
-                               record->unavoidable ? METRIC_UNAVOIDABLE : METRIC_FAILED_REQUESTS,
+           !verdict_is_bounded(review, record->answered_4xx ? METRIC_ANSWERED_4XX : count,
                                judged_in);
 }
 
@@ -40,19 +40,24 @@ static struct row longest_row(const struct review *review, size_t mix)
 {
     struct row longest = {.count = 0};
     struct row row = {.count = 0};
+    bool was_served = false;
+    bool was_refused = false; /* before the first fault: it may get a 4xx whatever happens */
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
         if (record->mix != mix || record->cancelled) {
             continue;
         }
-        if (!is_left_to_downtime(review, record)) {
+        was_served |= record->success;
+        was_refused |= record->answered_4xx && record->ended < review->measurement->first_fault;
+        if (!is_left_to_downtime(review, record) ||
+            (record->answered_4xx && was_refused && !was_served && !record->disturbed)) {
             row = (struct row){.count = 0};
             continue;
         }
         row.from = row.count++ == 0 ? record->due : row.from;
         row.to = record->due;
-        row.has_failures |= record->failed;
+        row.has_failures |= !record->success;
         if (row.count >= ROW_MIN && row.to - row.from > longest.to - longest.from) {
             longest = row;
         }
@@ -79,7 +84,8 @@ static const char *entry_text(const struct review *review, const struct expectat
         if (row.to - row.from > bound->limit) {
             return arena_printf(
                 review->arena,
-                "every %s %s failed for %s, which '%s' counts only by their share of the "
+                "no %s %s got a right answer in time for %s, which '%s' counts only by their share "
+                "of the "
                 "requests; if that is allowed, add to expect: 'success_ratio: \">= %lld%%\"'",
                 http_method_word(traffic->requests[mix].method), traffic->requests[mix].path,
                 verdict_nanos_text(review->arena, row.to - row.from), bound->name,
