@@ -277,6 +277,8 @@ struct answer_change {
 struct stream_oddities {
     nanos lag;               /* so far it fell behind ... */
     nanos lag_at_end;        /* ... and so far it was behind in the end */
+    nanos flapped;           /* for so long it was overdue in all phases of one flap */
+    uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
     nanos strange;           /* for so long nearly all its events were of unusual kinds */
     nanos unnumbered;        /* for so long they had lost their numbers */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */

@@ -74,8 +74,31 @@ static bool is_greeted_and_dropped(const struct measure_state *m, uint32_t index
     return row == REGULAR_EVENTS;
 }
 
+/* The silences in the down phases of a flap add up, as the waits of requests do. */
+static void add_up_phases(struct measure_state *m, uint32_t flap)
+{
+    nanos *sums = ARENA_ARRAY(m->scratch, nanos, m->caller_count);
+
+    for (size_t i = 0; i < m->disturbed_count; i++) {
+        const struct disturbed *silence = &m->disturbed[i];
+        if (silence->record != RECORD_NONE || silence->disturbance == DISTURBANCE_NONE) {
+            continue;
+        }
+        const struct disturbance *phase = &m->ret->disturbances[silence->disturbance];
+        if (phase->fault_count > 0 && m->ret->faults[phase->faults[0]].fault == flap) {
+            sums[silence->caller] += silence->ended - silence->due;
+            m->ret->streams.flapped = nanos_max(m->ret->streams.flapped, sums[silence->caller]);
+        }
+    }
+}
+
 void measure_stream_pace_fill(struct measure_state *m)
 {
+    for (uint32_t i = 0; m->silence_count > 0 && i < m->scenario->fault_count; i++) {
+        if (m->scenario->faults[i].kind == FAULT_FLAP) {
+            add_up_phases(m, i);
+        }
+    }
     for (uint32_t i = 0; i < m->caller_count; i++) {
         find_lag(m, i);
         m->ret->streams.is_only_greeted |= is_only_greeted(m, i) || is_greeted_and_dropped(m, i);

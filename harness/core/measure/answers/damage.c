@@ -29,6 +29,23 @@ static bool was_exposed(const struct measure_state *m, const struct request_reco
     return false;
 }
 
+/* No two events are the same, so nothing shows that one was whole, unless TLS guards it. */
+static void count_unproven_events(struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *all = &m->events[EVENT_STREAM_EVENT];
+
+    if (fault->hits == 0 || m->scenario->faults[fault->fault].by_chance) {
+        return;
+    }
+    for (size_t i = 0; i < all->count && all->events[i]->at < fault->cleared; i++) {
+        const struct event *event = all->events[i];
+        uint16_t node = event->node == NODE_NONE ? fault->targets[0] : event->node;
+        m->ret->streams.unproven += event->at > fault->effective && !event->stream.dropped &&
+                                    !m->scenario->nodes[node].url.is_tls &&
+                                    measure_is_among(fault->targets, fault->target_count, node);
+    }
+}
+
 void measure_answers_count_unproven(struct measure_state *m)
 {
     if (!scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
@@ -41,6 +58,7 @@ void measure_answers_count_unproven(struct measure_state *m)
 
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         if (m->scenario->faults[m->ret->faults[i].fault].kind == FAULT_CORRUPT) {
+            count_unproven_events(m, &m->ret->faults[i]);
             first = nanos_min(first, m->ret->faults[i].applied);
         }
     }

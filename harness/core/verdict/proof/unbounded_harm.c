@@ -224,6 +224,13 @@ static const char *damage_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
+    if (measurement->streams.unproven > 0) {
+        return arena_printf(
+            review->arena,
+            "streams took %llu events for good while 'corrupt' changed bytes, and nobody knows "
+            "whether these were whole; try streams with another fault, such as 'reset'",
+            (unsigned long long)measurement->streams.unproven);
+    }
     return measurement->unproven_bodies == 0 ||
                    measurement->metrics[METRIC_CORRUPTED].state != FIGURE_ABSENT
                ? NULL

@@ -247,6 +247,22 @@ nanos verdict_longest_interval(const struct scenario *scenario)
     return longest;
 }
 
+static bool is_each_phase_bounded(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *phase = &measurement->faults[i];
+        if (review->scenario->faults[phase->fault].kind == FAULT_FLAP &&
+            phase->disturbance != DISTURBANCE_NONE &&
+            !verdict_is_bounded(review, METRIC_SWITCHOVER, phase->disturbance) &&
+            !verdict_is_bounded(review, METRIC_STREAM_SWITCHOVER, phase->disturbance)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* A silence that the end of the run cut may have been longer than it was seen to be. */
 static const char *silence_text(const struct review *review)
 {
@@ -260,6 +276,12 @@ static const char *silence_text(const struct review *review)
     }
     if (is_long) {
         return verdict_wait_text(review, "a stream was silent", gap.value, METRIC_STREAM_GAP);
+    }
+    if (measurement->streams.flapped > VERDICT_PATIENCE_NS && !is_each_phase_bounded(review)) {
+        const char *who =
+            arena_printf(review->arena, "a stream was silent for %s of a flap, and at a stretch",
+                         verdict_nanos_text(review->arena, measurement->streams.flapped));
+        return verdict_wait_text(review, who, gap.value, METRIC_STREAM_GAP);
     }
     return measurement->silent_at_end == 0
                ? NULL
