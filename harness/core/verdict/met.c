@@ -57,7 +57,7 @@ nanos verdict_started_again(const struct fault *fault, const struct fault_record
 bool verdict_never_returned(const struct measurement *measurement, const struct fault *fault,
                             const struct fault_record *record)
 {
-    return record->cleared == NANOS_NEVER &&
+    return record->cleared >= measurement->traffic_end &&
            nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end;
 }
 

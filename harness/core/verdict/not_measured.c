@@ -117,11 +117,11 @@ const char *verdict_why_not_measured(const struct review *review,
                             &review->measurement->disturbances[result->disturbance]);
     }
     if (was_swallowed(review->measurement, expectation->fault)) {
-        return arena_printf(
-            review->arena,
-            "'%s' was not measured: no node was left that could answer; spare one, "
-            "or bring one back ('for') and bound 'outage' in the 'expect' at the top",
-            expectation->name);
+        return arena_printf(review->arena,
+                            "'%s' was not measured: no node was left that could answer; spare one, "
+                            "or bring one back ('for') before the end and bound 'outage' in the "
+                            "'expect' at the top",
+                            expectation->name);
     }
     if (expectation->fault != FAULT_NONE && has_only_started(review, expectation->fault)) {
         return arena_printf(review->arena,

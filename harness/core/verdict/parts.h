@@ -230,7 +230,7 @@ const char *verdict_growing_count(const struct review *review);
 /* Returns for how long the callers of some address had not been served in time at the end, or 0. */
 nanos verdict_unended_downtime(const struct review *review);
 /* Is it a bound on a percentile that holds, although twice the share that it allows was beyond it
- * up to the end? */
+   up to the end? */
 bool verdict_ends_beyond_percentile(const struct measurement *measurement,
                                     const struct expectation *bound);
 /* Names waits that were still growing then. */

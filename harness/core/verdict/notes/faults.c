@@ -134,13 +134,11 @@ static const char *inactive_text(const struct disturbance *disturbance)
                : "met no caller, so no time of it is judged";
 }
 
-/* That no fault at all met a caller is told elsewhere. */
-static void note_fault(struct arena *arena, struct run_result *run,
+static void note_order(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
 {
     const struct measurement *measurement = &run->measurement;
     const struct fault *fault = &run->scenario->faults[record->fault];
-    const char *what = NULL;
 
     if (fault->kind == FAULT_ISOLATE && record->target_count == 1 && measurement->servers_known &&
         measurement->nodes[record->targets[0]].requests == 0) {
@@ -154,6 +152,16 @@ static void note_fault(struct arena *arena, struct run_result *run,
             arena_printf(arena, "the client refused '%s' (%s), so no move by that order was tried",
                          fault->id, record->refusal));
     }
+}
+
+/* That no fault at all met a caller is told elsewhere. */
+static void note_fault(struct arena *arena, struct run_result *run,
+                       const struct fault_record *record)
+{
+    const struct measurement *measurement = &run->measurement;
+    const struct fault *fault = &run->scenario->faults[record->fault];
+    const char *what = NULL;
+
     if (!record->opens || record->effective == NANOS_NEVER || fault->by_chance ||
         fault->kind == FAULT_FLAP || fault->kind == FAULT_UPGRADE) {
         return;
@@ -309,6 +317,7 @@ static void note_cold_starts(struct arena *arena, const struct journal *journal,
 void verdict_note_faults(struct arena *arena, const struct journal *journal, struct run_result *run)
 {
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
+        note_order(arena, run, &run->measurement.faults[i]);
         note_fault(arena, run, &run->measurement.faults[i]);
     }
     if (run->verdict == VERDICT_PASS && run->scenario->traffic.request_count > 1) {

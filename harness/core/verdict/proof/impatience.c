@@ -5,8 +5,8 @@
 /* So many requests are looked at, so that ten give up even if only one node of three is bad. */
 #define LATE_REQUESTS 40
 
-/* A short past makes almost any share likely. But if nobody waited that long in it, it is no excuse
-   for more than one caller in so many. */
+/* A short past makes almost any share likely. But if nobody in it waited until `cancel.after`, it
+   excuses only one caller in so many. */
 #define UNPRECEDENTED_ONE_IN 10
 
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)

@@ -6,8 +6,7 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
-/* The last two seconds are looked at in so many parts, so that one burst is not taken for a habit.
- */
+/* The last two seconds are looked at in so many parts, since one burst is no habit. */
 enum { PARTS = 4 };
 
 /* Returns the time of the request that the metric ranks, or -1 if it leaves that request out. */

@@ -25,9 +25,12 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
     uint32_t judged_in =
         record->unavoidable ? DISTURBANCE_NONE : verdict_judged_in(review->measurement, record);
 
+    if (record->disturbed && !record->failed &&
+        !verdict_is_each_wait_bounded(review, judged_in, record->success)) {
+        return true;
+    }
     if (record->success) {
-        return record->disturbed &&
-               !verdict_is_each_wait_bounded(review, judged_in, record->success);
+        return false;
     }
     enum metric count = record->unavoidable ? METRIC_UNAVOIDABLE : METRIC_FAILED_REQUESTS;
     return !verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) &&
@@ -85,8 +88,8 @@ static const char *entry_text(const struct review *review, const struct expectat
             return arena_printf(
                 review->arena,
                 "no %s %s got a right answer in time for %s, which '%s' counts only by their share "
-                "of the "
-                "requests; if that is allowed, add to expect: 'success_ratio: \">= %lld%%\"'",
+                "of the requests; if that is allowed, add to expect: 'success_ratio: \">= "
+                "%lld%%\"'",
                 http_method_word(traffic->requests[mix].method), traffic->requests[mix].path,
                 verdict_nanos_text(review->arena, row.to - row.from), bound->name,
                 (long long)(measurement->metrics[METRIC_SUCCESSES].value * 100 /

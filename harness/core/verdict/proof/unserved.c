@@ -142,7 +142,8 @@ static nanos last_onset(const struct review *review)
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
-        if (review->scenario->faults[record->fault].hold != NANOS_NEVER &&
+        const struct fault *fault = &review->scenario->faults[record->fault];
+        if (fault->hold != NANOS_NEVER && !verdict_never_returned(measurement, fault, record) &&
             record->cleared > measurement->traffic_end - QUIET_NS) {
             return NANOS_NEVER;
         }

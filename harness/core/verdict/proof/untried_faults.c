@@ -139,6 +139,27 @@ static bool were_writes_spared(const struct review *review, const struct fault *
     return any_long;
 }
 
+/* Phases that are each too short to be missed may all fall between two requests. */
+static bool has_flapped_unseen(const struct review *review, uint32_t index)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct fault *fault = &scenario->faults[index];
+
+    if (fault->kind != FAULT_FLAP || fault->by_chance || scenario->client.page.given ||
+        verdict_are_streams_judged(scenario)) {
+        return false;
+    }
+    nanos down = 0;
+    for (size_t i = 0; i < review->measurement->fault_count; i++) {
+        const struct fault_record *phase = &review->measurement->faults[i];
+        if (phase->fault == index && met_by(review, phase).any) {
+            return false;
+        }
+        down += phase->fault == index ? fault->parameters.down : 0;
+    }
+    return down >= VERDICT_BLINK_NS;
+}
+
 /* A stub logs the requests that have a number, as those of callers do. If it refused more than
    these, and nothing else comes without one, they were health checks. */
 static bool has_failed_health_checks(const struct review *review, const struct fault_record *record)
@@ -291,7 +312,13 @@ const char *verdict_unfelt_fault(const struct review *review)
                                 review->scenario->faults[record->fault].id, why);
         }
     }
-    for (size_t i = 0; i < review->scenario->fault_count; i++) {
+    for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
+        if (has_flapped_unseen(review, i)) {
+            return arena_printf(review->arena,
+                                "no request came in any down phase of fault '%s'; lengthen 'down', "
+                                "or raise the rate",
+                                review->scenario->faults[i].id);
+        }
         if (were_writes_spared(review, &review->scenario->faults[i])) {
             return arena_printf(
                 review->arena,
