@@ -55,10 +55,10 @@ nanos verdict_started_again(const struct fault *fault, const struct fault_record
 }
 
 bool verdict_never_returned(const struct measurement *measurement, const struct fault *fault,
-                            const struct fault_record *record)
+                            const struct fault_record *record, nanos grace)
 {
     return record->cleared >= measurement->traffic_end &&
-           nanos_add(verdict_started_again(fault, record), QUIET_NS) < measurement->traffic_end;
+           nanos_add(verdict_started_again(fault, record), grace) < measurement->traffic_end;
 }
 
 /* The faults of `chaos` follow the written ones. */

@@ -319,9 +319,9 @@ bool verdict_had_no_turn(const struct scenario *scenario, const struct measureme
                          const struct fault_record *record);
 /* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
-/* Was it started again a second or more before the traffic ended, and never ready? */
+/* Was its process started again longer than `grace` before the end, and not ready by the end? */
 bool verdict_never_returned(const struct measurement *measurement, const struct fault *fault,
-                            const struct fault_record *record);
+                            const struct fault_record *record, nanos grace);
 
 /* ---- not_shown.c ---- */
 

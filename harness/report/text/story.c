@@ -92,7 +92,7 @@ static bool met_nobody(const struct document_run *run)
             continue;
         }
         /* One that made it dark is not judged, but it met everybody. Callers may also have come to
-         * its node later. */
+           its node later. */
         if (run->disturbances[i].was_active || run->disturbances[i].failed_requests.value > 0 ||
             text_equal(run->disturbances[i].unrecovered_why, "dark")) {
             return false;

@@ -1,5 +1,6 @@
 /* Callers that were harmed in a way that no expectation is about: no pass, and the line of YAML
    that is missing. With that line, or without any expectation, there is nothing to hide. */
+#include "core/verdict/parts.h"
 #include "unit/verdict/fixture.h"
 
 static void fail_at(size_t index)
@@ -283,4 +284,27 @@ TEST(a_stream_that_speaks_seldom)
         expect_anything(BYSTANDER);
         assert_int_equal(fixture_judge(), interval > S ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
     }
+}
+
+TEST(a_rare_entry_that_is_refused_slowly_needs_a_bound_on_its_wait)
+{
+    static const struct traffic_request mix[] = {{.path = "/seats"}, {.path = "/rare"}};
+
+    fixture_init();
+    fixture.scenario.traffic.requests = mix;
+    fixture.scenario.traffic.request_count = 2;
+    fixture_expect(METRIC_DOWNTIME, COMPARISON_LESS, S);
+    fixture_expect(METRIC_ANSWERED_4XX, COMPARISON_AT_MOST, 9);
+    for (size_t i = 3; i < FIXTURE_REQUESTS; i++) {
+        fixture.requests[i].mix = 1;
+        fixture.requests[i].success = false;
+        fixture.requests[i].answered_4xx = fixture.requests[i].disturbed = true;
+    }
+    const struct review review = {.arena = &fixture.arena,
+                                  .scenario = &fixture.scenario,
+                                  .measurement = &fixture.run.measurement};
+    const char *text = verdict_rare_entry(&review);
+    assert_true(text != NULL && strstr(text, "'latency.max: <") != NULL);
+    fixture_expect(METRIC_LATENCY_MAX, COMPARISON_LESS, 2 * S);
+    assert_null(verdict_rare_entry(&review));
 }

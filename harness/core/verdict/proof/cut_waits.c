@@ -123,9 +123,7 @@ static const char *unreturned_text(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (record->cleared >= measurement->traffic_end &&
-            nanos_add(verdict_started_again(fault, record), VERDICT_BLINK_NS) <
-                measurement->traffic_end) {
+        if (verdict_never_returned(measurement, fault, record, VERDICT_BLINK_NS)) {
             return arena_printf(review->arena,
                                 "no node could answer when the run ended, as that of '%s' had not "
                                 "come back; see its log, or lengthen 'duration'",

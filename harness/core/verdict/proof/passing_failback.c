@@ -75,7 +75,7 @@ static const char *unearned_text(const struct review *review, const struct expec
                                 "only when their other node was hit; let that come later",
                                 bound->name, fault->id);
         }
-        if (verdict_never_returned(measurement, fault, record)) {
+        if (verdict_never_returned(measurement, fault, record, QUIET_NS)) {
             return arena_printf(review->arena,
                                 "'%s' is only that of the nodes which came back, and one of '%s' "
                                 "was not ready again; see its log, or lengthen 'duration'",

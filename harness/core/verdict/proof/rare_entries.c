@@ -60,7 +60,7 @@ static struct row longest_row(const struct review *review, size_t mix)
         }
         row.from = row.count++ == 0 ? record->due : row.from;
         row.to = record->due;
-        row.has_failures |= !record->success;
+        row.has_failures |= record->failed || !record->disturbed; /* A slow 4xx is told as slow. */
         if (row.count >= ROW_MIN && row.to - row.from > longest.to - longest.from) {
             longest = row;
         }
