@@ -86,3 +86,24 @@ never() {
     [ "$(grep -c '^  - {' out/small-seed-7.yaml)" = 1 ]
     grep '{at: .*kill: primary' out/small-seed-7.yaml
 }
+
+@test "a harness that is held up past the question for the leader makes the run again, and says so" {
+    scenario held <<'YAML'
+warmup: 300ms
+duration: 3s
+nodes: [{name: a, stub: {}}, {name: b, stub: {}}, {name: c, stub: {}}]
+traffic: {rate: 20/s}
+leader: {get: /api/health, field: node, is: a}
+faults: [{at: 100ms, pause: c}, {at: 1500ms, kill: leader}]
+expect: {switchover: < 500ms}
+YAML
+    start held held.yaml --port-base "$(free_ports 3)"
+    wait_until "$patience_s" are_stubs held 1 T
+    kill -STOP "${pid_of[held]}"
+    wait_until "$patience_s" has_passed $((${EPOCHREALTIME/./} + 1600000))
+    kill -CONT "${pid_of[held]}"
+    finish held 0
+    # A test that is slow to stop it finds the leader killed already.
+    grep -q 'no node said' held.reports/held.json || skip "the machine was too busy to stop it in time"
+    report held.reports/held.json '(.runs | length > 1) and any(.notes[]; test("made again.*no node said"))'
+}

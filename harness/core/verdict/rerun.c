@@ -3,6 +3,25 @@
    with it: damage to data stands, and other harm is named. */
 #include "core/verdict/parts.h"
 
+#include "base/text.h"
+
+/* A harness that is held up may miss the leader's answer, or all the time for which a fault was to
+   hold. That leaves bounds without a figure. Whatever else was not measured is no matter of time.
+ */
+static bool follows_from_lateness(const struct run_result *run, const struct reason_text *doubt)
+{
+    if (!reason_list_has(&run->reasons, REASON_STARTS_LATE) &&
+        !reason_list_has(&run->reasons, REASON_FAULT_LATE)) {
+        return false;
+    }
+    for (size_t i = 0; doubt->reason == REASON_NOT_MEASURED && i < run->result_count; i++) {
+        if (run->results[i].why != NULL && text_equal(run->results[i].why, doubt->text)) {
+            return reason_list_has(&run->reasons, REASON_FAULT_UNCONFIRMED);
+        }
+    }
+    return doubt->reason == REASON_FAULT_UNCONFIRMED;
+}
+
 /* A busy machine makes callers wait, but it does not make nodes refuse them, or answer wrong. */
 static bool may_be_noise(const struct run_result *run, enum reason reason)
 {
@@ -13,7 +32,8 @@ static bool may_be_noise(const struct run_result *run, enum reason reason)
 bool verdict_wants_rerun(const struct run_result *run)
 {
     for (size_t i = 0; i < run->reasons.count; i++) {
-        if (!may_be_noise(run, run->reasons.items[i].reason)) {
+        const struct reason_text *doubt = &run->reasons.items[i];
+        if (!may_be_noise(run, doubt->reason) && !follows_from_lateness(run, doubt)) {
             return false;
         }
     }
@@ -59,6 +79,13 @@ void verdict_keep_damage(const struct review *review, struct run_result *run)
     run->harm_beside_noise = unbounded_harm_of(review, run);
 }
 
+static void note_finding(struct arena *arena, struct run_result *run, const char *text)
+{
+    reason_list_add(&run->notes, arena, REASONS, "rerun",
+                    arena_printf(arena, "run %u was made again, and had shown this: %s",
+                                 (unsigned)run->index, text));
+}
+
 void verdict_replace_run(struct arena *arena, struct run_result *run)
 {
     const struct review review = {
@@ -66,9 +93,12 @@ void verdict_replace_run(struct arena *arena, struct run_result *run)
 
     run->superseded = true;
     if (run->harm_beside_noise != NULL) {
-        reason_list_add(&run->notes, arena, REASONS, "rerun",
-                        arena_printf(arena, "run %u was made again, and had shown this: %s",
-                                     (unsigned)run->index, run->harm_beside_noise));
+        note_finding(arena, run, run->harm_beside_noise);
+    }
+    for (size_t i = 0; i < run->reasons.count; i++) {
+        if (run->reasons.items[i].reason == REASON_FAULT_UNCONFIRMED) {
+            note_finding(arena, run, run->reasons.items[i].text);
+        }
     }
     for (size_t i = 0; i < run->scenario->expectation_count; i++) {
         const struct expectation *bound = &run->scenario->expectations[i];

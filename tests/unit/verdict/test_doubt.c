@@ -140,7 +140,7 @@ TEST(no_rerun_if_one_reason_is_no_noise)
 {
     fixture_init();
     starts_late();
-    fixture.records[0].failure = "no such process";
+    fixture_problem(0, REASON_LOG_FULL, "full");
     assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
     assert_int_equal(fixture.run.reasons.count, 2);
     assert_false(verdict_wants_rerun(&fixture.run));

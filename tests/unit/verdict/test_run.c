@@ -91,6 +91,30 @@ TEST(no_rerun_wipes_out_writes_that_were_sent_twice)
     assert_false(verdict_wants_rerun(&fixture.run));
 }
 
+TEST(only_a_late_harness_gets_another_run_for_a_missed_fault)
+{
+    static const struct {
+        enum reason beside[2];
+        bool wants_rerun;
+    } cases[] = {
+        {{REASON_STARTS_LATE, REASON_BASELINE_UNHEALTHY}, true},
+        {{REASON_FAULT_LATE, REASON_BASELINE_UNHEALTHY}, true},
+        {{REASON_BROWSER_STARVED, REASON_BASELINE_UNHEALTHY}, false},
+        {{REASON_STARTS_LATE, REASON_NOT_MEASURED}, false},
+        {{REASON_STARTS_LATE, REASON_NODE_DIED}, false},
+    };
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        fixture_init();
+        fixture_expect(METRIC_FAILBACK, COMPARISON_LESS, 5 * S);
+        fixture_problem(0, REASON_FAULT_UNCONFIRMED, "missed");
+        fixture_problem(0, cases[i].beside[0], "one doubt");
+        fixture_problem(0, cases[i].beside[1], "another");
+        assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+        assert_int_equal(verdict_wants_rerun(&fixture.run), cases[i].wants_rerun);
+    }
+}
+
 TEST(a_replaced_run_names_its_unbounded_harm)
 {
     fixture_init();
