@@ -10,12 +10,8 @@
      ability.c            when was each node able, impaired or unable?
      answers/answers.c    was a caller served?
        answers/damage.c     did callers take for good what a fault had changed?
-     streams.c            when was a stream silent for too long?
-     stream_numbers.c     were its events lost, or told twice?
-     stream_kinds.c       did other messages take their place?
-     stream_pace.c        did it fall behind, or was it only greeted?
+     streams/             was a stream silent, late or moved, and were its events lost or false?
      recurrence.c         does a loss go on to the end?
-     stream_sources.c     can they have come from a node?
      dark.c               when could no node have answered, whatever a client did?
      totals.c             how many, how often and how fast, over the whole run?
      answers/compare.c    are answers of another kind than before the first fault?
@@ -360,7 +356,7 @@ void measure_recurrence_of_repetitions(const struct measure_state *m);
 /* Finds out whether `lost` goes on. is_lost: by the number of a request. */
 void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_lost);
 
-/* ---- streams.c ---- */
+/* ---- streams/ ---- */
 
 enum { REGULAR_EVENTS = 3 };
 
@@ -373,13 +369,9 @@ void measure_streams_classify(struct measure_state *m);
 void measure_streams_fill(struct measure_state *m);
 /* Is that longer than `slow` and the caller's interval? */
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
-/* stream_numbers.c */
 void measure_stream_numbers_fill(struct measure_state *m);
-/* stream_kinds.c */
 void measure_stream_kinds_fill(struct measure_state *m);
-/* stream_pace.c */
 void measure_stream_pace_fill(struct measure_state *m);
-/* stream_sources.c */
 void measure_stream_sources_fill(struct measure_state *m);
 /* How many events reached callers in [from, to)? */
 size_t measure_streams_events(const struct measure_state *m, nanos from, nanos to);

@@ -1,0 +1,182 @@
+/* Which streams did a fault strike, and how soon did another node feed them?
+   docs/metrics.md, "Streams". */
+#include "core/measure/presence/presence.h"
+
+/* Which node served the opening then? Of a client program only the events tell. */
+static uint16_t node_of(const struct caller *caller, const struct opening *opening, nanos at)
+{
+    uint16_t node = opening->node;
+
+    for (size_t i = 0; node == NODE_NONE && i < caller->events.count; i++) {
+        const struct event *event = caller->events.events[caller->events.count - 1 - i];
+        if (event->at <= at) {
+            node = event->node;
+        }
+    }
+    return node;
+}
+
+static bool was_open(const struct caller *caller, nanos at)
+{
+    for (size_t i = 0; i < caller->opening_count; i++) {
+        if (caller->openings[i].from <= at && caller->openings[i].to >= at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool measure_streams_look_for_nodes(const struct measure_state *m, nanos at)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        if (!was_open(&m->callers[i], at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool measure_streams_met(const struct measure_state *m, const struct fault_record *fault,
+                         nanos from, nanos to)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        const struct caller *caller = &m->callers[i];
+        for (size_t k = 0; k < caller->opening_count; k++) {
+            const struct opening *opening = &caller->openings[k];
+            if (opening->from <= to && opening->to >= from &&
+                measure_is_among(fault->targets, fault->target_count,
+                                 node_of(caller, opening, to))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static bool was_on_target(const struct caller *caller, const struct disturbance *disturbance)
+{
+    for (size_t i = 0; i < caller->opening_count; i++) {
+        const struct opening *opening = &caller->openings[i];
+        if (opening->from <= disturbance->onset && opening->to >= disturbance->onset) {
+            return measure_is_among(disturbance->targets, disturbance->target_count,
+                                    node_of(caller, opening, disturbance->onset));
+        }
+    }
+    return false;
+}
+
+static nanos first_elsewhere(const struct caller *caller, const struct disturbance *disturbance)
+{
+    for (size_t i = 0; i < caller->events.count; i++) {
+        const struct event *event = caller->events.events[i];
+        if (event->at >= disturbance->onset && event->at <= disturbance->end &&
+            !measure_is_among(disturbance->targets, disturbance->target_count, event->node)) {
+            return event->at;
+        }
+    }
+    return NANOS_NEVER;
+}
+
+/* Was the stream silent for too long in the disturbance? In the aftermath it had its node again. */
+static bool was_silent(const struct measure_state *m, uint32_t caller, uint32_t disturbance)
+{
+    for (size_t i = 0; i < m->disturbed_count; i++) {
+        const struct disturbed *disturbed = &m->disturbed[i];
+        if (disturbed->record == RECORD_NONE && disturbed->caller == caller &&
+            disturbed->disturbance == disturbance &&
+            disturbed->due < m->ret->disturbances[disturbance].end) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct figure switchover_of(const struct measure_state *m, uint32_t index)
+{
+    const struct disturbance *disturbance = &m->ret->disturbances[index];
+    struct figure worst = {.state = FIGURE_ABSENT};
+
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        const struct caller *caller = &m->callers[i];
+        if (!was_on_target(caller, disturbance)) {
+            continue;
+        }
+        nanos at = first_elsewhere(caller, disturbance);
+        if (at != NANOS_NEVER) {
+            worst = measure_figures_worse(worst, figure_of(at - disturbance->onset));
+        } else if (was_silent(m, i, index)) {
+            worst = (struct figure){.state = FIGURE_UNRECOVERED};
+        }
+    }
+    return worst;
+}
+
+/* For so long after the onset an event may still come that the node had sent before. */
+static const nanos under_way_ns = 50 * NANOS_PER_MS;
+
+/* An operation has no targets. Returns when it last ended an opening of the stream, or INT64_MIN.
+ */
+static nanos ended_by_operation(const struct measure_state *m, const struct caller *caller,
+                                const struct disturbance *disturbance)
+{
+    bool is_operation = false;
+    nanos ended = INT64_MIN;
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        is_operation |=
+            m->scenario->faults[m->ret->faults[disturbance->faults[i]].fault].kind == FAULT_RUN;
+    }
+    for (size_t i = 0; is_operation && i < caller->opening_count; i++) {
+        nanos to = caller->openings[i].to;
+        if (to >= disturbance->onset && to < nanos_min(disturbance->end, m->ret->traffic_end)) {
+            ended = to;
+        }
+    }
+    return ended;
+}
+
+/* A stream that said nothing since it was struck may be dead, however long its interval. Any may
+ * have run through a service, and one whose node nobody tells may have been at any. */
+static void find_struck(struct measure_state *m, struct disturbance *disturbance)
+{
+    bool hits_service =
+        measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
+        disturbance->target_count;
+
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        const struct caller *caller = &m->callers[i];
+        size_t count = caller->events.count;
+        nanos last = count == 0 ? 0 : caller->events.events[count - 1]->at;
+        nanos ended = ended_by_operation(m, caller, disturbance);
+        bool was_there = was_on_target(caller, disturbance);
+
+        disturbance->met_stream |= was_there || ended != INT64_MIN;
+        bool is_mute = last < disturbance->onset + under_way_ns;
+        bool is_anywhere = count > 0 && caller->events.events[count - 1]->node == NODE_NONE &&
+                           disturbance->target_count > 0;
+        if (last <= ended || (is_mute && (hits_service || is_anywhere)) ||
+            (is_mute && was_there && first_elsewhere(caller, disturbance) == NANOS_NEVER)) {
+            m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, m->ret->traffic_end - last);
+        }
+    }
+}
+
+void measure_streams_fill(struct measure_state *m)
+{
+    measure_stream_numbers_fill(m);
+    measure_stream_kinds_fill(m);
+    if (scenario_client_is_external(&m->scenario->client)) {
+        measure_stream_sources_fill(m);
+    }
+    measure_stream_pace_fill(m);
+    for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
+        struct disturbance *disturbance = &m->ret->disturbances[i];
+        find_struck(m, disturbance);
+        if (disturbance->kind == DISTURBANCE_FAULT && !disturbance->unreached &&
+            measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
+                m->scenario->node_count) {
+            disturbance->figures[METRIC_STREAM_SWITCHOVER] = switchover_of(m, i);
+        }
+    }
+}
