@@ -26,9 +26,10 @@ ${3:-}
 END
 }
 
-# Long lines are broken for the terminal.
+# Long lines are broken for the terminal. A run is named where noise has made a rerun.
 unwrap() {
     output=${output//$'\n    '/ }
+    output=${output//, run [0-9]/}
 }
 
 @test "visitor: what it does not tell is set aside, or leaves the question open" {
