@@ -77,6 +77,8 @@ struct request_record {
 
 /* How many of a thousand requests may be slower than that `latency`, `latency_ok` or `service`? */
 size_t measure_thousandths_beyond(enum metric metric);
+/* Returns the time of the request that the metric ranks, or -1 if it leaves that request out. */
+nanos measure_ranked_time(enum metric metric, const struct request_record *record);
 
 /* Does a request of that entry that ended so count as downtime, as far as its end alone tells? */
 bool measure_is_down(const struct traffic *traffic, uint16_t mix, nanos due,

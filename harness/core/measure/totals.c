@@ -27,12 +27,32 @@ struct latency_summary measure_totals_summary(int64_t *samples, size_t count)
     };
 }
 
-static void set_summary(struct figure *metrics, enum metric first, struct latency_summary summary)
+nanos measure_ranked_time(enum metric metric, const struct request_record *record)
+{
+    if (record->cancelled) {
+        return -1;
+    }
+    if (metric >= METRIC_SERVICE_P50) {
+        return record->started == NANOS_NEVER ? -1 : record->ended - record->started;
+    }
+    return metric >= METRIC_LATENCY_OK_P50 && !record->success ? -1 : record->ended - record->due;
+}
+
+static void rank_times(struct measure_state *m, enum metric first)
 {
     _Static_assert(METRIC_LATENCY_MAX - METRIC_LATENCY_P50 == 4 &&
                        METRIC_LATENCY_OK_MAX - METRIC_LATENCY_OK_P50 == 4 &&
                        METRIC_SERVICE_MAX - METRIC_SERVICE_P50 == 4,
                    "five in a row: p50 p90 p99 p999 max");
+    struct figure *metrics = m->ret->metrics;
+    int64_t *times = ARENA_ARRAY(m->scratch, int64_t, m->ret->request_count + 1);
+    size_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        times[count] = measure_ranked_time(first, &m->ret->requests[i]);
+        count += times[count] >= 0;
+    }
+    struct latency_summary summary = measure_totals_summary(times, count);
     metrics[first] = summary.p50;
     metrics[first + 1] = summary.p90;
     metrics[first + 2] = summary.p99;
@@ -42,33 +62,11 @@ static void set_summary(struct figure *metrics, enum metric first, struct latenc
 
 static void count_latencies(struct measure_state *m)
 {
-    const struct measurement *ret = m->ret;
-    int64_t *all = ARENA_ARRAY(m->scratch, int64_t, ret->request_count + 1);
-    int64_t *ok = ARENA_ARRAY(m->scratch, int64_t, ret->request_count + 1);
-    int64_t *service = ARENA_ARRAY(m->scratch, int64_t, ret->request_count + 1);
-    size_t all_count = 0;
-    size_t ok_count = 0;
-    size_t service_count = 0;
-
-    for (size_t i = 0; i < ret->request_count; i++) {
-        const struct request_record *record = &ret->requests[i];
-        if (record->cancelled) {
-            continue;
-        }
-        all[all_count++] = record->ended - record->due;
-        if (record->success) {
-            ok[ok_count++] = record->ended - record->due;
-        }
-        if (record->started != NANOS_NEVER) {
-            service[service_count++] = record->ended - record->started;
-        }
+    rank_times(m, METRIC_LATENCY_P50);
+    if (m->ret->unjudged_answers == 0) {
+        rank_times(m, METRIC_LATENCY_OK_P50);
     }
-    struct figure *metrics = m->ret->metrics;
-    set_summary(metrics, METRIC_LATENCY_P50, measure_totals_summary(all, all_count));
-    if (ret->unjudged_answers == 0) {
-        set_summary(metrics, METRIC_LATENCY_OK_P50, measure_totals_summary(ok, ok_count));
-    }
-    set_summary(metrics, METRIC_SERVICE_P50, measure_totals_summary(service, service_count));
+    rank_times(m, METRIC_SERVICE_P50);
 }
 
 /* Did a node refuse the request, or answer it wrong? A gateway that answers 502 to 504 may only

@@ -85,7 +85,8 @@ TEST(undisturbed_and_unhealthy)
         fixture_init();
         without_faults();
         cases[i].spoil(&fixture.run.measurement);
-        fixture_expect(cases[i].metric, COMPARISON_AT_MOST, 0);
+        fixture_expect(cases[i].metric, COMPARISON_AT_MOST,
+                       metric_unit(cases[i].metric) == UNIT_NANOS ? S : 0);
         fixture.run.measurement.metrics[cases[i].metric] = figure_of(0);
         assert_int_equal(fixture_judge(), cases[i].is_bound ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
         const char *text = fixture_reason(&fixture.run.reasons, "baseline_unhealthy");

@@ -96,6 +96,13 @@ TEST(note_of_a_node_that_did_not_come_back)
     check_note("its node was not ready again");
 }
 
+TEST(note_of_a_restart_that_never_ended)
+{
+    open_fault(NANOS_NEVER);
+    fixture.faults[0].kind = FAULT_RESTART;
+    check_note("its node was not ready again");
+}
+
 TEST(note_of_a_fault_between_two_requests)
 {
     open_fault(50 * MS);

@@ -74,7 +74,7 @@ bool measure_presence_is_unreached(const struct measure_state *m, const bool *re
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
 void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached);
 
-/* streams.c: was a stream open on a target at any moment of from..to? Is one without an
+/* streams/: was a stream open on a target at any moment of from..to? Is one without an
    opening then, so that it will look for a node? */
 bool measure_streams_met(const struct measure_state *m, const struct fault_record *fault,
                          nanos from, nanos to);

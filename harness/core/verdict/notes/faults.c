@@ -166,8 +166,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
         fault->kind == FAULT_FLAP || fault->kind == FAULT_UPGRADE) {
         return;
     }
-    if ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
-        verdict_never_returned(measurement, fault, record, QUIET_NS)) {
+    if (verdict_never_returned(measurement, fault, record, QUIET_NS)) {
         what = "was over, but its node was not ready again when the run ended: see its log, or "
                "give its return more time";
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&

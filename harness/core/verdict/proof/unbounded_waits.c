@@ -137,6 +137,23 @@ static struct slowness find_slowness(const struct measurement *measurement, uint
     return found;
 }
 
+/* Who writes one kind of fault for the same node again and again has written a flap. Returns the
+   first fault of that series. */
+static uint32_t series_of(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *faults = review->scenario->faults;
+
+    for (const struct fault_record *before = review->measurement->faults;
+         !faults[record->fault].by_chance && before < record; before++) {
+        if (faults[before->fault].kind == faults[record->fault].kind &&
+            verdict_share_a_node(before->targets, before->target_count, record->targets,
+                                 record->target_count)) {
+            return before->fault;
+        }
+    }
+    return record->fault;
+}
+
 static const char *slowness_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -152,7 +169,8 @@ static const char *slowness_text(const struct review *review)
             continue;
         }
         if (i != DISTURBANCE_NONE && measurement->disturbances[i].fault_count > 0) {
-            uint32_t fault = measurement->faults[measurement->disturbances[i].faults[0]].fault;
+            uint32_t fault =
+                series_of(review, &measurement->faults[measurement->disturbances[i].faults[0]]);
             by_fault[fault] += found.time;
             found.time = by_fault[fault];
         }

@@ -143,9 +143,8 @@ static nanos last_onset(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (fault->hold != NANOS_NEVER &&
-            !verdict_never_returned(measurement, fault, record, QUIET_NS) &&
-            record->cleared > measurement->traffic_end - QUIET_NS) {
+        nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));
+        if (fault->hold != NANOS_NEVER && undone > measurement->traffic_end - QUIET_NS) {
             return NANOS_NEVER;
         }
         last = record->opens ? record->onset : last;
