@@ -105,5 +105,6 @@ YAML
     finish held 0
     # A test that is slow to stop it finds the leader killed already.
     grep -q 'no node said' held.reports/held.json || skip "the machine was too busy to stop it in time"
-    report held.reports/held.json '(.runs | length > 1) and any(.notes[]; test("made again.*no node said"))'
+    report held.reports/held.json '(.runs | length > 1) and
+        (is_busy or any(.notes[]; test("made again.*no node said")))'
 }

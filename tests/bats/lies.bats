@@ -50,6 +50,7 @@ allowance() {
     run -1 bascule simulate --seed 1 --report -o reports "$situations/lying"
     while read -r made; do
         name=$(basename "$made" .json)
+        [ "$(jq -r .verdict "$made")" != fail ] || continue # No further bound undoes a missed one.
         settings=()
         while line=$(allowance "$made") && [ -n "$line" ]; do
             echo "$name: $line"
@@ -140,6 +141,9 @@ expect: {stream_gap: < 500ms, failed_requests: 0, switchover: < 2s}
 YAML
     run -0 bascule simulate --seed 1 stays.yaml
     [[ $output == *"note: fault 'hang-2' met no stream"* && $output != *"'kill-1' met"* ]]
+    run -0 bascule simulate --seed 1 --set client.profile=apiservice stays.yaml \
+        --set 'faults=[{at: 3s, respond: primary, path: /api/raft/status, status: 500}]'
+    [[ $output == *"note: fault 'respond-1' met no stream"* ]]
 }
 
 @test "lies: a pass tells that the node which was isolated was never asked" {

@@ -14,6 +14,7 @@ struct pool_filter {
     uint16_t node;
     uint32_t fault; /* only disturbances of that fault; FAULT_NONE: every active one */
     bool is_judged; /* only runs by which the scenario is judged */
+    bool is_met;    /* only runs in which a fault that chance aimed met callers */
 };
 
 struct pool {
@@ -77,7 +78,8 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
     struct pool pool = {.samples = ARENA_ARRAY(scratch, int64_t, capacity)};
     for (size_t i = 0; i < result->run_count; i++) {
         const struct measurement *measurement = &result->runs[i].measurement;
-        if (result->runs[i].superseded || (filter->is_judged && result->runs[i].idle)) {
+        if (result->runs[i].superseded || (filter->is_judged && result->runs[i].idle) ||
+            (filter->is_met && !verdict_has_chance_met(result->scenario, measurement))) {
             continue;
         }
         if (by_disturbance) {
@@ -143,6 +145,11 @@ static struct figure pick(const struct pooled_figure *summary, enum pooled poole
     return summary->max;
 }
 
+static int64_t shortfall_of(const struct pooled_figure *summary, const struct expectation *bound)
+{
+    return verdict_shortfall(pick(summary, bound->pooled), bound->comparison, bound->limit);
+}
+
 struct pooled_actual verdict_pooled_figure(struct arena *scratch,
                                            const struct scenario_result *result,
                                            const struct expectation *expectation)
@@ -156,10 +163,17 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
     struct pool pool = pool_collect(scratch, result, &filter);
     struct pooled_figure summary = pool_summary(&pool);
 
+    /* Runs in which chance hit a spare must not make a percentile better. */
+    filter.is_met = expectation->pooled == POOLED_P50 || expectation->pooled == POOLED_P95;
+    struct pool met = pool_collect(scratch, result, &filter);
+    struct pooled_figure of_met = pool_summary(&met);
+    if (met.count > 0 && shortfall_of(&of_met, expectation) > shortfall_of(&summary, expectation)) {
+        summary = of_met;
+    }
     return (struct pooled_actual){
         .figure = pick(&summary, expectation->pooled),
         .error = pool.error,
-        .n = pool.count,
+        .n = summary.n,
         .runs = pool.runs,
     };
 }

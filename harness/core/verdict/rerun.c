@@ -6,8 +6,7 @@
 #include "base/text.h"
 
 /* A harness that is held up may miss the leader's answer, or all the time for which a fault was to
-   hold. That leaves bounds without a figure. Whatever else was not measured is no matter of time.
- */
+   hold. That leaves bounds without a figure. Any other want of one is no matter of time. */
 static bool follows_from_lateness(const struct run_result *run, const struct reason_text *doubt)
 {
     if (!reason_list_has(&run->reasons, REASON_STARTS_LATE) &&

@@ -1,4 +1,5 @@
 /* Which fault tried less than the scenario's author will have meant it to? */
+#include "base/text.h"
 #include "core/verdict/parts.h"
 
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
@@ -35,6 +36,16 @@ static bool was_replaced(const struct run_result *run, const struct fault_record
     return false;
 }
 
+static bool can_touch_a_stream(const struct traffic *traffic, const struct fault *fault)
+{
+    bool has_path = fault->parameters.path == NULL;
+
+    for (size_t i = 0; !has_path && i < traffic->stream_count; i++) {
+        has_path = text_has_prefix(traffic->streams[i].path, fault->parameters.path);
+    }
+    return has_path && fault->kind != FAULT_WRONG_ROLE;
+}
+
 /* Streams stay where a fault has sent them, while requests may return. */
 static bool has_spared_streams(const struct run_result *run, const struct fault_record *record)
 {
@@ -44,8 +55,12 @@ static bool has_spared_streams(const struct run_result *run, const struct fault_
         return false;
     }
     const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];
+    bool has_met =
+        disturbance->met_stream &&
+        (can_touch_a_stream(&run->scenario->traffic, &run->scenario->faults[record->fault]) ||
+         disturbance->figures[METRIC_STREAM_SWITCHOVER].state != FIGURE_ABSENT);
     return disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
-           disturbance->fault_count == 1 && !disturbance->met_stream;
+           disturbance->fault_count == 1 && !has_met;
 }
 
 static const char *spared_streams_text(const struct fault *fault)

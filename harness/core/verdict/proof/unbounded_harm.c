@@ -47,22 +47,24 @@ static const char *count_text(const struct review *review, uint64_t count, const
 /* ---- Failures ---- */
 
 /* Is that moment part of an outage that the scenario bounds? A node that ends or starts may fail a
-   few requests just before the gap, or just after it. */
+   few requests just before the gap, or just after it. Patience with slow answers is none with
+   errors, so a long `slow` does not widen that. */
 static bool is_in_bounded_outage(const struct review *review, const struct gaps *gaps, nanos at)
 {
     const struct measurement *measurement = review->measurement;
-    nanos slow = review->scenario->traffic.slow;
+    nanos margin = nanos_min(review->scenario->traffic.slow, 500 * NANOS_PER_MS);
     size_t i = 0;
 
-    while (i < gaps->count && gaps->items[i].to + slow < at) {
+    while (i < gaps->count && gaps->items[i].to + margin < at) {
         i++;
     }
-    if (i == gaps->count || gaps->items[i].from - slow > at) {
+    if (i == gaps->count || gaps->items[i].from - margin > at) {
         return false;
     }
     for (uint32_t k = 0; k < measurement->disturbance_count; k++) {
         const struct disturbance *disturbance = &measurement->disturbances[k];
-        if (disturbance->was_active && disturbance->onset <= gaps->items[i].to + slow &&
+        if (disturbance->was_active &&
+            disturbance->onset <= gaps->items[i].to + review->scenario->traffic.slow &&
             disturbance->end >= gaps->items[i].from &&
             verdict_is_bounded(review, METRIC_OUTAGE, k)) {
             return true;
@@ -104,9 +106,10 @@ static const char *unavoidable_text(const struct review *review)
         }
         count += !is_in_bounded_outage(review, &gaps, record->ended);
     }
-    return count == 0 ? NULL
-                      : count_text(review, count, "failed while no node could answer them",
-                                   METRIC_UNAVOIDABLE);
+    return count == 0
+               ? NULL
+               : count_text(review, count, "failed while no node could answer them, or just after",
+                            METRIC_UNAVOIDABLE);
 }
 
 static const char *failures_text(const struct review *review)
