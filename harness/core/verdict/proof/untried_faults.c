@@ -238,13 +238,13 @@ static bool has_spoiled_no_body(const struct review *review, const struct fault 
 }
 
 /* A read may meet the fault first, and send the client away before any write comes. Only the logs
-   of stubs tell. */
+   of stubs tell. A scenario that repeats, as a row of a survey does, leaves that to chance. */
 static bool has_committed_no_write(const struct review *review, const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
     bool any_read = false;
 
-    if (!fault->parameters.after_commit || fault->by_chance ||
+    if (!fault->parameters.after_commit || fault->by_chance || review->scenario->repeat > 1 ||
         !measure_has_writes(&review->scenario->traffic) ||
         !verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE)) {
         return false;
