@@ -39,7 +39,7 @@ all_passed() {
     done
     judge "$situations/honest" reports
     # A seed is one run, and one run of these may meet nobody.
-    local otherwise=presence-one-by-chance-in-five-runs
+    local otherwise="presence-one-by-chance-in-five-runs writes-that-meet-after-commit-in-some-runs"
     all_passed 20 "$situations/honest"
 }
 

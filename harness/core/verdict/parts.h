@@ -18,6 +18,7 @@
          growing_queue.c       was a queue still growing then?
          untried_faults.c      did a fault leave untried what it is there to try?
          untried_upgrades.c    ... or an upgrade?
+         commits.c             ... or an `after_commit`, in all runs?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
@@ -206,6 +207,9 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run);
 const char *verdict_unfelt_fault(const struct review *review);
 const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                                           const struct fault_record *record);
+const struct spoiled_commits *verdict_find_commits(const struct review *review);
+/* Returns which fault with `after_commit` met only reads in all runs that count, or NULL. */
+const char *verdict_untried_commit(struct arena *arena, const struct scenario_result *result);
 /* Did all random faults miss the callers, so that figures are missing and nothing else went
    wrong? */
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run);

@@ -448,5 +448,6 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
             VERDICT_ADD_REASON(&review, result->reason, "%s", result->why);
         }
     }
+    run->commits = verdict_find_commits(&review);
     verdict_keep_damage(&review, run);
 }

@@ -337,6 +337,18 @@ static void doubt_chance(struct arena *arena, struct scenario_result *result)
     }
 }
 
+/* A failure stands, but neither a pass nor a known issue does. */
+static void doubt_commits(struct arena *arena, struct scenario_result *result)
+{
+    const char *text = verdict_untried_commit(arena, result);
+
+    if (text != NULL && (result->verdict == VERDICT_PASS || result->verdict == VERDICT_KNOWN)) {
+        reason_list_add(&result->reasons, arena, REASON_FAULT_UNCONFIRMED,
+                        reason_code(REASON_FAULT_UNCONFIRMED), text);
+        result->verdict = VERDICT_INCONCLUSIVE;
+    }
+}
+
 static bool is_interrupted(const struct scenario_result *result)
 {
     return result->interrupted || reason_list_has(&result->reasons, REASON_INTERRUPTED);
@@ -371,7 +383,10 @@ void verdict_scenario(struct arena *arena, struct scenario_result *result)
     }
     if (scenario->must != MUST_NOTHING) {
         verdict_apply_must(arena, result);
-    } else if (scenario->known_why != NULL) {
+        return;
+    }
+    if (scenario->known_why != NULL) {
         verdict_apply_known_issue(arena, result);
     }
+    doubt_commits(arena, result);
 }

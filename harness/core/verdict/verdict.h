@@ -52,6 +52,11 @@ struct expectation_result {
     const char *why;      /* a sentence; NULL where figure and limit say it all */
 };
 
+/* Which requests were executed, and then got the error of a fault with `after_commit`? */
+struct spoiled_commits {
+    bool any_read, any_write;
+};
+
 struct run_result {
     uint32_t index;    /* from 0 */
     uint32_t rerun_of; /* index of the noisy run that it replaces; UINT32_MAX: none */
@@ -67,8 +72,9 @@ struct run_result {
     struct expectation_result
         *results; /* one a (not pooled) expectation of the scenario, in its order */
     size_t result_count;
-    const char *harm_beside_noise; /* that no expectation bounds; NULL */
-    struct reason_list notes;      /* they change no verdict */
+    const struct spoiled_commits *commits; /* by fault; NULL: no bound depends on them */
+    const char *harm_beside_noise;         /* that no expectation bounds; NULL */
+    struct reason_list notes;              /* they change no verdict */
     struct measurement measurement;
     nanos wall_ns;            /* of the run, preparation and clean-up included; 0 in simulation */
     int64_t started_realtime; /* 0 in simulation */

@@ -237,33 +237,6 @@ static bool has_spoiled_no_body(const struct review *review, const struct fault 
     return is_unfelt;
 }
 
-/* A read may meet the fault first, and send the client away before any write comes. Only the logs
-   of stubs tell. A scenario that repeats, as a row of a survey does, leaves that to chance. */
-static bool has_committed_no_write(const struct review *review, const struct fault_record *record)
-{
-    const struct fault *fault = &review->scenario->faults[record->fault];
-    bool any_read = false;
-
-    if (!fault->parameters.after_commit || fault->by_chance || review->scenario->repeat > 1 ||
-        !measure_has_writes(&review->scenario->traffic) ||
-        !verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE)) {
-        return false;
-    }
-    for (size_t i = 0; i < review->journal->count; i++) {
-        const struct event *event = journal_at(review->journal, i);
-        if (event->kind != EVENT_EXECUTED || event->executed.status < 400 ||
-            event->executed.end < record->applied || event->at > record->cleared ||
-            !verdict_share_a_node(&event->node, 1, record->targets, record->target_count)) {
-            continue;
-        }
-        if (measure_is_write((enum http_method)event->executed.method)) {
-            return false;
-        }
-        any_read = true;
-    }
-    return any_read;
-}
-
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
@@ -276,9 +249,6 @@ static const char *why_kind_is_unfelt(const struct review *review,
     }
     if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
         return "health checks failed too, as it spares only /api/health; let them ask for that";
-    }
-    if (has_committed_no_write(review, record)) {
-        return "only reads met it, so no write could be doubled; give it the 'path' of the write";
     }
     if (has_spoiled_no_body(review, fault)) {
         return "it spoils bodies, and answers to HEAD have none; add a GET to 'traffic.requests'";

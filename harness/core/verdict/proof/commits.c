@@ -1,0 +1,67 @@
+/* Did a write meet each fault with `after_commit`? A read may meet it first and send the client
+   away, and then `duplicates: 0` has tried nothing. Which request comes first is chance, so of
+   several runs one is enough. Only the logs of stubs tell. */
+#include "core/verdict/parts.h"
+
+static void add_spoiled(const struct review *review, const struct fault_record *record,
+                        struct spoiled_commits *spoiled)
+{
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->kind == EVENT_EXECUTED && event->executed.status >= 400 &&
+            event->executed.end >= record->applied && event->at <= record->cleared &&
+            verdict_share_a_node(&event->node, 1, record->targets, record->target_count)) {
+            bool is_write = measure_is_write((enum http_method)event->executed.method);
+            spoiled->any_write |= is_write;
+            spoiled->any_read |= !is_write;
+        }
+    }
+}
+
+const struct spoiled_commits *verdict_find_commits(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+
+    if (!measure_has_writes(&scenario->traffic) ||
+        !verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    struct spoiled_commits *by_fault =
+        ARENA_ARRAY(review->arena, struct spoiled_commits, scenario->fault_count + 1);
+    for (size_t i = 0; i < review->measurement->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[i];
+        const struct fault *fault = &scenario->faults[record->fault];
+        if (fault->parameters.after_commit && !fault->by_chance) {
+            add_spoiled(review, record, &by_fault[record->fault]);
+        }
+    }
+    return by_fault;
+}
+
+static bool was_met_by_reads_alone(const struct scenario_result *result, size_t fault)
+{
+    struct spoiled_commits all = {.any_read = false};
+
+    for (size_t i = 0; i < result->run_count; i++) {
+        const struct run_result *run = &result->runs[i];
+        if (verdict_run_counts(run) && run->commits != NULL && fault < run->scenario->fault_count) {
+            all.any_read |= run->commits[fault].any_read;
+            all.any_write |= run->commits[fault].any_write;
+        }
+    }
+    return all.any_read && !all.any_write;
+}
+
+const char *verdict_untried_commit(struct arena *arena, const struct scenario_result *result)
+{
+    for (size_t i = 0; i < result->scenario->fault_count; i++) {
+        if (was_met_by_reads_alone(result, i)) {
+            return arena_printf(arena,
+                                "fault '%s' shows nothing: only reads met it, so no write could be "
+                                "doubled; give it the 'path' of the write, or raise the 'weight' "
+                                "of writes",
+                                result->scenario->faults[i].id);
+        }
+    }
+    return NULL;
+}
