@@ -89,7 +89,7 @@ export class Network {
     get failingSince() {
         const lastData = this.data.at(-1)?.at ?? -Infinity;
         const times = this.calls.filter((call) => call.isData).map(({ failedAt = -Infinity }) => failedAt);
-        return Math.min(...times.filter((at) => at > lastData));
+        return Math.min(...times.filter((at) => at >= lastData));
     }
 
     /** A request for data that has no whole answer yet. */
@@ -299,10 +299,13 @@ export class Network {
         }
     }
 
-    /** @param {Call} call @param {number} seconds @param {string} failure */
+    /** The end of a call has the time at which the network saw it, and its events the time at which the page got to
+     * them. For a busy page that is later, and yet they did not follow the failure.
+     * @param {Call} call @param {number} seconds @param {string} failure */
     #fail(call, seconds, failure) {
         if (!call.failure) {
-            Object.assign(call, { failure, failedAt: seconds * 1000 });
+            const heard = this.data.filter((data) => data.call === call).map(({ at }) => at);
+            Object.assign(call, { failure, failedAt: Math.max(seconds * 1000, ...heard) });
             this.owed.lose(call, failure !== GIVEN_UP && failure !== CLOSED);
             const text = oneLine(`${call.name} at ${call.place}: ${failure}`);
             const node = call.isData ? call.node : undefined;
