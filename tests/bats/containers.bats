@@ -247,6 +247,46 @@ YAML
     report blind.json '.runs[-1].disturbances[0].was_active == false and (.notes[0] | test("takes root"))'
 }
 
+@test "containers: a fault on one that only publishes the port of another is no pass" {
+    engine run -d --name side --network shop -p 127.0.0.1:9004:80 -e IDLE=1 localhost/api:1
+    engine run -d --name guest --network container:side localhost/api:1
+    scenario side <<'YAML'
+warmup: 200ms
+duration: 2s
+nodes: [{name: a, container: side}, {name: b, container: shop-1}]
+traffic: {rate: 20/s}
+faults: [{at: 200ms, pause: a}]
+expect: {switchover: < 500ms, failed_requests: 0}
+YAML
+    scenario guest <<'YAML'
+warmup: 0s
+duration: 1s
+nodes: [{name: a, container: guest}]
+client: {direct: "http://127.0.0.1:9004"}
+faults: [{at: 200ms, disconnect: a}]
+YAML
+    run goes side 3
+    local side_status=$status
+    run bascule run guest.yaml
+    engine rm -f guest
+    engine rm -f side
+    [[ $side_status == 0 && $status == 3 ]]
+    report side.json 'any(.reasons[]; .code == "fault_unconfirmed" and (.text | test("served on")))'
+    report reports/guest.json 'any(.reasons[]; .text | test("disconnect that one"))'
+}
+
+@test "containers: the switchover of one that drains and cannot be asked begins when callers notice" {
+    takes_long
+    cp "$root"/tests/containers/{compose.yaml,haproxy.cfg} .
+    sed -i 's|^  blue: {|&environment: {DRAINS: "2"}, |' compose.yaml
+    bascule init compose.yaml
+    sed -i '/^faults:/,$d' failover.yaml
+    printf '%s\n' 'faults: [{at: 500ms, terminate: blue}]' 'duration: 7s' >>failover.yaml
+    goes failover 0
+    report failover.json '.runs[-1] | .disturbances[0].onset_ms > .faults[0].applied_ms + 1900'
+    is_as_before
+}
+
 @test "containers: what the engine does not have is refused in its words, and nothing is started" {
     scenario bad <<'YAML'
 nodes:

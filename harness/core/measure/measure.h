@@ -126,8 +126,9 @@ struct fault_record {
     bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
     bool was_driven_back; /* Callers returned only when the node that served them was hit. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
-    const char *twin;    /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *failure; /* why it failed; NULL: it did not */
+    const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */
+    const char *survivor; /* a target that served on, though it was dead or frozen; NULL */
+    const char *failure;  /* why it failed; NULL: it did not */
     const struct operation_record *operation; /* NULL: it is none */
     const char *refusal;                      /* why a client refused the order; NULL: none did */
     const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */

@@ -27,6 +27,7 @@
      executions.c         was anything executed twice, lost or corrupted?
        repeated_writes.c    may it have been, where no log tells?
      register/            was a read stale, is a write gone, do the nodes differ?
+     survivors.c          did a node serve on that was dead or frozen?
      nodes.c              what does each node measure?
      lateness.c           how late was the harness itself?
      timeline.c           what do reports draw?
@@ -230,6 +231,9 @@ void measure_up_to_figures(struct measure_state *m);
 void measure_downtime_fill(struct measure_state *m);
 /* newcomers.c: and for how long only those who were connected already? */
 void measure_newcomers_fill(struct measure_state *m);
+
+/* survivors.c: did a fault hit something else than the server? */
+void measure_survivors_find(struct measure_state *m);
 
 /* operations.c: what became of the faults `run`? */
 void measure_operations_fill(struct measure_state *m);

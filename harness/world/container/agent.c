@@ -177,6 +177,10 @@ static int disconnect(struct agent *agent)
 {
     const char *id = agent->container.id;
 
+    if (agent->container.is_guest) {
+        return error_plain(&agent->error,
+                           "it uses the network of another container: disconnect that one");
+    }
     if (agent->container.addresses[0] == 0) {
         return error_plain(&agent->error, "it is in no network that it could leave");
     }

@@ -86,6 +86,7 @@ void container_read(struct container *ret, const json_t *inspected)
         .is_paused = text_equal(status, "paused"),
         .is_ending = text_equal(status, "stopped"),
         .is_on_host = text_equal(api_text(inspected, "HostConfig/NetworkMode"), "host"),
+        .is_guest = text_has_prefix(api_text(inspected, "HostConfig/NetworkMode"), "container:"),
         .was_out_of_memory = json_is_true(api_get(inspected, "State/OOMKilled")),
         .vanishes = json_is_true(api_get(inspected, "HostConfig/AutoRemove")),
     };

@@ -34,6 +34,7 @@ struct container {
     bool is_paused;
     bool is_ending;  /* Podman: it does not run, and is not yet cleared away */
     bool is_on_host; /* on its network */
+    bool is_guest;   /* on the network of another container */
     bool was_out_of_memory;
     bool vanishes; /* when it ends */
 };

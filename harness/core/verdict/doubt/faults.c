@@ -95,6 +95,12 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
                             "fault '%s' was applied at %s but nothing confirmed its effect",
                             fault->id, verdict_nanos_text(review->arena, record->applied));
     }
+    if (record->survivor != NULL) {
+        return arena_printf(review->arena,
+                            "'%s' served on under fault '%s', which has hit something else than "
+                            "its server: name the program or container that answers at its port",
+                            record->survivor, fault->id);
+    }
     if (record->opens && record->onset >= review->measurement->traffic_end) {
         return arena_printf(review->arena,
                             "fault '%s' took effect only at %s, when there was no traffic any more",
