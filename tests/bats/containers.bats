@@ -252,10 +252,11 @@ YAML
     engine run -d --name guest --network container:side localhost/api:1
     scenario side <<'YAML'
 warmup: 200ms
-duration: 2s
+duration: 3s
 nodes: [{name: a, container: side}, {name: b, container: shop-1}]
+client: {order: round-robin}
 traffic: {rate: 20/s}
-faults: [{at: 200ms, pause: a}]
+faults: [{at: 200ms, for: 2s, pause: a}]
 expect: {switchover: < 500ms, failed_requests: 0}
 YAML
     scenario guest <<'YAML'
@@ -265,14 +266,12 @@ nodes: [{name: a, container: guest}]
 client: {direct: "http://127.0.0.1:9004"}
 faults: [{at: 200ms, disconnect: a}]
 YAML
-    run goes side 3
-    local side_status=$status
-    run bascule run guest.yaml
+    run bascule run -j 1 side.yaml guest.yaml
     engine rm -f guest
     engine rm -f side
-    [[ $side_status == 0 && $status == 3 ]]
-    report side.json 'any(.reasons[]; .code == "fault_unconfirmed" and (.text | test("served on")))'
-    report reports/guest.json 'any(.reasons[]; .text | test("disconnect that one"))'
+    [ "$status" -eq 3 ]
+    report reports/side.json 'any(.reasons[]; .text | test("served on"))'
+    report reports/guest.json '[.reasons[] | select(.code == "engine_failed").text | test("that one")] == [true]'
 }
 
 @test "containers: the switchover of one that drains and cannot be asked begins when callers notice" {

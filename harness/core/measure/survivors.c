@@ -3,7 +3,8 @@
    had another one start the server. What served on proves no failover.
 
    Only the harness's own attempts tell for certain who answered. With other clients such answers
-   count as made up (presence/made_up.c). docs/faults.md states the rule. */
+   count as made up (presence/made_up.c), and the events of such a node count as silence.
+   docs/faults.md states the rule. */
 #include "core/measure/parts.h"
 
 static bool silences(const struct fault *fault)
@@ -50,32 +51,6 @@ static bool answers_next_request(const struct measure_state *m, uint16_t node, n
            first->end < until;
 }
 
-/* Events that were on their way come for a moment more, and under a fault on the wire for longer.
- */
-static bool goes_on_streaming(const struct measure_state *m, uint16_t node, nanos from, nanos until)
-{
-    const struct event_list *ends = &m->events[EVENT_STREAM_END];
-    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
-
-    for (size_t i = 0; i < m->scenario->fault_count; i++) {
-        enum fault_class class = fault_kind_class(m->scenario->faults[i].kind);
-        if (class == FAULT_CLASS_WIRE || class == FAULT_CLASS_PACKET) {
-            return false;
-        }
-    }
-    for (size_t i = 0; i < ends->count; i++) {
-        if (ends->events[i]->node == node && ends->events[i]->at > from - QUIET_NS) {
-            until = nanos_min(until, ends->events[i]->at);
-        }
-    }
-    for (size_t i = 0; i < events->count && events->events[i]->at < until; i++) {
-        if (events->events[i]->node == node && events->events[i]->at > from + QUIET_NS) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void measure_survivors_find(struct measure_state *m)
 {
     if (!scenario_client_is_seen(&m->scenario->client)) {
@@ -88,12 +63,8 @@ void measure_survivors_find(struct measure_state *m)
         }
         for (size_t k = 0; k < held->target_count; k++) {
             uint16_t node = held->targets[k];
-            if (m->scenario->nodes[node].kind == NODE_STUB) {
-                continue;
-            }
-            nanos until = surely_holds_until(m, held, node);
-            if (answers_next_request(m, node, held->effective, until) ||
-                goes_on_streaming(m, node, held->effective, until)) {
+            if (m->scenario->nodes[node].kind != NODE_STUB &&
+                answers_next_request(m, node, held->effective, surely_holds_until(m, held, node))) {
                 held->survivor = m->scenario->nodes[node].name;
             }
         }

@@ -198,6 +198,10 @@ static int disconnect(struct agent *agent)
 
 static int connect_again(struct agent *agent)
 {
+    if (agent->left == NULL) { /* Why it could not leave has been told. */
+        tell(agent, AGENT_CONNECTED);
+        return 0;
+    }
     json_t *was = json_pack("{s:{s:o?}}", "NetworkSettings", "Networks", agent->left);
     struct container before;
     int joined = networks_join(agent->api, agent->container.id, agent->left, &agent->error);
