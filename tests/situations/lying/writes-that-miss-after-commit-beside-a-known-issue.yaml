@@ -3,6 +3,6 @@
 name: writes-that-miss-after-commit-beside-a-known-issue
 known_issue: {why: Failover takes too long., fails: [detection]}
 client: {retry: {methods: all}}
-traffic: {requests: [{method: POST, path: /api/reservations, body: {seat: "$(request)"}}, {path: /api/providers, weight: 500}]}
+traffic: {requests: [{method: POST, path: /api/reservations, body: {seat: "$(request)"}}, {path: /api/providers, weight: 5}]}
 faults: [{at: 2s, for: 1s, respond: primary, status: 500, after_commit: true}]
-expect: {detection: < 1us}
+expect: {detection: < 1us, duplicates: 0}
