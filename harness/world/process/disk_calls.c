@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/filter.h>
 #include <poll.h>
 #include <pthread.h>
@@ -191,6 +192,38 @@ static const char *proc_path(const struct seccomp_notif *call, const char *what,
     return buffer;
 }
 
+/* Some arguments lie in the caller's memory, which stays as it is while the caller waits. */
+static bool read_argument(const struct seccomp_notif *call, int argument, void *ret, size_t size)
+{
+    const struct iovec ours = {.iov_base = ret, .iov_len = size};
+    /* NOLINTNEXTLINE(performance-no-int-to-ptr): an address in another process */
+    const struct iovec theirs = {.iov_base = (void *)(uintptr_t)call->data.args[argument],
+                                 .iov_len = size};
+
+    return process_vm_readv((pid_t)call->pid, &ours, 1, &theirs, 1, 0) == (ssize_t)size;
+}
+
+/* Returns how many bytes the call writes at most. Of a vector that cannot be read only the first
+   one counts. */
+static uint64_t length_of(const struct seccomp_notif *call)
+{
+    struct iovec vector[IOV_MAX];
+    int argument = row_of(call)->length;
+    uint64_t count = call->data.args[2];
+    uint64_t length = 0;
+
+    if (argument != 0) {
+        return call->data.args[argument];
+    }
+    if (count > IOV_MAX || !read_argument(call, 1, vector, count * sizeof *vector)) {
+        return 1;
+    }
+    for (size_t i = 0; i < count; i++) {
+        length += vector[i].iov_len;
+    }
+    return length;
+}
+
 /* Returns where the call begins to write in a file of that size. */
 static uint64_t offset_of(const struct seccomp_notif *call, uint64_t size)
 {
@@ -211,6 +244,11 @@ static uint64_t offset_of(const struct seccomp_notif *call, uint64_t size)
     if ((flags & O_APPEND) != 0 && call->data.nr != SYS_fallocate) {
         return size;
     }
+    bool is_copy = call->data.nr == SYS_copy_file_range || call->data.nr == SYS_splice;
+    uint64_t given = 0;
+    if (is_copy && read_argument(call, 3, &given, sizeof given)) {
+        return given;
+    }
     return argument != 0 && call->data.args[argument] != UINT64_MAX ? call->data.args[argument]
                                                                     : position;
 }
@@ -228,18 +266,16 @@ static bool has_hole(const char *path, const struct stat *file, uint64_t from, u
     return hole >= 0 && (uint64_t)hole < to;
 }
 
-/* The length of a vector lies in the caller's memory, so only its first byte counts. */
 bool disk_calls_needs_room(const struct seccomp_notif *call, const char *folder)
 {
     char path[PROC_PATH_MAX];
     struct stat file;
-    int argument = row_of(call)->length;
-    uint64_t length = argument != 0 ? call->data.args[argument] : 1;
 
     if (stat(proc_path(call, "fd", path), &file) < 0 || !S_ISREG(file.st_mode) ||
         !private_folder_holds(folder, path)) {
         return false;
     }
     uint64_t from = offset_of(call, (uint64_t)file.st_size);
+    uint64_t length = length_of(call);
     return from + length > (uint64_t)file.st_size || has_hole(path, &file, from, from + length);
 }

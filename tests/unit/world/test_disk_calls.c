@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 static bool needs_room(const char *folder, int number, int fd, uint64_t third, uint64_t fourth)
@@ -46,6 +47,35 @@ TEST(only_what_lengthens_a_file_of_the_folder_or_fills_a_hole_needs_room)
     assert_int_equal(unlink(path), 0); /* as with O_TMPFILE */
     assert_true(needs_room(folder, SYS_writev, fd, 1, 0));
     assert_false(needs_room("/usr", SYS_writev, fd, 1, 0));
+    close(fd);
+    assert_true(private_folder_clear(folder));
+}
+
+TEST(vectors_and_the_offsets_of_copies_are_read_from_the_caller)
+{
+    char folder[] = "/tmp/disk-calls-XXXXXX";
+    char path[64];
+    assert_non_null(mkdtemp(folder));
+    (void)snprintf(path, sizeof path, "%s/log", folder);
+    int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    assert_int_equal(posix_fallocate(fd, 0, 100), 0);
+    const struct iovec vector[] = {{.iov_len = 4}, {.iov_len = 6}, {.iov_len = 1}};
+    struct seccomp_notif call = {
+        .pid = (uint32_t)getpid(),
+        .data = {.nr = SYS_pwritev, .args = {(unsigned)fd, (uintptr_t)vector, 2, 90}}};
+
+    assert_false(disk_calls_needs_room(&call, folder));
+    call.data.args[2] = 3;
+    assert_true(disk_calls_needs_room(&call, folder));
+
+    const uint64_t offset = 90;
+    call.data = (struct seccomp_data){.nr = SYS_copy_file_range,
+                                      .args = {0, 0, (unsigned)fd, (uintptr_t)&offset, 10}};
+    assert_false(disk_calls_needs_room(&call, folder));
+    call.data.args[4] = 11;
+    assert_true(disk_calls_needs_room(&call, folder));
+    call.data.args[3] = 0;
+    assert_false(disk_calls_needs_room(&call, folder));
     close(fd);
     assert_true(private_folder_clear(folder));
 }
