@@ -125,6 +125,9 @@ enum {
     CLIENT_FEATURES = 6, /* their number */
 };
 
+/* The hash of a body without a byte: so its SHA-256 begins. */
+#define HASH_OF_NOTHING UINT64_C(0xe3b0c44298fc1c14)
+
 /* What is known of an answer beside its status. */
 enum {
     ANSWER_TOLD = 1 << 0,       /* media type, length and the flags below are known; of clients that

@@ -161,6 +161,7 @@ void measure(struct arena *arena, struct arena *scratch, const struct scenario *
     measure_client_fill(&m);
     measure_executions_fill(&m);
     measure_register_fill(&m);
+    measure_bodies_find(&m);
     measure_survivors_find(&m);
     measure_nodes_fill(&m);
     measure_lateness_fill(&m);

@@ -27,6 +27,7 @@
      executions.c         was anything executed twice, lost or corrupted?
        repeated_writes.c    may it have been, where no log tells?
      register/            was a read stale, is a write gone, do the nodes differ?
+     bodies.c             had the answers a body that a fault was to spoil?
      survivors.c          did a node serve on that was dead or frozen?
      nodes.c              what does each node measure?
      lateness.c           how late was the harness itself?
@@ -232,6 +233,8 @@ void measure_downtime_fill(struct measure_state *m);
 /* newcomers.c: and for how long only those who were connected already? */
 void measure_newcomers_fill(struct measure_state *m);
 
+/* bodies.c: was there anything to cut, or to hold back? */
+void measure_bodies_find(struct measure_state *m);
 /* survivors.c: did a fault hit something else than the server? */
 void measure_survivors_find(struct measure_state *m);
 

@@ -68,7 +68,8 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct measur
         const struct fault_record *record = &measurement->faults[i];
         bool is_drawn = record->fault >= scenario->fault_count ||
                         verdict_is_target_drawn(&scenario->faults[record->fault]);
-        if (is_drawn && (record->was_active || record->was_met || !record->opens)) {
+        if (is_drawn && !record->met_no_body &&
+            (record->was_active || record->was_met || !record->opens)) {
             return true;
         }
     }

@@ -318,6 +318,24 @@ bool verdict_lacks_only_luck(const struct scenario_result *result)
     return result->reasons.count > 0;
 }
 
+static const char *why_chance_missed(const struct scenario_result *result)
+{
+    const struct measurement *last = &result->runs[result->run_count - 1].measurement;
+
+    if (!result->scenario->chaos.enabled) {
+        return "in each run chance hit nodes that were serving nobody; raise 'repeat', or aim at "
+               "'current'";
+    }
+    for (size_t i = 0; i < last->fault_count; i++) {
+        if (last->faults[i].met_no_body) {
+            return "'chaos' drew faults that spoil bodies, and no answer to a caller had one; add "
+                   "a request to 'traffic.requests' whose answer has";
+        }
+    }
+    return "no fault of 'chaos' met a caller; it spares a node while a written fault holds that, "
+           "so end those sooner, or raise 'repeat'";
+}
+
 /* One run may ask whether a spare is missed. Who repeats it, or writes `chaos`, wants chance to
  * find the callers. */
 static void doubt_chance(struct arena *arena, struct scenario_result *result)
@@ -326,14 +344,8 @@ static void doubt_chance(struct arena *arena, struct scenario_result *result)
         (verdict_counted_runs(result) > 1 || result->scenario->chaos.enabled) &&
         verdict_has_chance_missed(result)) {
         result->verdict = VERDICT_INCONCLUSIVE;
-        reason_list_add(
-            &result->reasons, arena, REASON_FAULT_UNCONFIRMED,
-            reason_code(REASON_FAULT_UNCONFIRMED),
-            result->scenario->chaos.enabled
-                ? "no fault of 'chaos' met a caller; it spares a node while a written fault holds "
-                  "that, so end those sooner, or raise 'repeat'"
-                : "in each run chance hit nodes that were serving nobody; raise 'repeat', or "
-                  "aim at 'current'");
+        reason_list_add(&result->reasons, arena, REASON_FAULT_UNCONFIRMED,
+                        reason_code(REASON_FAULT_UNCONFIRMED), why_chance_missed(result));
     }
 }
 

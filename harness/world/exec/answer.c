@@ -36,7 +36,7 @@ static enum body_judgement judge(struct answer_body *body, const struct exec_lin
 static bool is_hash_of_nothing(const struct exec_line *line)
 {
     static const uint64_t hashes[] = {
-        0xe3b0c44298fc1c14,                                         /* no byte */
+        HASH_OF_NOTHING,                                            /* no byte */
         0x4f53cda18c2baa0c, 0x44136fa355b3678a, 0x74234e98afe7498f, /* [], {}, null */
         0x37517e5f3dc66819, 0xca3d163bab055381, 0x38e0b9de817f645c, /* and a line feed */
     };

@@ -1,8 +1,6 @@
 /* A node's answer to a request: what faults make of it, and when its bytes leave. */
 #include "world/sim/parts.h"
 
-#define EMPTY_HASH UINT64_C(0xe3b0c44298fc1c14) /* of no bytes at all */
-
 static void work_rings(struct sim *sim, struct sim_alarm *alarm)
 {
     struct sim_connection *connection = SIM_OF(struct sim_connection, work, alarm);
@@ -31,7 +29,7 @@ static uint64_t answer_hash(const struct sim_connection *connection)
     const struct sim_exchange *exchange = &connection->exchange;
     const struct sim_node *node = connection->node;
     if (exchange->no_body || exchange->body_bytes == 0) {
-        return EMPTY_HASH;
+        return HASH_OF_NOTHING;
     }
     uint64_t who =
         (uint64_t)node->index << 32 | (uint64_t)node->incarnation << 16 | exchange->status;

@@ -101,6 +101,12 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
                             "its server: name the program or container that answers at its port",
                             record->survivor, fault->id);
     }
+    if (record->met_no_body && !fault->by_chance) {
+        return arena_printf(review->arena,
+                            "fault '%s' spoils bodies, and no answer to a caller had one; add a "
+                            "request to 'traffic.requests' whose answer has",
+                            fault->id);
+    }
     if (record->opens && record->onset >= review->measurement->traffic_end) {
         return arena_printf(review->arena,
                             "fault '%s' took effect only at %s, when there was no traffic any more",

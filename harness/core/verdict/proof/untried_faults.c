@@ -222,21 +222,6 @@ static const char *why_disk_is_unfelt(const struct review *review,
                            : "no write was taken while it held; see why the nodes refuse them";
 }
 
-/* Health checks may ask for a body, and so confirm a fault that no caller can feel. */
-static bool has_spoiled_no_body(const struct review *review, const struct fault *fault)
-{
-    const struct traffic *traffic = &review->scenario->traffic;
-    bool is_unfelt = (fault->kind == FAULT_STALL || fault->kind == FAULT_TRUNCATE ||
-                      fault->kind == FAULT_TRICKLE) &&
-                     !fault->by_chance && traffic->stream_count == 0 &&
-                     !review->scenario->client.page.given;
-
-    for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        is_unfelt &= traffic->requests[mix].method == METHOD_HEAD;
-    }
-    return is_unfelt;
-}
-
 /* What only one kind of fault can leave untried. */
 static const char *why_kind_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
@@ -249,9 +234,6 @@ static const char *why_kind_is_unfelt(const struct review *review,
     }
     if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
         return "health checks failed too, as it spares only /api/health; let them ask for that";
-    }
-    if (has_spoiled_no_body(review, fault)) {
-        return "it spoils bodies, and answers to HEAD have none; add a GET to 'traffic.requests'";
     }
     if (fault->kind == FAULT_NAME && record->hits == 0) {
         return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
