@@ -57,6 +57,23 @@ YAML
         contains("no GET /report was served by the new version") and contains("no stream had an event from the new"))'
 }
 
+@test "a pass says that nobody sees whether the new version of a service was used" {
+    local server="$python, $root/tests/situations/server, 127.0.0.1, \$(port)" port
+    port=$(free_ports 2)
+    scenario unseen <<YAML
+warmup: 0s
+duration: 3s
+nodes: [{name: a, port: $port, command: [$server]}]
+services: [{name: db, port: $((port + 1)), command: [$server]}]
+traffic: {rate: 20/s}
+faults: [{at: 100ms, upgrade: db, to: {command: [$server, status=500]}, each: 100ms}]
+expect: {failed_requests: 0}
+YAML
+    witnessed unseen
+    report out/unseen.json '.verdict != "pass" or any(.notes[]; test("is a service, so nobody sees"))'
+    report out/unseen.json passed
+}
+
 @test "a rolling upgrade between the same builds fails" {
     two_nodes rolling 5500ms "{at: 300ms, upgrade: all, to: {$(build 2)}, each: 2500ms}"
     witnessed rolling

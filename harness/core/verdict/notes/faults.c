@@ -287,6 +287,22 @@ static void note_untried_version(struct arena *arena, struct run_result *run)
     }
 }
 
+static void note_upgraded_service(struct arena *arena, struct run_result *run)
+{
+    for (size_t i = 0; run->verdict == VERDICT_PASS && i < run->measurement.fault_count; i++) {
+        const struct fault_record *turn = &run->measurement.faults[i];
+        if (run->scenario->faults[turn->fault].kind == FAULT_UPGRADE && turn->target_count > 0 &&
+            turn->targets[0] >= run->scenario->node_count) {
+            reason_list_add(&run->notes, arena, REASONS, "fault",
+                            arena_printf(arena,
+                                         "'%s' is a service, so nobody sees whether its new "
+                                         "version was used; see its log, or make it a node",
+                                         run->scenario->nodes[turn->targets[0]].name));
+            return;
+        }
+    }
+}
+
 static void note_bypassed_entry(struct arena *arena, struct run_result *run)
 {
     const struct traffic_request *entry = run->measurement.bypassed;
@@ -340,6 +356,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
     }
     if (run->verdict == VERDICT_PASS) {
         note_untried_version(arena, run);
+        note_upgraded_service(arena, run);
         note_cold_starts(arena, journal, run);
     }
 }

@@ -1,18 +1,42 @@
 /* An upgrade is there to try the new version, and the two versions side by side. */
 #include "core/verdict/parts.h"
 
-/* Of all turns that go the same way as this one. */
-static bool are_all_turns_shunned(const struct measurement *measurement,
-                                  const struct fault_record *turn)
+/* Of all turns that go the same way as this one. Nobody sees who comes to a service, so that does
+   not speak for the nodes. */
+static bool are_all_turns_shunned(const struct review *review, const struct fault_record *turn)
 {
+    const struct measurement *measurement = review->measurement;
+    bool any = false;
+
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *other = &measurement->faults[i];
-        if (other->fault == turn->fault && other->is_way_back == turn->is_way_back &&
-            !other->was_shunned) {
+        if (other->fault != turn->fault || other->is_way_back != turn->is_way_back ||
+            other->target_count == 0 || other->targets[0] >= review->scenario->node_count) {
+            continue;
+        }
+        if (!other->was_shunned) {
             return false;
         }
+        any = true;
     }
-    return true;
+    return any;
+}
+
+/* Did the first right answer come only from the version after this one? */
+static bool was_replaced_unable(const struct review *review, const struct fault_record *turn)
+{
+    const struct measurement *measurement = review->measurement;
+
+    for (const struct fault_record *later = turn + 1;
+         later < measurement->faults + measurement->fault_count; later++) {
+        if (review->scenario->faults[later->fault].kind == FAULT_UPGRADE &&
+            later->applied < turn->cleared &&
+            verdict_share_a_node(later->targets, later->target_count, turn->targets,
+                                 turn->target_count)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Is this the turn that took the last old node, just when the first new one was ready? Who ends
@@ -46,11 +70,15 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
         return "a node did not answer right in its new version before traffic ended; see its log, "
                "or lengthen 'duration'";
     }
-    if (record->is_way_back && are_all_turns_shunned(review->measurement, record)) {
+    if (was_replaced_unable(review, record)) {
+        return "a node did not answer right in its new version before its next turn; see its log, "
+               "or raise 'each'";
+    }
+    if (record->is_way_back && are_all_turns_shunned(review, record)) {
         return "no caller came to the old version after the way back, but perhaps for a trial; "
                "lengthen 'duration', or upgrade all nodes";
     }
-    if (are_all_turns_shunned(review->measurement, record)) {
+    if (are_all_turns_shunned(review, record)) {
         return "the new version served no caller, but perhaps for a trial; "
                "see in its log whether it failed them; if none came, upgrade all nodes, lengthen "
                "'each' and "
