@@ -8,6 +8,7 @@
      callers         o o o o o o o o o o o o o  ┤        all ended soon after dark time: unavoidable
 
    docs/metrics.md, "When a run may pass". */
+#include "base/text.h"
 #include "core/verdict/parts.h"
 #include "scenario/rate.h"
 
@@ -296,6 +297,41 @@ static const char *missed_spare_text(const struct review *review, uint32_t index
     return NULL;
 }
 
+/* At a low rate dark time swallows a disturbance that began long before. What its callers had
+   suffered by the time that the last of its faults came has nothing to do with the dark. */
+static const char *swallowed_wait_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    nanos longest = 0;
+    nanos hurt_for = 0;
+
+    if (disturbance->was_active || !text_equal(disturbance->unrecovered_why, "dark") ||
+        disturbance->kind != DISTURBANCE_FAULT ||
+        !measurement->faults[disturbance->faults[0]].was_active) {
+        return NULL;
+    }
+    nanos last = measurement->faults[disturbance->faults[disturbance->fault_count - 1]].applied;
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->disturbance == index && record->disturbed && record->ended < last) {
+            longest = nanos_max(longest, record->ended - record->due);
+            hurt_for = nanos_max(hurt_for, record->ended - disturbance->onset);
+        }
+    }
+    const struct expectation *bound = tightest_bound(review, METRIC_WORST_LATENCY, index);
+    if (bound == NULL || longest <= bound->limit) {
+        bound = tightest_bound(review, METRIC_SWITCHOVER, index);
+        longest = hurt_for;
+    }
+    return bound == NULL || longest <= bound->limit
+               ? NULL
+               : arena_printf(review->arena,
+                              "'%s' leaves out %s, as it became dark before ten requests could "
+                              "show a recovery; raise the rate, or let the next fault come later",
+                              bound->name, verdict_nanos_text(review->arena, longest));
+}
+
 const char *verdict_left_out(const struct review *review)
 {
     const char *text = other_fault_text(review);
@@ -311,6 +347,7 @@ const char *verdict_left_out(const struct review *review)
         text = stay_text(review, i);
         text = text != NULL ? text : kept_target_text(review, i);
         text = text != NULL ? text : missed_spare_text(review, i);
+        text = text != NULL ? text : swallowed_wait_text(review, i);
     }
     text = text != NULL ? text : newcomers_text(review);
     text = text != NULL ? text : warmup_text(review);

@@ -24,6 +24,45 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
            !verdict_requests_met(review->scenario, measurement, record->onset, record->cleared).any;
 }
 
+/* At a low rate a fault may join the disturbance of one that came long before, and have that one's
+   figures, although no request came while it held. */
+static bool has_joined_unseen(const struct review *review, const struct fault_record *record)
+{
+    enum fault_kind kind = review->scenario->faults[record->fault].kind;
+
+    return record->opens && record->was_active && record->disturbance != DISTURBANCE_NONE &&
+           review->measurement->disturbances[record->disturbance].fault_count > 1 &&
+           kind != FAULT_FLAP && kind != FAULT_UPGRADE && kind != FAULT_RUN &&
+           record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
+           review->scenario->traffic.stream_count == 0 && !met_by(review, record).any;
+}
+
+static bool has_any_request_arrived(const struct journal *journal)
+{
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if ((event->kind == EVENT_EXECUTED && event->executed.request != REQUEST_NONE) ||
+            (event->kind == EVENT_ARRIVED && event->arrived.request != REQUEST_NONE)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A spare may die unnoticed, and all nodes may behind a cache that they have filled. */
+static bool were_all_unused(const struct review *review, const struct fault_record *record)
+{
+    size_t nodes = 0;
+
+    for (size_t i = 0; i < record->target_count; i++) {
+        nodes += record->targets[i] < review->scenario->node_count;
+    }
+    return record->opens && nodes == review->scenario->node_count &&
+           review->measurement->met_nobody && review->scenario->expectation_count > 0 &&
+           !scenario_client_is_seen(&review->scenario->client) &&
+           !has_any_request_arrived(review->journal);
+}
+
 /* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
 static bool is_left_out(const struct review *review, const struct fault_record *record)
 {
@@ -271,6 +310,14 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     }
     if (is_dark_unseen(review, record)) {
         return "no request came while no node could answer; hold it longer, or raise the rate";
+    }
+    if (has_joined_unseen(review, record)) {
+        return "no request came while it held; hold it longer, let it come sooner, or raise the "
+               "rate";
+    }
+    if (were_all_unused(review, record)) {
+        return "it hit all nodes, and no request of the run had reached any; see that the client's "
+               "address leads to those under 'nodes'";
     }
     if (has_silenced_no_caller(review, record)) {
         return "no caller had to wait, so it may have hit only health checks; raise 'of'";
