@@ -277,6 +277,12 @@ struct answer_change {
     const char *only_node; /* this one alone answered so; NULL: any, since the first fault */
 };
 
+/* A silence of a stream that dark time excuses, up to where that began. */
+struct excused_silence {
+    nanos due; /* of the event that did not come */
+    nanos dark_from;
+};
+
 /* How the worst stream went wrong, although none was silent for long. */
 struct stream_oddities {
     nanos lag;               /* so far it fell behind ... */
@@ -342,6 +348,8 @@ struct measurement {
     nanos silent_at_end; /* for so long a stream had been silent when traffic ended, if that was too
                             long; 0 */
     struct stream_oddities streams;
+    struct excused_silence *excused_silences; /* those that were too long before the dark, too */
+    size_t excused_silence_count;
     nanos closed_to_newcomers; /* for so long only kept connections were served */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */

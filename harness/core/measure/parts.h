@@ -219,6 +219,7 @@ struct measure_state {
     size_t event_time_count;
     struct disturbed *silences; /* the streams among the disturbed */
     size_t silence_count;
+    size_t excused_silence_capacity; /* of that list in the measurement */
 
     struct serving **successes; /* by node, then by their ends */
     size_t *success_counts;

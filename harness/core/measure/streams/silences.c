@@ -54,9 +54,19 @@ static void judge_silence(struct measure_state *m, uint32_t index, struct stream
     const struct intervals *dark = measure_dark_of_stream(m, caller->entry);
     nanos due = nanos_add(silence.from, interval);
 
+    if (!measure_streams_is_too_long(m, index, silence.to - silence.from)) {
+        return;
+    }
     /* A stream that returns after dark time has its next event an interval later. */
-    if (!measure_streams_is_too_long(m, index, silence.to - silence.from) ||
-        measure_dark_excuses(dark, silence.to, silence.is_cut ? 0 : slow + interval)) {
+    if (measure_dark_excuses(dark, silence.to, silence.is_cut ? 0 : slow + interval)) {
+        size_t first = measure_dark_after(dark, silence.from);
+        if (first < dark->count &&
+            measure_streams_is_too_long(m, index, dark->items[first].from - silence.from)) {
+            ARENA_GROW(m->arena, m->ret->excused_silences, m->ret->excused_silence_count,
+                       m->excused_silence_capacity);
+            m->ret->excused_silences[m->ret->excused_silence_count++] =
+                (struct excused_silence){.due = due, .dark_from = dark->items[first].from};
+        }
         return;
     }
     m->silences[m->silence_count++] = (struct disturbed){

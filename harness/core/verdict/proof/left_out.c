@@ -297,6 +297,28 @@ static const char *missed_spare_text(const struct review *review, uint32_t index
     return NULL;
 }
 
+/* Streams are few, so that one is enough. */
+static const char *excused_silence_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    const struct expectation *bound = tightest_bound(review, METRIC_SWITCHOVER, index);
+
+    for (size_t i = 0; bound != NULL && i < measurement->excused_silence_count; i++) {
+        const struct excused_silence *silence = &measurement->excused_silences[i];
+        nanos length = silence->dark_from - nanos_max(silence->due, disturbance->onset);
+        if (disturbance->kind == DISTURBANCE_FAULT && silence->due < disturbance->end &&
+            measurement->faults[disturbance->faults[0]].was_active && length > bound->limit) {
+            return arena_printf(review->arena,
+                                "'%s' leaves out a stream that had been silent for %s while a node "
+                                "could still answer, as it became dark then; let the fault that "
+                                "took the last node come later",
+                                bound->name, verdict_nanos_text(review->arena, length));
+        }
+    }
+    return NULL;
+}
+
 /* At a low rate dark time swallows a disturbance that began long before. What its callers had
    suffered by the time that the last of its faults came has nothing to do with the dark. */
 static const char *swallowed_wait_text(const struct review *review, uint32_t index)
@@ -347,6 +369,7 @@ const char *verdict_left_out(const struct review *review)
         text = stay_text(review, i);
         text = text != NULL ? text : kept_target_text(review, i);
         text = text != NULL ? text : missed_spare_text(review, i);
+        text = text != NULL ? text : excused_silence_text(review, i);
         text = text != NULL ? text : swallowed_wait_text(review, i);
     }
     text = text != NULL ? text : newcomers_text(review);
