@@ -10,6 +10,9 @@
 #include "core/measure/parts.h"
 #include "scenario/rate.h"
 
+/* Faults that come so close together hit their nodes at once. */
+#define SAME_BLOW_NS (100 * NANOS_PER_MS)
+
 /* When was the fault over on that node? */
 static nanos clear_of(const struct measure_state *m, uint32_t fault, uint16_t node)
 {
@@ -127,23 +130,71 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
     return node == 0 && !scenario_client_spreads(&m->scenario->client);
 }
 
-/* Did a node that served callers suffer before anything but trials had come to the first one? */
-static bool is_driven_back(const struct measure_state *m, uint16_t node, nanos able)
-{
-    const struct serving *own = m->successes[node];
-    size_t next = COUNT_UP_TO(own, m->success_counts[node], ended, able);
+/* How callers came back to a node. */
+struct homecoming {
+    nanos left; /* when its fault came */
+    nanos able;
+    nanos back; /* its first success that was no trial */
+    uint16_t node;
+};
 
-    while (next < m->success_counts[node] && (own[next].started < able || own[next].is_unchosen)) {
-        next++;
-    }
-    for (size_t i = 0; next < m->success_counts[node] && i < m->effect_count; i++) {
-        const struct effect *effect = &m->effects[i];
-        if (effect->node != node && effect->node < m->scenario->node_count &&
-            effect->from < own[next].ended && has_served(m, effect->node, able, effect->from)) {
-            return is_preferred(m, node, able);
+static bool has_third_served(const struct measure_state *m, struct homecoming home, uint16_t hit,
+                             nanos since)
+{
+    for (uint16_t node = 0; node < m->scenario->node_count; node++) {
+        if (node != home.node && node != hit && has_served(m, node, since, home.back)) {
+            return true;
         }
     }
     return false;
+}
+
+/* Callers had to go somewhere if the node that served in its place was hit in that time: while they
+   were still there, or earlier, if they had found no other since. */
+static bool drives_back(const struct measure_state *m, struct homecoming home, uint16_t hit,
+                        struct interval time)
+{
+    if (hit == home.node || hit >= m->scenario->node_count || time.from >= home.back) {
+        return false;
+    }
+    bool is_home = is_preferred(m, home.node, home.able);
+    if (is_home && has_served(m, hit, home.able, time.from)) {
+        return true;
+    }
+    return (is_home || scenario_client_spreads(&m->scenario->client)) && time.to >= home.back &&
+           time.from > nanos_add(home.left, SAME_BLOW_NS) &&
+           has_served(m, hit, home.left, time.from) && !has_third_served(m, home, hit, time.from);
+}
+
+/* Did a node that served callers suffer before anything but trials had come to this one? */
+static bool is_driven_back(const struct measure_state *m, struct homecoming home)
+{
+    const struct serving *own = m->successes[home.node];
+    size_t count = m->success_counts[home.node];
+    size_t next = COUNT_UP_TO(own, count, ended, home.able);
+    bool is_driven = false;
+
+    while (next < count && (own[next].started < home.able || own[next].is_unchosen)) {
+        next++;
+    }
+    if (next == count) {
+        return false;
+    }
+    home.back = own[next].ended;
+    for (size_t i = 0; i < m->effect_count; i++) {
+        const struct effect *effect = &m->effects[i];
+        is_driven |=
+            drives_back(m, home, effect->node, (struct interval){effect->from, effect->to});
+    }
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *order = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[order->fault];
+        for (size_t k = 0; fault->kind == FAULT_ISOLATE && k < order->target_count; k++) {
+            is_driven |= drives_back(m, home, order->targets[k],
+                                     (struct interval){order->applied, order->cleared});
+        }
+    }
+    return is_driven;
 }
 
 static struct figure failback_on(const struct measure_state *m, uint16_t node, nanos able,
@@ -182,7 +233,9 @@ struct figure measure_failback_of(struct measure_state *m, const struct disturba
                 struct figure own = failback_on(m, node, able, &is_open);
                 fault->least_failback = measure_figures_worse(fault->least_failback, own);
                 fault->was_driven_back |=
-                    own.state == FIGURE_VALUE && is_driven_back(m, node, able);
+                    own.state == FIGURE_VALUE &&
+                    is_driven_back(
+                        m, (struct homecoming){.left = fault->applied, .able = able, .node = node});
                 worst = measure_figures_worse(worst, own);
             }
         }

@@ -22,6 +22,7 @@
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
+         taken_by_dark.c       ... since a second fault made it dark?
          impatience.c          ... since callers gave up?
          rare_entries.c        ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
@@ -250,6 +251,8 @@ const char *verdict_hidden_damage(const struct review *review);
 const char *verdict_hidden_wait(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
+/* Names a bound that callers had missed before dark time excused them, or returns NULL. */
+const char *verdict_taken_by_dark(const struct review *review);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
 const char *verdict_kept_by_impatience(const struct review *review);
 /* Returns how many of those who were due in that time gave up, if their share is far over
@@ -284,6 +287,25 @@ bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_
 /* Is it an upper bound, and one that speaks for that disturbance? */
 bool verdict_is_upper_bound_on(const struct review *review, const struct expectation *bound,
                                uint32_t disturbance);
+/* Returns the lowest such bound on that metric, or NULL. */
+const struct expectation *verdict_tightest_bound(const struct review *review, enum metric metric,
+                                                 uint32_t index);
+
+/* Callers whom no figure of a disturbance counts. */
+struct uncounted {
+    int64_t count;
+    nanos longest;
+};
+
+static inline void uncounted_add(struct uncounted *callers, nanos wait)
+{
+    callers->count++;
+    callers->longest = nanos_max(callers->longest, wait);
+}
+
+/* Returns the bound on that disturbance which these callers alone would have missed, or NULL. */
+const struct expectation *verdict_missed_bound(const struct review *review, uint32_t disturbance,
+                                               struct uncounted callers);
 /* Are there streams, and would a bound tell what became of them? Then they have met a fault that
    came between two requests. */
 bool verdict_are_streams_judged(const struct scenario *scenario);

@@ -127,3 +127,35 @@ bool verdict_are_streams_judged(const struct scenario *scenario)
     }
     return is_judged && scenario->traffic.stream_count > 0;
 }
+
+const struct expectation *verdict_tightest_bound(const struct review *review, enum metric metric,
+                                                 uint32_t index)
+{
+    const struct expectation *found = NULL;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == metric && verdict_is_upper_bound_on(review, bound, index) &&
+            (found == NULL || bound->limit < found->limit)) {
+            found = bound;
+        }
+    }
+    return found;
+}
+
+const struct expectation *verdict_missed_bound(const struct review *review, uint32_t disturbance,
+                                               struct uncounted callers)
+{
+    for (size_t i = 0;
+         callers.count >= VERDICT_CALLERS_MIN && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_missed =
+            (bound->metric == METRIC_WORST_LATENCY && callers.longest > bound->limit) ||
+            (bound->metric == METRIC_SLOW_REQUESTS && callers.count > bound->limit) ||
+            (bound->metric == METRIC_SWITCHOVER && callers.longest > bound->limit);
+        if (is_missed && verdict_is_upper_bound_on(review, bound, disturbance)) {
+            return bound;
+        }
+    }
+    return NULL;
+}

@@ -1,82 +1,10 @@
 /* Was a bound kept only because its figure leaves harmed callers out? Figures leave out the
    warm-up, callers who gave up soon, those without an open connection, waits below `slow` after a
-   fault, and a stream's silence after its first event. And a second fault can take callers away
-   from the figures of the first:
-
-     pause primary   x──────── frozen ──────────┤
-     restart backup                          x┤ dark
-     callers         o o o o o o o o o o o o o  ┤        all ended soon after dark time: unavoidable
+   fault, and a stream's silence after its first event.
 
    docs/metrics.md, "When a run may pass". */
-#include "base/text.h"
 #include "core/verdict/parts.h"
 #include "scenario/rate.h"
-
-/* Callers whom no figure of a disturbance counts. */
-struct uncounted {
-    int64_t count;
-    nanos longest;
-};
-
-/* Returns the bound on that disturbance which these callers alone would have missed, or NULL. */
-static const struct expectation *missed_bound(const struct review *review, uint32_t disturbance,
-                                              struct uncounted callers)
-{
-    for (size_t i = 0;
-         callers.count >= VERDICT_CALLERS_MIN && i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        bool is_missed =
-            (bound->metric == METRIC_WORST_LATENCY && callers.longest > bound->limit) ||
-            (bound->metric == METRIC_SLOW_REQUESTS && callers.count > bound->limit) ||
-            (bound->metric == METRIC_SWITCHOVER && callers.longest > bound->limit);
-        if (is_missed && verdict_is_upper_bound_on(review, bound, disturbance)) {
-            return bound;
-        }
-    }
-    return NULL;
-}
-
-static void add_caller(struct uncounted *callers, nanos wait)
-{
-    callers->count++;
-    callers->longest = nanos_max(callers->longest, wait);
-}
-
-static const char *before_dark_text(const struct review *review, uint32_t disturbance,
-                                    struct uncounted callers)
-{
-    const struct expectation *bound = missed_bound(review, disturbance, callers);
-
-    return bound == NULL
-               ? NULL
-               : arena_printf(
-                     review->arena,
-                     "'%s' leaves out %lld callers as unavoidable who had waited for up to %s "
-                     "while a node could still answer; let the fault that took the last node come "
-                     "later",
-                     bound->name, (long long)callers.count,
-                     verdict_nanos_text(review->arena, callers.longest));
-}
-
-static const char *other_fault_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-    size_t count = measurement->disturbance_count;
-    struct uncounted *excused = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
-    const char *text = NULL;
-
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        if (record->disturbance < count && !record->disturbed &&
-            record->before_dark > review->scenario->traffic.slow) {
-            add_caller(&excused[record->disturbance], record->before_dark);
-        }
-    }
-    for (uint32_t i = 0; text == NULL && i < count; i++) {
-        text = before_dark_text(review, i, excused[i]);
-    }
-    return text;
-}
 
 /* After a fault only slow callers count in its figures, even if the bound is below `slow`. */
 static const char *below_slow_text(const struct review *review, const struct expectation *bound)
@@ -98,7 +26,7 @@ static const char *below_slow_text(const struct review *review, const struct exp
                 : begun > 0 && verdict_disturbance_has_fault(measurement, begun - 1, bound->fault);
         if (wait > bound->limit && is_meant && record->success && !record->disturbed &&
             !record->unavoidable && verdict_judged_in(measurement, record) == DISTURBANCE_NONE) {
-            add_caller(&callers, wait);
+            uncounted_add(&callers, wait);
         }
     }
     return callers.count < QUIET_REQUESTS
@@ -191,22 +119,6 @@ static const char *newcomers_text(const struct review *review)
                         last_newcomer_text(review), allowance);
 }
 
-/* Returns NULL if no upper bound speaks for that disturbance. */
-static const struct expectation *tightest_bound(const struct review *review, enum metric metric,
-                                                uint32_t index)
-{
-    const struct expectation *found = NULL;
-
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        if (bound->metric == metric && verdict_is_upper_bound_on(review, bound, index) &&
-            (found == NULL || bound->limit < found->limit)) {
-            found = bound;
-        }
-    }
-    return found;
-}
-
 /* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
 static const char *stay_text(const struct review *review, uint32_t index)
 {
@@ -223,8 +135,8 @@ static const char *stay_text(const struct review *review, uint32_t index)
         }
         stay = nanos_max(stay, move->followed_after);
     }
-    const struct expectation *own = tightest_bound(review, METRIC_FIRST_SUCCESS, index);
-    const struct expectation *bound = tightest_bound(review, METRIC_SWITCHOVER, index);
+    const struct expectation *own = verdict_tightest_bound(review, METRIC_FIRST_SUCCESS, index);
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
     bound = bound != NULL ? bound : own;
     if (bound == NULL || stay <= bound->limit || (own != NULL && stay <= own->limit)) {
         return NULL;
@@ -297,66 +209,9 @@ static const char *missed_spare_text(const struct review *review, uint32_t index
     return NULL;
 }
 
-/* Streams are few, so that one is enough. */
-static const char *excused_silence_text(const struct review *review, uint32_t index)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct disturbance *disturbance = &measurement->disturbances[index];
-    const struct expectation *bound = tightest_bound(review, METRIC_SWITCHOVER, index);
-
-    for (size_t i = 0; bound != NULL && i < measurement->excused_silence_count; i++) {
-        const struct excused_silence *silence = &measurement->excused_silences[i];
-        nanos length = silence->dark_from - nanos_max(silence->due, disturbance->onset);
-        if (disturbance->kind == DISTURBANCE_FAULT && silence->due < disturbance->end &&
-            measurement->faults[disturbance->faults[0]].was_active && length > bound->limit) {
-            return arena_printf(review->arena,
-                                "'%s' leaves out a stream that had been silent for %s while a node "
-                                "could still answer, as it became dark then; let the fault that "
-                                "took the last node come later",
-                                bound->name, verdict_nanos_text(review->arena, length));
-        }
-    }
-    return NULL;
-}
-
-/* At a low rate dark time swallows a disturbance that began long before. What its callers had
-   suffered by the time that the last of its faults came has nothing to do with the dark. */
-static const char *swallowed_wait_text(const struct review *review, uint32_t index)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct disturbance *disturbance = &measurement->disturbances[index];
-    nanos longest = 0;
-    nanos hurt_for = 0;
-
-    if (disturbance->was_active || !text_equal(disturbance->unrecovered_why, "dark") ||
-        disturbance->kind != DISTURBANCE_FAULT ||
-        !measurement->faults[disturbance->faults[0]].was_active) {
-        return NULL;
-    }
-    nanos last = measurement->faults[disturbance->faults[disturbance->fault_count - 1]].applied;
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        if (record->disturbance == index && record->disturbed && record->ended < last) {
-            longest = nanos_max(longest, record->ended - record->due);
-            hurt_for = nanos_max(hurt_for, record->ended - disturbance->onset);
-        }
-    }
-    const struct expectation *bound = tightest_bound(review, METRIC_WORST_LATENCY, index);
-    if (bound == NULL || longest <= bound->limit) {
-        bound = tightest_bound(review, METRIC_SWITCHOVER, index);
-        longest = hurt_for;
-    }
-    return bound == NULL || longest <= bound->limit
-               ? NULL
-               : arena_printf(review->arena,
-                              "'%s' leaves out %s, as it became dark before ten requests could "
-                              "show a recovery; raise the rate, or let the next fault come later",
-                              bound->name, verdict_nanos_text(review->arena, longest));
-}
-
 const char *verdict_left_out(const struct review *review)
 {
-    const char *text = other_fault_text(review);
+    const char *text = verdict_taken_by_dark(review);
 
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
@@ -369,8 +224,6 @@ const char *verdict_left_out(const struct review *review)
         text = stay_text(review, i);
         text = text != NULL ? text : kept_target_text(review, i);
         text = text != NULL ? text : missed_spare_text(review, i);
-        text = text != NULL ? text : excused_silence_text(review, i);
-        text = text != NULL ? text : swallowed_wait_text(review, i);
     }
     text = text != NULL ? text : newcomers_text(review);
     text = text != NULL ? text : warmup_text(review);

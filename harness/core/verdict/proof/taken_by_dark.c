@@ -1,0 +1,105 @@
+/* Was a bound kept only because a second fault made it dark, and so took callers away from the
+   figures of the first?
+
+     pause primary   x──────── frozen ──────────┤
+     restart backup                          x┤ dark
+     callers         o o o o o o o o o o o o o  ┤        all ended soon after dark time: unavoidable
+
+   docs/metrics.md, "When a run may pass". */
+#include "base/text.h"
+#include "core/verdict/parts.h"
+
+/* Streams are few, so that one is enough. */
+static const char *excused_silence_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+
+    for (size_t i = 0; bound != NULL && i < measurement->excused_silence_count; i++) {
+        const struct excused_silence *silence = &measurement->excused_silences[i];
+        nanos length = silence->dark_from - nanos_max(silence->due, disturbance->onset);
+        if (disturbance->kind == DISTURBANCE_FAULT && silence->due < disturbance->end &&
+            measurement->faults[disturbance->faults[0]].was_active && length > bound->limit) {
+            return arena_printf(review->arena,
+                                "'%s' leaves out a stream that had been silent for %s while a node "
+                                "could still answer, as it became dark then; let the fault that "
+                                "took the last node come later",
+                                bound->name, verdict_nanos_text(review->arena, length));
+        }
+    }
+    return NULL;
+}
+
+/* At a low rate dark time swallows a disturbance that began long before. What its callers had
+   suffered by the time that the last of its faults came has nothing to do with the dark. */
+static const char *swallowed_wait_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    nanos longest = 0;
+    nanos hurt_for = 0;
+
+    if (disturbance->was_active || !text_equal(disturbance->unrecovered_why, "dark") ||
+        disturbance->kind != DISTURBANCE_FAULT ||
+        !measurement->faults[disturbance->faults[0]].was_active) {
+        return NULL;
+    }
+    nanos last = measurement->faults[disturbance->faults[disturbance->fault_count - 1]].applied;
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->disturbance == index && record->disturbed && record->ended < last) {
+            longest = nanos_max(longest, record->ended - record->due);
+            hurt_for = nanos_max(hurt_for, record->ended - disturbance->onset);
+        }
+    }
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
+    if (bound == NULL || longest <= bound->limit) {
+        bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+        longest = hurt_for;
+    }
+    return bound == NULL || longest <= bound->limit
+               ? NULL
+               : arena_printf(review->arena,
+                              "'%s' leaves out %s, as it became dark before ten requests could "
+                              "show a recovery; raise the rate, or let the next fault come later",
+                              bound->name, verdict_nanos_text(review->arena, longest));
+}
+
+static const char *before_dark_text(const struct review *review, uint32_t disturbance,
+                                    struct uncounted callers)
+{
+    const struct expectation *bound = verdict_missed_bound(review, disturbance, callers);
+
+    return bound == NULL
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "'%s' leaves out %lld callers as unavoidable who had waited for up to %s "
+                     "while a node could still answer; let the fault that took the last node come "
+                     "later",
+                     bound->name, (long long)callers.count,
+                     verdict_nanos_text(review->arena, callers.longest));
+}
+
+const char *verdict_taken_by_dark(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t count = measurement->disturbance_count;
+    struct uncounted *excused = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
+    const char *text = NULL;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->disturbance < count && !record->disturbed &&
+            record->before_dark > review->scenario->traffic.slow) {
+            uncounted_add(&excused[record->disturbance], record->before_dark);
+        }
+    }
+    for (uint32_t i = 0; text == NULL && i < count; i++) {
+        text = before_dark_text(review, i, excused[i]);
+        text = text != NULL ? text : excused_silence_text(review, i);
+        text = text != NULL ? text : swallowed_wait_text(review, i);
+    }
+    return text;
+}
