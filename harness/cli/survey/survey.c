@@ -309,6 +309,17 @@ static int prepare(struct survey_command *survey, struct error *reterr)
     return run_all_prepare(command, reterr);
 }
 
+/* The rows of a spare lack bounds, and so cannot speak for others that were skipped. */
+static bool have_only_spares_passed(const struct survey_table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        if (table->rows[i].result == SURVEY_PASS && table->rows[i].frame == NULL) {
+            return false;
+        }
+    }
+    return survey_count(table, SURVEY_PASS) > 0;
+}
+
 static int exit_status(const struct survey_command *survey)
 {
     const struct survey_table *table = &survey->table;
@@ -325,7 +336,7 @@ static int exit_status(const struct survey_command *survey)
         (command->endings.strict && skipped > 0)) {
         return STATUS_INCONCLUSIVE;
     }
-    if (skipped == table->count) {
+    if (skipped == table->count || (skipped > 0 && have_only_spares_passed(table))) {
         return STATUS_SKIPPED;
     }
     return survey_count(table, SURVEY_PASS) > 0 ? STATUS_GOOD : STATUS_INCONCLUSIVE;
@@ -393,7 +404,8 @@ const struct command command_survey = {
              "with a scenario that shows it again. The scenario's own faults are left out.\n"
              "\n"
              "Exit status 0: nothing missed an expectation; 1: something did; 2: usage, or an\n"
-             "invalid scenario; 3: inconclusive; 77: all were skipped; 130, 143: interrupted.\n",
+             "invalid scenario; 3: inconclusive; 77: all were skipped, or all but those of a\n"
+             "spare; 130, 143: interrupted.\n",
     .example = "  bascule survey --quick scenarios/findings/apiservice-post-twice.yaml\n"
                "  bascule survey --format html scenarios/real/haproxy-defaults-kill.yaml\n",
     .options = OF_SURVEY,
