@@ -274,18 +274,6 @@ YAML
     report reports/guest.json '[.reasons[] | select(.code == "engine_failed").text | test("that one")] == [true]'
 }
 
-@test "containers: the switchover of one that drains and cannot be asked begins when callers notice" {
-    takes_long
-    cp "$root"/tests/containers/{compose.yaml,haproxy.cfg} .
-    sed -i 's|^  blue: {|&environment: {DRAINS: "2"}, |' compose.yaml
-    bascule init compose.yaml
-    sed -i '/^faults:/,$d' failover.yaml
-    printf '%s\n' 'faults: [{at: 500ms, terminate: blue}]' 'duration: 7s' >>failover.yaml
-    goes failover 0
-    report failover.json '.runs[-1] | .disturbances[0].onset_ms > .faults[0].applied_ms + 1900'
-    is_as_before
-}
-
 @test "containers: what the engine does not have is refused in its words, and nothing is started" {
     scenario bad <<'YAML'
 nodes:

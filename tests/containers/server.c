@@ -2,8 +2,7 @@
 
    It answers /health and what is below /api/ with its VERSION, a variable. If the variable PEER
    names a host, /api/ fails unless that host takes a connection. With an argument it only says so,
-   and ends with that status. With the variable IDLE it serves nobody, and with DRAINS it serves
-   on for so many seconds after SIGTERM. */
+   and ends with that status. With the variable IDLE it serves nobody. */
 #include <netdb.h>
 #include <netinet/in.h>
 #include <pthread.h>
@@ -58,14 +57,6 @@ static void end(int signal)
     _exit(0);
 }
 
-static unsigned drain_s;
-
-static void drain(int signal)
-{
-    (void)signal;
-    alarm(drain_s);
-}
-
 int main(int argc, char **argv)
 {
     const struct sockaddr_in place = {.sin_family = AF_INET, .sin_port = htons(80)};
@@ -73,10 +64,7 @@ int main(int argc, char **argv)
         (void)fprintf(stderr, "told to end with %s\n", argv[1]);
         return (int)strtol(argv[1], NULL, 10);
     }
-    const char *drains = getenv("DRAINS");
-    drain_s = drains == NULL ? 0 : (unsigned)strtoul(drains, NULL, 10);
-    (void)signal(SIGTERM, drain_s > 0 ? drain : end);
-    (void)signal(SIGALRM, end);
+    (void)signal(SIGTERM, end);
     (void)signal(SIGPIPE, SIG_IGN);
     if (getenv("IDLE") != NULL) {
         return pause();

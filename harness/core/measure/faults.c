@@ -169,33 +169,19 @@ static void note_leaders(struct measure_state *m)
     }
 }
 
-/* A container without a published port cannot be asked, so only the requests of callers tell when
-   it ceased to serve. Streams and pages might have been hurt before any request was. */
-static bool do_callers_tell(const struct scenario *scenario, uint16_t node)
-{
-    return scenario->nodes[node].kind == NODE_CONTAINER && !scenario->client.page.given &&
-           scenario_stream_callers(&scenario->traffic) == 0;
-}
-
 /* A process that ends harms callers from the application on until it is ready again. If the harness
    asked it meanwhile, its answers say more. */
 static void fill_ending(const struct measure_state *m, const struct fault *fault, struct hit *hit)
 {
-    bool drains = measure_may_drain(fault->kind) && hit->was_up;
+    bool may_drain = measure_may_drain(fault->kind);
 
     hit->onset = hit->applied == NANOS_NEVER ? hit->effective : hit->applied;
     hit->unable = nanos_min(hit->applied, hit->effective);
-    if (hit->applied == NANOS_NEVER) {
+    if (hit->applied == NANOS_NEVER || !measure_shutdown_since(m, hit->node, hit->applied)) {
         return;
     }
-    bool was_asked = measure_shutdown_since(m, hit->node, hit->applied);
-    if (drains && (was_asked || do_callers_tell(m->scenario, hit->node))) {
+    if (may_drain && hit->was_up) {
         hit->onset = measure_shutdown_onset(m, hit->node, hit->applied, hit->effective);
-    }
-    if (!was_asked) {
-        return;
-    }
-    if (drains) {
         hit->unable = measure_shutdown_unable(m, hit->node, hit->applied, hit->effective);
     }
     hit->cleared = measure_shutdown_able(m, hit->node, hit->was_up ? hit->effective : hit->applied,

@@ -237,16 +237,10 @@ def settle(run: Run, fault: Fault, target: OnTarget, asked: Asked) -> None:
         return
     if target.applied != NEVER:
         target.onset = target.applied
-    if target.applied == NEVER:
+    if target.applied == NEVER or not asked.since(target.applied):
         return
-    drains, was_asked = fault.kind in MAY_DRAIN and target.was_up, asked.since(target.applied)
-    callers_tell = (target.node in run.scenario.get("containers", [])
-                    and not run.scenario.get("page") and not run.scenario["streams"])
-    if drains and (was_asked or callers_tell):
+    if fault.kind in MAY_DRAIN and target.was_up:
         target.onset = asked.onset(target.applied, target.effective)
-    if not was_asked:
-        return
-    if drains:
         target.unable = asked.unable(target.applied, target.effective)
     down = target.effective if target.was_up else target.applied
     target.cleared = asked.able(down, target.cleared)
