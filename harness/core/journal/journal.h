@@ -125,7 +125,7 @@ enum {
     CLIENT_FEATURES = 6, /* their number */
 };
 
-/* The hash of a body without a byte: so its SHA-256 begins. */
+/* The hash of an empty body: the first eight bytes of its SHA-256. */
 #define HASH_OF_NOTHING UINT64_C(0xe3b0c44298fc1c14)
 
 /* What is known of an answer beside its status. */

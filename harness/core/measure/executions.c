@@ -27,7 +27,6 @@ static uint32_t executed_count(const struct event_list *entries, const struct tr
 /* Did each node that executed a write get it without the body that it was sent with? */
 static bool was_emptied(const struct event_list *entries, const struct traffic_request *sent)
 {
-
     for (size_t i = 0; i < entries->count; i++) {
         const struct event *event = entries->events[i];
         if (event->executed.executed && event->executed.body_hash != HASH_OF_NOTHING) {

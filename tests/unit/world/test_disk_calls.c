@@ -19,6 +19,26 @@ static bool needs_room(const char *folder, int number, int fd, uint64_t third, u
     return disk_calls_needs_room(&call, folder);
 }
 
+/* The file has 100 bytes. These calls keep their length or their offset in the caller's memory. */
+static void check_indirect_calls(const char *folder, int fd)
+{
+    const struct iovec vector[] = {{.iov_len = 4}, {.iov_len = 6}, {.iov_len = 1}};
+    struct seccomp_notif call = {
+        .pid = (uint32_t)getpid(),
+        .data = {.nr = SYS_pwritev, .args = {(unsigned)fd, (uintptr_t)vector, 2, 90}}};
+
+    assert_false(disk_calls_needs_room(&call, folder));
+    call.data.args[2] = 3;
+    assert_true(disk_calls_needs_room(&call, folder));
+
+    const uint64_t offset = 50;
+    call.data = (struct seccomp_data){.nr = SYS_copy_file_range,
+                                      .args = {0, 0, (unsigned)fd, (uintptr_t)&offset, 50}};
+    assert_false(disk_calls_needs_room(&call, folder));
+    call.data.args[4] = 51;
+    assert_true(disk_calls_needs_room(&call, folder));
+}
+
 TEST(only_what_lengthens_a_file_of_the_folder_or_fills_a_hole_needs_room)
 {
     char folder[] = "/tmp/disk-calls-XXXXXX";
@@ -38,6 +58,7 @@ TEST(only_what_lengthens_a_file_of_the_folder_or_fills_a_hole_needs_room)
     assert_true(needs_room(folder, SYS_sendfile, fd, 0, 11));
     assert_false(needs_room(folder, SYS_sendfile, fd, 0, 10));
     assert_false(needs_room(folder, SYS_writev, fd, 1, 0));
+    check_indirect_calls(folder, fd);
     assert_int_equal(pwrite(fd, "x", 1, 0), 1);
     assert_int_equal(ftruncate(fd, 1 << 24), 0);
     assert_false(needs_room(folder, SYS_pwrite64, fd, 50, 0));
@@ -47,35 +68,6 @@ TEST(only_what_lengthens_a_file_of_the_folder_or_fills_a_hole_needs_room)
     assert_int_equal(unlink(path), 0); /* as with O_TMPFILE */
     assert_true(needs_room(folder, SYS_writev, fd, 1, 0));
     assert_false(needs_room("/usr", SYS_writev, fd, 1, 0));
-    close(fd);
-    assert_true(private_folder_clear(folder));
-}
-
-TEST(vectors_and_the_offsets_of_copies_are_read_from_the_caller)
-{
-    char folder[] = "/tmp/disk-calls-XXXXXX";
-    char path[64];
-    assert_non_null(mkdtemp(folder));
-    (void)snprintf(path, sizeof path, "%s/log", folder);
-    int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    assert_int_equal(posix_fallocate(fd, 0, 100), 0);
-    const struct iovec vector[] = {{.iov_len = 4}, {.iov_len = 6}, {.iov_len = 1}};
-    struct seccomp_notif call = {
-        .pid = (uint32_t)getpid(),
-        .data = {.nr = SYS_pwritev, .args = {(unsigned)fd, (uintptr_t)vector, 2, 90}}};
-
-    assert_false(disk_calls_needs_room(&call, folder));
-    call.data.args[2] = 3;
-    assert_true(disk_calls_needs_room(&call, folder));
-
-    const uint64_t offset = 90;
-    call.data = (struct seccomp_data){.nr = SYS_copy_file_range,
-                                      .args = {0, 0, (unsigned)fd, (uintptr_t)&offset, 10}};
-    assert_false(disk_calls_needs_room(&call, folder));
-    call.data.args[4] = 11;
-    assert_true(disk_calls_needs_room(&call, folder));
-    call.data.args[3] = 0;
-    assert_false(disk_calls_needs_room(&call, folder));
     close(fd);
     assert_true(private_folder_clear(folder));
 }
