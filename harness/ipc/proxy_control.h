@@ -9,7 +9,7 @@
 
 #include <stdint.h>
 
-#define PROXY_CONTROL_VERSION 4
+#define PROXY_CONTROL_VERSION 5
 #define PROXY_CONTROL_FD      3 /* in the proxy: its end of the pair */
 
 /* What a relay can do to a connection. Each has the name of the scenario's fault that orders it
@@ -84,13 +84,14 @@ enum proxy_report_kind {
     PROXY_READY,
     PROXY_FAILED,  /* node and os_errno; the proxy then exits with status 1 */
     PROXY_ACK,     /* the order is in force for every byte that is relayed from now on */
-    PROXY_ARRIVED, /* bytes of callers passed, and in them `hits` requests with a number */
+    PROXY_ARRIVED, /* bytes of callers passed, and `hits` numbered requests or answers to them */
 };
 
 struct proxy_arrival {
     nanos at;
     uint32_t request;
     uint16_t node;
+    uint16_t status; /* 0: the request itself passed; else its answer, the other way */
 };
 
 #define PROXY_ARRIVALS_MAX 32 /* in one packet */

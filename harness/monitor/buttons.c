@@ -2,8 +2,6 @@
    scenarios would accept for it, so that whatever is done by hand can be saved. */
 #include "monitor/parts.h"
 
-#include <string.h>
-
 const enum fault_kind buttons[] = {FAULT_KILL,    FAULT_PAUSE,     FAULT_RESTART,
                                    FAULT_SLOW,    FAULT_DELAY,     FAULT_RESPOND,
                                    FAULT_CUT_OFF, FAULT_SWITCH_TO, FAULT_KINDS};
@@ -30,28 +28,15 @@ struct fault buttons_fault(struct arena *arena, enum fault_kind kind, uint16_t n
     return fault;
 }
 
-/* A relay takes the port of a program, which must then be told of another one. */
-static bool can_hide(const struct scenario_node *node)
-{
-    bool is_told = node->kind != NODE_COMMAND;
-
-    for (size_t i = 0; i < node->command.count; i++) {
-        is_told = is_told || strstr(node->command.words[i], "$(port)") != NULL;
-    }
-    for (size_t i = 0; i < node->env_count; i++) {
-        is_told = is_told ||
-                  (node->env[i].value != NULL && strstr(node->env[i].value, "$(port)") != NULL);
-    }
-    return is_told;
-}
-
 bool buttons_init(struct monitor *monitor)
 {
     struct scenario trial = monitor->live;
     bool has_relays = true;
 
+    /* A relay takes the port of a program, which must then be told of another one. */
     for (size_t node = 0; node < trial.node_count; node++) {
-        has_relays = has_relays && can_hide(&trial.nodes[node]);
+        has_relays &= trial.nodes[node].kind != NODE_COMMAND ||
+                      scenario_node_is_told(&trial.nodes[node], "$(port)");
     }
     has_relays = has_relays || scenario_may_have(monitor->written, FAULT_CLASS_WIRE);
     for (uint16_t node = 0; node < (uint16_t)trial.process_count; node++) {

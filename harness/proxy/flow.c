@@ -246,8 +246,13 @@ static enum flow_state end_of_input(struct flow *flow, ssize_t got)
 
 static void note(struct flow *flow, const unsigned char *bytes, ssize_t size)
 {
-    if (flow->taker != NULL) {
-        notes_read(flow->taker, &flow->search, bytes, (size_t)size);
+    if (flow->conversation == NULL) {
+        return;
+    }
+    if (flow->shaper.direction == PROXY_IN) {
+        notes_read_request(flow->conversation, bytes, (size_t)size);
+    } else {
+        notes_read_answer(flow->conversation, bytes, (size_t)size);
     }
 }
 
@@ -262,7 +267,7 @@ static enum flow_state read_plain(struct flow *flow)
     }
     note(flow, buffer, got);
     flow->shaper.passed += (size_t)got;
-    flow->bulk = (size_t)got == FLOW_BUFFER && flow->taker == NULL;
+    flow->bulk = (size_t)got == FLOW_BUFFER && flow->conversation == NULL;
     gone = write_bytes(flow, buffer, (size_t)got);
     if (gone < 0) {
         return broken(flow);

@@ -47,8 +47,7 @@ struct flow {
     int from_fd;
     int to_fd;
     struct shaper shaper;
-    const struct note_taker *taker; /* NULL: nobody wants to know which requests pass */
-    struct request_id_search search;
+    struct conversation *conversation; /* NULL: nobody wants to know which requests pass */
     struct splicer *splicer; /* its bytes go before those of the queue; NULL: none borrowed */
     struct queue queue;
     size_t counted; /* of queue.bytes, in kit->queued */

@@ -1,29 +1,49 @@
 #include "proxy/notes.h"
 
+#include "base/status_line.h"
 #include "ipc/loop.h"
 
 #include <sys/socket.h>
 
-void notes_read(const struct note_taker *taker, struct request_id_search *search, const void *bytes,
-                size_t size)
+static void add(const struct conversation *conversation, uint16_t status)
+{
+    const struct note_taker *taker = conversation->taker;
+    struct proxy_report *report = &taker->notes->report;
+
+    report->arrivals[report->hits++] = (struct proxy_arrival){.at = loop_clock(),
+                                                              .request = conversation->request,
+                                                              .node = taker->node,
+                                                              .status = status};
+    if (report->hits == PROXY_ARRIVALS_MAX) {
+        notes_send(taker->notes);
+    }
+}
+
+void notes_read_request(struct conversation *conversation, const void *bytes, size_t size)
 {
     const char *at = bytes;
     const char *end = at + size;
     uint32_t run = 0;
     uint32_t request = 0;
 
-    taker->notes->report.reads++;
-    while (request_id_next(search, &at, end, &run, &request)) {
-        struct proxy_report *report = &taker->notes->report;
+    conversation->taker->notes->report.reads++;
+    while (request_id_next(&conversation->search, &at, end, &run, &request)) {
+        if (run == conversation->taker->run) {
+            conversation->request = request;
+            conversation->is_open = true;
+            add(conversation, 0);
+        }
+    }
+}
 
-        if (run != taker->run) {
-            continue;
-        }
-        report->arrivals[report->hits++] =
-            (struct proxy_arrival){.at = loop_clock(), .request = request, .node = taker->node};
-        if (report->hits == PROXY_ARRIVALS_MAX) {
-            notes_send(taker->notes);
-        }
+void notes_read_answer(struct conversation *conversation, const void *bytes, size_t size)
+{
+    uint16_t status = conversation->is_open ? status_line_read(bytes, size) : 0;
+
+    if (status >= 200) {
+        conversation->is_open = false;
+        conversation->search.last = 0; /* From now on the same number is a repetition. */
+        add(conversation, status);
     }
 }
 

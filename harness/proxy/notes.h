@@ -1,5 +1,5 @@
-/* Callers' requests that passed a relay, told to the harness in batches. It never waits for the
-   harness: what finds no room on the way is lost. */
+/* Callers' requests that passed a relay, and the statuses of their answers, told to the harness in
+   batches. It never waits for the harness: what finds no room on the way is lost. */
 #ifndef BASCULE_PROXY_NOTES_H
 #define BASCULE_PROXY_NOTES_H
 
@@ -22,9 +22,17 @@ struct note_taker {
     uint16_t node;
 };
 
-/* The next bytes from the client of a connection, whose search it is. */
-void notes_read(const struct note_taker *taker, struct request_id_search *search, const void *bytes,
-                size_t size);
+/* What is known of one connection. */
+struct conversation {
+    const struct note_taker *taker;
+    struct request_id_search search;
+    uint32_t request; /* the latest ... */
+    bool is_open;     /* ... which is still to be answered */
+};
+
+/* The next bytes from the client of a connection, and from its node. */
+void notes_read_request(struct conversation *conversation, const void *bytes, size_t size);
+void notes_read_answer(struct conversation *conversation, const void *bytes, size_t size);
 
 /* Sends what was noted since the last call. */
 void notes_send(struct arrival_notes *notes);

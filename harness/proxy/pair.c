@@ -41,6 +41,7 @@ struct relay_pair {
     struct end node;
     struct flow in;
     struct flow out;
+    struct conversation conversation;
     struct grip *grips;
     uint64_t number;
     enum upstream upstream; /* the connection to the node */
@@ -302,7 +303,10 @@ static struct relay_pair *pair_new(struct pair_owner *owner, int client_fd, int 
     pair->node.watch = (struct loop_watch){.fd = node_fd, .ready = node_ready};
     flow_init(&pair->in, owner->kit, PROXY_IN, owner->faults.seed + pair->number, in_rings);
     flow_init(&pair->out, owner->kit, PROXY_OUT, owner->faults.seed + pair->number, out_rings);
-    pair->in.taker = owner->taker.notes != NULL ? &owner->taker : NULL;
+    if (owner->taker.notes != NULL) {
+        pair->conversation.taker = &owner->taker;
+        pair->in.conversation = pair->out.conversation = &pair->conversation;
+    }
     pair->in.from_fd = client_fd;
     pair->in.to_fd = node_fd;
     pair->in.blocked = true; /* until the node is connected */

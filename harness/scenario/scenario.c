@@ -294,6 +294,19 @@ bool scenario_has_node(const struct scenario *scenario, enum node_kind kind)
     return false;
 }
 
+bool scenario_node_is_told(const struct scenario_node *node, const char *substitution)
+{
+    bool is_told = false;
+
+    for (size_t i = 0; i < node->command.count; i++) {
+        is_told |= strstr(node->command.words[i], substitution) != NULL;
+    }
+    for (size_t i = 0; i < node->env_count; i++) {
+        is_told |= node->env[i].value != NULL && strstr(node->env[i].value, substitution) != NULL;
+    }
+    return is_told;
+}
+
 bool scenario_may_drown(const struct scenario *scenario)
 {
     for (size_t i = 0; i < scenario->node_count; i++) {

@@ -323,8 +323,12 @@ static inline bool scenario_holds_bytes_back(const struct scenario *scenario)
 bool scenario_fault_is_between_nodes(const struct fault *fault);
 bool scenario_has_fault_between_nodes(const struct scenario *scenario);
 
-/* Is there a fault of that class, or may the seed draw one? */
+/* Is there a fault of that class, or kind, or may the seed draw one? */
 bool scenario_may_have(const struct scenario *scenario, enum fault_class class);
+static inline bool scenario_may_suffer(const struct scenario *scenario, enum fault_kind kind)
+{
+    return scenario_has_fault(scenario, kind) || scenario->chaos.weights[kind] > 0;
+}
 
 /* The most faults that chaos draws: one a stretch. */
 uint64_t scenario_chaos_stretches(const struct chaos *chaos);
@@ -334,6 +338,9 @@ bool scenario_url_is_local(const struct scenario_url *url);
 
 /* Does the scenario have a node or service of that kind? */
 bool scenario_has_node(const struct scenario *scenario, enum node_kind kind);
+
+/* Has its command or its environment that, such as "$(port)"? */
+bool scenario_node_is_told(const struct scenario_node *node, const char *substitution);
 
 /* Has a stub a capacity? It may then be unwell without any fault. */
 bool scenario_may_drown(const struct scenario *scenario);

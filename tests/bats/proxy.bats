@@ -551,11 +551,17 @@ with Proxy(notes_run=7) as proxy:
     assert proxy.arrivals(1) == [(0, 4)]
     peer.sendall(request(5))  # an answer
     exactly(client, len(request(5)))
-    # Nobody listens: what passes is not held up.
     proxy.clear(1)
+    # The status of the answer is told once, and the same number after it is a repetition.
+    for answer in (b"HTTP/1.1 100 Continue\r\n\r\n", b"HTTP/1.1 503 No\r\n\r\n", b"HTTP/1.1 200 in its body"):
+        peer.sendall(answer)
+        exactly(client, len(answer))
+    client.sendall(request(4))
+    assert proxy.arrivals(2) == [(0, 4, 503), (0, 4)]
+    # Nobody listens: what passes is not held up.
     many = b"".join(request(number) for number in range(100_000, 150_000))
     threading.Thread(target=client.sendall, args=(many,)).start()
-    exactly(peer, len(request(4)) + len(many))
+    exactly(peer, 2 * len(request(4)) + len(many))
     proxy.control.settimeout(QUIET_S)
     with contextlib.suppress(TimeoutError):
         while True:

@@ -73,7 +73,8 @@ class Subject(ctypes.Union):
 
 
 class Arrival(ctypes.Structure):
-    _fields_ = [("at", ctypes.c_int64), ("request", ctypes.c_uint32), ("node", ctypes.c_uint16)]
+    _fields_ = [("at", ctypes.c_int64), ("request", ctypes.c_uint32), ("node", ctypes.c_uint16),
+                ("status", ctypes.c_uint16)]
 
 
 class Report(ctypes.Structure):
@@ -169,7 +170,7 @@ class Proxy(Helper):
     """A proxy before one node, or several."""
 
     PROGRAM = program("bascule-proxy")
-    VERSION = 4
+    VERSION = 5
     Order, Subject, Report = order_of(Subject), Subject, Report
 
     def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, notes_run=None):
@@ -218,12 +219,13 @@ class Proxy(Helper):
         return self.ack(self.order(CLEAR, clear=Clear(fault, node)))
 
     def arrivals(self, count):
-        """That many requests as they are told, and no more: node and number of each."""
+        """That many requests as they are told, and no more: node and number of each, and of an answer its status."""
         told = []
         while len(told) < count:
             report = self.report()
             assert report.kind == ARRIVED
-            told += [(arrival.node, arrival.request) for arrival in report.arrivals[:report.hits]]
+            told += [(each.node, each.request, each.status) if each.status else (each.node, each.request)
+                     for each in report.arrivals[:report.hits]]
         return told
 
     def connect(self):

@@ -51,7 +51,9 @@ static bool needs_proxy(const struct run_command *command)
 {
     for (size_t i = 0; i < command->inputs.count; i++) {
         const struct scenario *scenario = command->inputs.scenarios[i];
-        if (real_needs_proxy(scenario) && (command->isolated || !real_needs_filter(scenario))) {
+        if (command->isolated ? real_needs_proxy(scenario)
+                              : (real_needs_proxy(scenario) && !real_needs_filter(scenario)) ||
+                                    real_watches_by_relay(scenario)) {
             return true;
         }
     }

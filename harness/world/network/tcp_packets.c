@@ -1,6 +1,7 @@
 #include "world/network/tcp_packets.h"
 
 #include "base/socket_place.h"
+#include "base/status_line.h"
 
 #include <netinet/ip.h>
 #include <netinet/ip6.h>
@@ -14,9 +15,8 @@
 
 enum { PORT_STEPS = 4, OTHER_STEPS = 40 }; /* of the filter: for each port, and besides */
 
-#define STATUS_AT        (sizeof "HTTP/1.1 " - 1)
 /* The longest headers of IP and TCP, and the status. */
-#define STATUS_BYTES_MAX (60 + 60 + STATUS_AT + 3)
+#define STATUS_BYTES_MAX (60 + 60 + STATUS_LINE_BYTES)
 
 struct filter {
     struct sock_filter *steps;
@@ -127,20 +127,4 @@ struct ip_head tcp_packets_read_ip(const unsigned char *packet, size_t size)
         .source = SOCKET_PLACE_IPV6_LOOPBACK,
         .destination = SOCKET_PLACE_IPV6_LOOPBACK,
         .ttl = v6.ip6_hlim};
-}
-
-uint16_t tcp_packets_status(const char *bytes, size_t size)
-{
-    uint16_t status = 0;
-
-    if (size < STATUS_AT + 3 || memcmp(bytes, "HTTP/1.", 7) != 0) {
-        return 0;
-    }
-    for (size_t i = STATUS_AT; i < STATUS_AT + 3; i++) {
-        if (bytes[i] < '0' || bytes[i] > '9') {
-            return 0;
-        }
-        status = (uint16_t)(status * 10 + bytes[i] - '0');
-    }
-    return status;
 }

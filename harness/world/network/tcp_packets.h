@@ -21,7 +21,5 @@ struct ip_head {
 };
 
 struct ip_head tcp_packets_read_ip(const unsigned char *packet, size_t size);
-/* Returns the status of the answer that the data of a packet begin; 0 if they begin none. */
-uint16_t tcp_packets_status(const char *bytes, size_t size);
 
 #endif

@@ -92,7 +92,8 @@ static void tell_arrivals(struct proxy_link *link, const struct proxy_report *re
         tell(link, (struct proxy_event){.at = arrival->at,
                                         .kind = PROXY_EVENT_ARRIVED,
                                         .request = arrival->request,
-                                        .node = arrival->node});
+                                        .node = arrival->node,
+                                        .status = arrival->status});
     }
     tell(link, (struct proxy_event){
                    .at = loop_clock(), .kind = PROXY_EVENT_PASSED, .hits = report->reads});

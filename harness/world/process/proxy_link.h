@@ -1,5 +1,5 @@
 /* The harness's end of bascule-proxy: starts it, gives it its relays, sends orders and hears the
-   answers. There is one only in runs whose scenario has faults on the wire. */
+   answers. There is one only in the runs that world/real/relays.c names. */
 #ifndef BASCULE_WORLD_PROCESS_PROXY_LINK_H
 #define BASCULE_WORLD_PROCESS_PROXY_LINK_H
 
@@ -32,6 +32,7 @@ struct proxy_event {
     uint64_t hits;       /* ACK: connections */
     uint32_t request;    /* ARRIVED */
     uint16_t node;       /* ARRIVED */
+    uint16_t status;     /* ARRIVED: unless 0, the node has answered that request so */
     const char *text;    /* FAILED, DIED; lives as long as the link */
 };
 

@@ -21,6 +21,7 @@
 #include "base/request_form.h"
 #include "base/request_id.h"
 #include "base/socket_place.h"
+#include "base/status_line.h"
 #include "world/http/client.h"
 #include "world/network/isolation.h"
 #include "world/network/tcp_packets.h"
@@ -307,8 +308,7 @@ static void read_packet(struct arrival_reader *arrivals, const unsigned char *pa
     }
     memcpy(&tcp, packet + ip.bytes, sizeof tcp);
     size_t head = ip.bytes + tcp.doff * (size_t)4;
-    uint16_t status =
-        size > head ? tcp_packets_status((const char *)packet + head, size - head) : 0;
+    uint16_t status = size > head ? status_line_read((const char *)packet + head, size - head) : 0;
     if (status != 0) {
         const struct packet_flow back = {.port = tcp.dest,
                                          .node = node_at(arrivals, ip.source, ntohs(tcp.source))};
@@ -420,6 +420,15 @@ static int open_socket(struct arrival_reader *arrivals)
     close(fd);
     errno = os_errno;
     return -1;
+}
+
+bool arrivals_may_be_read(void)
+{
+    int fd = socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    if (fd >= 0) {
+        close(fd);
+    }
+    return fd >= 0;
 }
 
 struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)

@@ -26,8 +26,11 @@ struct arrivals_settings {
     void *context;
 };
 
-/* NULL: there is no such node whose packets could be read. That takes a network of the run's own,
-   or the right to read those of the machine's loopback (CAP_NET_RAW). */
+/* Reading packets takes a network of the run's own, or the right to read those of the machine's
+   loopback (CAP_NET_RAW). */
+bool arrivals_may_be_read(void);
+
+/* NULL: there is no such node whose packets could be read. */
 struct arrival_reader *arrivals_new(const struct arrivals_settings *settings);
 /* Accepts NULL, returns NULL. */
 struct arrival_reader *arrivals_free(struct arrival_reader *arrivals);

@@ -187,7 +187,8 @@ static void tell_watched(struct real *real, uint64_t answers)
     if (real->arrivals != NULL) {
         arrivals_tell_watched(real->arrivals, answers);
     }
-    if (real->relayed == NULL ||
+    /* Nodes that tell callers their own ports are reached past the relays. */
+    if (real->relayed == NULL || (real->relays_only_watch && real->relayed_packets == 0) ||
         !arrivals_are_numbered(real->relayed_packets, real->relayed_number, answers)) {
         return;
     }

@@ -26,21 +26,6 @@ static bool needs_networks(const struct scenario *scenario)
     return scenario_has_fault_between_nodes(scenario) || scenario->host_count > 0;
 }
 
-static bool may_suffer(const struct scenario *scenario, enum fault_kind kind)
-{
-    return scenario_has_fault(scenario, kind) || scenario->chaos.weights[kind] > 0;
-}
-
-/* The packets of clients are dropped on loopback, where nodes with names are only behind the proxy.
- */
-bool real_needs_proxy(const struct scenario *scenario)
-{
-    return scenario_may_have(scenario, FAULT_CLASS_WIRE) ||
-           (scenario_has_fault_between_nodes(scenario) && real_needs_filter(scenario)) ||
-           (scenario->host_count > 0 &&
-            (may_suffer(scenario, FAULT_BLACKHOLE) || may_suffer(scenario, FAULT_LOSS)));
-}
-
 bool real_needs_filter(const struct scenario *scenario)
 {
     return (scenario_may_have(scenario, FAULT_CLASS_PACKET) || scenario->host_count > 0) &&
@@ -49,7 +34,7 @@ bool real_needs_filter(const struct scenario *scenario)
 
 int real_try_filter(const struct scenario *scenario, struct error *reterr)
 {
-    if (packet_filter_try(may_suffer(scenario, FAULT_LOSS), reterr) < 0) {
+    if (packet_filter_try(scenario_may_suffer(scenario, FAULT_LOSS), reterr) < 0) {
         return -1;
     }
     if (!needs_networks(scenario)) {
@@ -117,7 +102,10 @@ static void open_proxy(struct real *real)
 static int open_between(struct real *real, struct error *reterr)
 {
     const struct scenario *scenario = real->settings.scenario;
-    bool behind_proxy = real_needs_proxy(scenario) || real->settings.keeps_relays;
+    real->relays_only_watch = !real->settings.keeps_relays && real->programs.proxy != NULL &&
+                              real_watches_by_relay(scenario);
+    bool behind_proxy =
+        real_needs_proxy(scenario) || real->settings.keeps_relays || real->relays_only_watch;
     if (real_needs_filter(scenario)) {
         real->filter = packet_filter_new(reterr);
         if (real->filter == NULL) {

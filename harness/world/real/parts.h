@@ -51,6 +51,7 @@ struct real {
     struct served *served;           /* NULL: the client's attempts are seen */
     struct arrival_reader *arrivals; /* NULL: they are, or logs tell enough, or nobody can tell */
     const bool *relayed;         /* by node: the proxy tells what arrives there; NULL: no proxy */
+    bool relays_only_watch;      /* no fault needs them */
     uint64_t relayed_packets;    /* of callers, to those nodes ... */
     bool relayed_number;         /* ... and did any of them bring the number of a request? */
     struct keeper_link *keepers; /* one an operation */

@@ -76,10 +76,11 @@ void real_proxy_event(void *context, const struct proxy_event *event)
         return;
     case PROXY_EVENT_ARRIVED:
         real->relayed_number = true;
-        real_tell(real, &(struct world_event){.at = event->at,
-                                              .kind = WORLD_EVENT_ARRIVED,
-                                              .node = event->node,
-                                              .arrived = {.request = event->request}});
+        real_tell(real, &(struct world_event){
+                            .at = event->at,
+                            .kind = WORLD_EVENT_ARRIVED,
+                            .node = event->node,
+                            .arrived = {.request = event->request, .status = event->status}});
         return;
     case PROXY_EVENT_ACK:
         injector_see_proxy(real->injector, event);

@@ -29,6 +29,8 @@ struct real_programs {
    filter, which there is only inside isolation_fork. */
 bool real_needs_proxy(const struct scenario *scenario);
 bool real_needs_filter(const struct scenario *scenario);
+/* Is the proxy wanted all the same, to see what reaches nodes whose packets we may not read? */
+bool real_watches_by_relay(const struct scenario *scenario);
 
 /* In the namespaces of isolation_fork: would the kernel do what a scenario that needs a packet
    filter will ask of it? It is tried, not guessed, and nothing stays. -1 and the reason if not. */

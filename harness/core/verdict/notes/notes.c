@@ -24,14 +24,15 @@ static const char *blind_text(struct arena *arena, const struct scenario_node *n
         return arena_printf(arena, "TLS hides whether callers were at '%s' when a fault hit it",
                             node->name);
     }
-    return arena_printf(arena,
-                        node->kind == NODE_CONTAINER
-                            ? "its container hides whether callers were at '%s' when a fault hit "
-                              "it: seeing that takes root, and X-Request-Id passed on"
-                            : "nobody saw whether callers were at '%s' when a fault hit it: that "
-                              "takes HTTP/1.1 to its port, X-Request-Id passed on, and a network "
-                              "of the run's own or root",
-                        node->name);
+    return arena_printf(
+        arena,
+        node->kind == NODE_CONTAINER
+            ? "its container hides whether callers were at '%s' when a fault hit "
+              "it: seeing that takes root, and X-Request-Id passed on"
+            : "nobody saw whether callers were at '%s' when a fault hit it: that "
+              "takes HTTP/1.1 to its port, X-Request-Id passed on, and a network "
+              "of the run's own, root or relays (docs/metrics.md, \"Without root\")",
+        node->name);
 }
 
 /* Tells what was not seen of the requests of a client that nobody can look into. */

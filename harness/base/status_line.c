@@ -1,0 +1,19 @@
+#include "base/status_line.h"
+
+#include <string.h>
+
+uint16_t status_line_read(const char *bytes, size_t size)
+{
+    uint16_t status = 0;
+
+    if (size < STATUS_LINE_BYTES || memcmp(bytes, "HTTP/1.", 7) != 0) {
+        return 0;
+    }
+    for (size_t i = STATUS_LINE_BYTES - 3; i < STATUS_LINE_BYTES; i++) {
+        if (bytes[i] < '0' || bytes[i] > '9') {
+            return 0;
+        }
+        status = (uint16_t)(status * 10 + bytes[i] - '0');
+    }
+    return status;
+}
