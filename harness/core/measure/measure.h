@@ -354,6 +354,8 @@ struct measurement {
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */
     nanos first_sourceless_event;                   /* ... from then on */
+    const char *unasked_source; /* a stub that the client named for an event before it had opened a
+                                   stream there */
     bool goes_on[METRICS]; /* what it counts happened again and again since `settled`, to the end */
     bool is_closed_at_end; /* to newcomers */
     bool verify_is_unanswered;  /* of some write no node could tell */

@@ -1,6 +1,6 @@
 /* Can the events that a client program told have come from a node? A stub logs each stream that is
-   opened, and can feed it until it ends, but not while it is frozen. One opening explains all
-   events, since a client may share a stream between its callers.
+   opened, and can feed it until it ends, but not while a fault silences it. One opening explains
+   all events, since a client may share a stream between its callers.
 
      primary    opened ──────────┤ killed
      backup-1   no stream was opened
@@ -33,11 +33,24 @@ static nanos fed_until(const struct measure_state *m, const struct event *openin
     return NANOS_NEVER;
 }
 
-static bool is_frozen(const struct measure_state *m, uint16_t node, nanos at)
+/* An answer that is to stop midway may go on for long, and so may one that only lacks its
+   acknowledgements. */
+static bool silences_streams(const struct fault *fault)
+{
+    enum fault_kind kind = scenario_fault_acts_as(fault);
+
+    if (fault_kind_class(kind) == FAULT_CLASS_PROCESS) {
+        return kind == FAULT_PAUSE;
+    }
+    return measure_harm_disables(fault) && kind != FAULT_STALL && kind != FAULT_TRUNCATE &&
+           !(kind == FAULT_BLACKHOLE && fault->parameters.direction == DIRECTION_IN);
+}
+
+static bool is_silenced(const struct measure_state *m, uint16_t node, nanos at)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *record = &m->ret->faults[i];
-        if (scenario_fault_acts_as(&m->scenario->faults[record->fault]) == FAULT_PAUSE &&
+        if (silences_streams(&m->scenario->faults[record->fault]) &&
             at > nanos_add(record->effective, handed_on_within_ns) &&
             at < record->cleared - thaws_within_ns &&
             measure_is_among(record->targets, record->target_count, node)) {
@@ -50,11 +63,36 @@ static bool is_frozen(const struct measure_state *m, uint16_t node, nanos at)
 static bool has_source(const struct measure_state *m, const nanos *fed, nanos at)
 {
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
-        if (at <= fed[node] && !is_frozen(m, node, at)) {
+        if (at <= fed[node] && !is_silenced(m, node, at)) {
             return true;
         }
     }
     return false;
+}
+
+/* `stream_switchover` rests on the node that the client names. */
+static void find_unasked(struct measure_state *m)
+{
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    const struct event_list *told = &m->events[EVENT_STREAM_EVENT];
+    size_t nodes = m->scenario->node_count;
+    nanos *opened = ARENA_ARRAY(m->scratch, nanos, nodes + 1); /* for the first time */
+
+    for (size_t node = 0; node < nodes; node++) {
+        opened[node] = NANOS_NEVER;
+    }
+    for (size_t i = 0; i < executed->count; i++) {
+        const struct event *opening = executed->events[i];
+        if (opening->executed.request == REQUEST_NONE && opening->node < nodes) {
+            opened[opening->node] = nanos_min(opened[opening->node], opening->at);
+        }
+    }
+    for (size_t i = 0; m->ret->unasked_source == NULL && i < told->count; i++) {
+        const struct event *event = told->events[i];
+        if (event->node < nodes && event->at < opened[event->node]) {
+            m->ret->unasked_source = m->scenario->nodes[event->node].name;
+        }
+    }
 }
 
 void measure_stream_sources_fill(struct measure_state *m)
@@ -80,4 +118,5 @@ void measure_stream_sources_fill(struct measure_state *m)
             m->ret->first_sourceless_event = at;
         }
     }
+    find_unasked(m);
 }

@@ -52,12 +52,20 @@ static bool invented_events(const struct review *review)
     const struct measurement *measurement = review->measurement;
 
     if (measurement->sourceless_events == 0) {
+        if (measurement->unasked_source != NULL) {
+            VERDICT_ADD_REASON(
+                review, REASON_CLIENT_PROTOCOL,
+                "the client told events of streams as those of '%s', which had seen none "
+                "opened; 'node' has to name where each came from",
+                measurement->unasked_source);
+        }
         return false;
     }
-    VERDICT_ADD_REASON(review, REASON_CLIENT_PROTOCOL,
-                       "the client told %llu events of streams while no running node had seen one "
-                       "opened",
-                       (unsigned long long)measurement->sourceless_events);
+    VERDICT_ADD_REASON(
+        review, REASON_CLIENT_PROTOCOL,
+        "the client told %llu events of streams while no node that could send any had seen one "
+        "opened",
+        (unsigned long long)measurement->sourceless_events);
     /* Events bear the time at which they were read, so they may have lain in the pipe. */
     return measurement->first_fault <= measurement->first_sourceless_event &&
            measurement->turn_lateness.max < QUIET_NS / 2;
