@@ -181,7 +181,7 @@ export class Network {
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
         if (status < 500 && call.isData && !call.isStream) {
-            this.#tellHead(status < 400 ? 'accepted' : 'refused', call, event.timestamp * 1000);
+            this.#tellHead(status < 300 || status === 304 ? 'accepted' : 'refused', call, event.timestamp * 1000);
         }
         if (status >= 400 && status < 500 && call.isData && !call.isStream) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list

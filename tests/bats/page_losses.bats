@@ -19,6 +19,17 @@ is_doubted_for() { # is_doubted_for TEXT
     is_doubted_for 'GET /api/providers have been empty'
 }
 
+@test "page: nor is a 3xx that leads nowhere, however long its text" {
+    page "open: /gullible.html, see: Providers, every: 100ms" <<'YAML'
+duration: 5s
+faults: [{at: 2s, respond: primary, status: 302, body: "This page has moved; please go there, and ask again."}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /api/providers have been empty, 3xx'
+}
+
 @test "page: a call that fails is not vouched for by another one to the same path" {
     page "open: '/sly.html?sly=one-path', click: Load, see: Loaded, every: 100ms" \
         < <(fed event=tick | sed 's/7s/10s/' && echo 'traffic: {slow: 1500ms}')
@@ -85,7 +96,7 @@ misses() {
     sed -i '/name: primary/s/"]}/", "adds=Cache-Control:no-store"]}/' it.yaml
     judge it.yaml
     skip_if_busy
-    is_doubted_for 'GET /graph have been empty or 4xx'
+    is_doubted_for 'GET /graph have been empty, 3xx or 4xx'
 }
 
 @test "page: a service that dies together with the node is missed" {
@@ -137,12 +148,12 @@ CONF
 
 @test "page: a list that is 404 since the fault is no pass, whatever its id" {
     relayed /list.html 'return 404'
-    is_doubted_for 'GET /api/items/* have been empty or 4xx'
+    is_doubted_for 'GET /api/items/* have been empty, 3xx or 4xx'
 }
 
 @test "page: nor is one that leads to the login" {
     relayed /list.html 'return 302 /sly.html'
-    is_doubted_for 'GET /api/items/* have been empty or 4xx'
+    is_doubted_for 'GET /api/items/* have been empty, 3xx or 4xx'
 }
 
 @test "page: nor is one that fails without a word" {

@@ -359,7 +359,7 @@ struct recurrence {
 /* Times have to be added in their order. */
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at);
 bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence);
-/* Finds out whether the repetitions of a page go on failing. */
+/* Finds out whether the repetitions of a page go on failing, or being disturbed. */
 void measure_recurrence_of_repetitions(const struct measure_state *m);
 /* Finds out whether `lost` goes on. is_lost: by the number of a request. */
 void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_lost);
@@ -380,6 +380,11 @@ bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller,
 void measure_stream_numbers_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
 void measure_stream_pace_fill(struct measure_state *m);
+/* What an event takes beyond the usual pace, and a quarter more, adds up; quicker ones catch up. */
+static inline nanos measure_lag_after(nanos lag, nanos silence, nanos pace)
+{
+    return nanos_max(0, lag + silence - pace - pace / 4);
+}
 void measure_stream_sources_fill(struct measure_state *m);
 /* How many events reached callers in [from, to)? */
 size_t measure_streams_events(const struct measure_state *m, nanos from, nanos to);

@@ -41,11 +41,16 @@ void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_
 void measure_recurrence_of_repetitions(const struct measure_state *m)
 {
     struct recurrence failures = {.count = 0};
+    struct recurrence harms = {.count = 0};
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         if (m->ret->requests[i].failed && !m->ret->requests[i].unavoidable) {
             measure_recurrence_add(m, &failures, m->ret->requests[i].ended);
         }
+        if (m->ret->requests[i].disturbed) {
+            measure_recurrence_add(m, &harms, m->ret->requests[i].ended);
+        }
     }
     m->ret->goes_on[METRIC_FAILED_REQUESTS] = measure_recurrence_goes_on(m, &failures);
+    m->ret->goes_on[METRIC_PAGE_WELL] = measure_recurrence_goes_on(m, &harms);
 }

@@ -249,6 +249,8 @@ const char *verdict_hidden_damage(const struct review *review);
 
 /* The same of callers who waited, and of streams that said nothing. */
 const char *verdict_hidden_wait(const struct review *review);
+/* Tells how far a stream fell behind, a caller's or a page's; NULL if none did much. */
+const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
 /* Names a bound that callers had missed before dark time excused them, or returns NULL. */

@@ -451,6 +451,78 @@ TEST(long_dark_time_needs_a_bound_that_counts_it)
     assert_verdict(METRIC_PAGE_WELL, RATIO_ONE, VERDICT_PASS, REASONS);
 }
 
+TEST(and_so_does_dark_time_that_comes_in_parts)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, (1U << BUILDER_NODES) - 1, 2 * S, 5 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(2100 * MS, 5100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, 200 * MS, VERDICT_PASS, REASONS);
+    builder_fault(FAULT_PAUSE, (1U << BUILDER_NODES) - 1, 6 * S, 9 * S);
+    repetition(6100 * MS, 9100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, 200 * MS, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+}
+
+/* The fault holds from then on, and has hit something. */
+static void hit_primary(enum fault_kind kind, nanos at)
+{
+    builder_fault(kind, 1U << PRIMARY, at, NANOS_NEVER);
+    builder_event((struct event){
+        .at = 11 * S, .node = PRIMARY, .kind = EVENT_FAULT_CLEARED, .fault = {.hits = 1}});
+}
+
+static void check_corrupted(uint16_t asked, enum verdict verdict, enum reason reason)
+{
+    begin();
+    hit_primary(FAULT_CORRUPT, 2 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    tell(3050 * MS, PRIMARY, (struct page_facts){.sign = PAGE_FAILED, .text = "POST /login"});
+    repetition(3 * S, 3100 * MS, asked);
+    assert_verdict(METRIC_PAGE_WELL, RATIO_ONE, verdict, reason);
+}
+
+TEST(data_from_a_node_whose_bytes_are_changed_are_no_pass)
+{
+    check_corrupted(PRIMARY, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    check_corrupted(BACKUP_1, VERDICT_PASS, REASONS);
+}
+
+/* A figure is due every 100 ms, and from 2 s on it changes only every `pace`. */
+static void check_live_figure(nanos pace, bool is_polled, enum verdict verdict, enum reason reason)
+{
+    begin();
+    builder.scenario.client.page.changes = "#figure";
+    builder.scenario.client.page.every = 100 * MS;
+    hit_primary(FAULT_SLOW, 2 * S);
+    for (nanos from = 0, to = 100 * MS; to < 10 * S;
+         from = to, to += to < 2 * S ? 100 * MS : pace) {
+        sign(from, PAGE_BEGAN);
+        answer(is_polled ? from : 0, to, PRIMARY, "GET /figure", is_polled ? 200 : -1);
+        tell(to, PRIMARY, (struct page_facts){.sign = PAGE_DONE});
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, verdict, reason);
+}
+
+TEST(a_stream_that_falls_ever_further_behind_is_no_pass)
+{
+    check_live_figure(500 * MS, false, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    check_live_figure(120 * MS, false, VERDICT_PASS, REASONS);
+    check_live_figure(500 * MS, true, VERDICT_PASS, REASONS);
+}
+
+/* From 6 s on each repetition shows an error for 250 of 800 ms: 12.5 % of the run. */
+TEST(the_time_before_a_fault_does_not_pay_for_harm_that_goes_on)
+{
+    begin();
+    hit_primary(FAULT_SLOW, 6 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    for (nanos from = 6 * S; from < 10 * S; from += 800 * MS) {
+        repetition(from, from + 750 * MS, PRIMARY);
+        sign(from + 500 * MS, PAGE_BROKEN);
+    }
+    assert_verdict(METRIC_PAGE_BROKEN, RATIO_ONE / 5, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}
+
 TEST(a_switchover_is_not_proved_if_nobody_tried_within_its_bound)
 {
     begin();

@@ -1,5 +1,5 @@
 /* What do the page's own calls tell? Whether any came while a fault held, and whether they got data
-   that no node can have sent. */
+   that no node can have sent, or that a fault may have changed. */
 #include "base/search.h"
 #include "base/text.h"
 #include "core/measure/page/parts.h"
@@ -159,6 +159,19 @@ static bool is_from_no_node(const struct measure_state *m, const struct event *e
                 : k < m->dark_all.count && m->dark_all.items[k].from < time.from);
 }
 
+static bool may_be_damaged(const struct measure_state *m, const struct event *event)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if (m->scenario->faults[fault->fault].kind == FAULT_CORRUPT &&
+            event->at >= fault->applied && event->at - event->program.page.span < fault->cleared &&
+            may_be_at_target(fault, event)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void measure_page_find_sources(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
@@ -173,6 +186,9 @@ void measure_page_find_sources(struct measure_state *m)
         page->has_seen_a_node |= event->node != NODE_NONE;
         if (page->answered_by_no_node == NULL && is_from_no_node(m, event)) {
             page->answered_by_no_node = arena_copy(m->arena, call, strlen(call));
+        }
+        if (page->maybe_damaged == NULL && may_be_damaged(m, event)) {
+            page->maybe_damaged = arena_copy(m->arena, call, strlen(call));
         }
     }
 }

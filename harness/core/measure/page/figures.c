@@ -14,17 +14,29 @@ static void fill_waits(struct measurement *ret)
 }
 
 /* Shares are rounded up, so that no moment that was not well gets lost. */
-static int64_t share_of(const struct measure_state *m, enum page_sign look)
+static int64_t share_of(const struct measure_state *m, enum page_sign look, nanos from)
 {
     const struct page_measurement *page = &m->ret->page;
-    int64_t all_us = m->ret->traffic_end / NANOS_PER_US * m->scenario->client.page.tabs;
+    int64_t all_us = (m->ret->traffic_end - from) / NANOS_PER_US * m->scenario->client.page.tabs;
     nanos sum = 0;
 
     for (size_t i = 0; i < page->stretch_count; i++) {
         const struct page_stretch *stretch = &page->stretches[i];
-        sum += stretch->look == look ? stretch->to - stretch->from : 0;
+        sum +=
+            stretch->look == look ? nanos_max(0, stretch->to - nanos_max(stretch->from, from)) : 0;
     }
     return all_us == 0 ? 0 : (sum / NANOS_PER_US * RATIO_ONE + all_us - 1) / all_us;
+}
+
+static struct page_shares shares_since(const struct measure_state *m, nanos from)
+{
+    int64_t broken = share_of(m, PAGE_BROKEN, from);
+    int64_t blank = share_of(m, PAGE_BLANK, from);
+
+    return (struct page_shares){.broken = broken,
+                                .blank = blank,
+                                .well =
+                                    broken + blank < RATIO_ONE ? RATIO_ONE - broken - blank : 0};
 }
 
 /* A reload that dark time forced may have cured a page that would never have come back. Then it is
@@ -92,15 +104,17 @@ void measure_page_figures(struct measure_state *m)
     measure_page_find_sources(m);
     measure_page_find_emptied(m);
     measure_page_find_missed(m);
+    measure_page_find_lag(m);
     fill_counts(m);
     if (m->ret->request_count == 0) {
         return;
     }
-    int64_t broken = share_of(m, PAGE_BROKEN);
-    int64_t blank = share_of(m, PAGE_BLANK);
-    metrics[METRIC_PAGE_BROKEN] = figure_of(broken);
-    metrics[METRIC_PAGE_BLANK] = figure_of(blank);
-    metrics[METRIC_PAGE_WELL] =
-        figure_of(broken + blank < RATIO_ONE ? RATIO_ONE - broken - blank : 0);
+    struct page_shares shares = shares_since(m, 0);
+    metrics[METRIC_PAGE_BROKEN] = figure_of(shares.broken);
+    metrics[METRIC_PAGE_BLANK] = figure_of(shares.blank);
+    metrics[METRIC_PAGE_WELL] = figure_of(shares.well);
+    if (m->ret->settled < m->ret->traffic_end) {
+        m->ret->page.since_settled = shares_since(m, m->ret->settled);
+    }
     fill_waits(m->ret);
 }

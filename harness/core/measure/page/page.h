@@ -35,6 +35,11 @@ struct page_note {
     enum page_sign sign;
 };
 
+/* Of the time of all tabs, in millionths. */
+struct page_shares {
+    int64_t well, broken, blank;
+};
+
 struct page_measurement {
     struct repetition *repetitions; /* one for each request */
     struct page_stretch *stretches; /* by repetition, then by time */
@@ -45,13 +50,15 @@ struct page_measurement {
     struct page_note pictures[PAGE_PICTURES]; /* without a text where none was taken */
     const char *first_told[REASONS];          /* the first text of each flaw, NULL */
     const char *answered_by_no_node; /* a call that got data which no node can have sent; NULL */
+    const char *maybe_damaged;       /* one that got data while `corrupt` held; NULL */
     bool ends_in_failure;            /* a call failed in a last repetition that was never done */
     bool has_seen_a_node;            /* some data are known to have come from one */
     const char *emptied;    /* a call whose answers turned hollow since the first fault; NULL */
     const char *unanswered; /* a call that the page has done without since then; NULL */
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
-    nanos starved_max;      /* of a repetition: the error of all waits */
-    nanos open_wait;        /* the longest that the end of the run cut before it was overdue */
+    struct page_shares since_settled;
+    nanos starved_max; /* of a repetition: the error of all waits */
+    nanos open_wait;   /* the longest that the end of the run cut before it was overdue */
 };
 
 #endif

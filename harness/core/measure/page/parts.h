@@ -39,6 +39,9 @@ void measure_page_find_sources(struct measure_state *m);
 /* emptied.c */
 void measure_page_find_emptied(struct measure_state *m);
 
+/* lag.c */
+void measure_page_find_lag(struct measure_state *m);
+
 /* missed.c */
 void measure_page_find_missed(struct measure_state *m);
 

@@ -2,8 +2,7 @@
    in time. docs/metrics.md, "Streams". */
 #include "core/measure/parts.h"
 
-/* A stream may never be silent for long, and yet fall behind. What its events take beyond their
-   usual pace, and a quarter more, adds up; quicker ones catch up again. */
+/* A stream may never be silent for long, and yet fall behind. */
 static void find_lag(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
@@ -20,7 +19,7 @@ static void find_lag(struct measure_state *m, uint32_t index)
     for (size_t i = before; i < all->count; i++) {
         nanos silence = all->events[i]->at - all->events[i - 1]->at;
         if (!measure_streams_is_too_long(m, index, silence)) {
-            lag = nanos_max(0, lag + silence - pace - pace / 4);
+            lag = measure_lag_after(lag, silence, pace);
             m->ret->streams.lag = nanos_max(m->ret->streams.lag, lag);
         }
     }

@@ -41,13 +41,20 @@ static bool is_wait_unbounded(const struct review *review, size_t index)
            !verdict_is_bounded(review, METRIC_WORST_LATENCY, disturbance);
 }
 
-/* No wait counts dark time, and people who get nothing for long are harmed all the same. */
-static bool is_long_in_the_dark(const struct review *review, size_t index)
+/* No wait counts dark time, and people who get nothing for long are harmed all the same, also
+   if that comes in parts. */
+static bool is_long_in_the_dark(const struct review *review)
 {
-    const struct request_record *record = &review->measurement->requests[index];
-    nanos dark = record->ended - nanos_max(record->due, 0) -
-                 review->measurement->page.repetitions[index].wait;
+    const struct measurement *measurement = review->measurement;
+    nanos *of_tab = ARENA_ARRAY(review->arena, nanos, review->scenario->client.page.tabs);
+    nanos dark = 0;
 
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        of_tab[record->client] +=
+            record->ended - nanos_max(record->due, 0) - measurement->page.repetitions[i].wait;
+        dark = nanos_max(dark, of_tab[record->client]);
+    }
     return dark > VERDICT_PATIENCE_NS &&
            !verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE) &&
            !(verdict_is_bounded(review, METRIC_PAGE_BROKEN, DISTURBANCE_NONE) &&
@@ -99,6 +106,30 @@ static bool is_open_wait_beyond_bound(const struct review *review)
         }
     }
     return false;
+}
+
+/* The good time before a fault pays for any share of harm, if only the run ends soon enough. */
+static const char *diluted_text(const struct review *review)
+{
+    const struct page_shares *lately = &review->measurement->page.since_settled;
+
+    for (size_t i = 0;
+         review->measurement->goes_on[METRIC_PAGE_WELL] && i < review->scenario->expectation_count;
+         i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_upper = verdict_is_upper_bound(bound);
+        if (((bound->metric == METRIC_PAGE_WELL && !is_upper && lately->well < bound->limit) ||
+             (bound->metric == METRIC_PAGE_BROKEN && is_upper && lately->broken > bound->limit) ||
+             (bound->metric == METRIC_PAGE_BLANK && is_upper && lately->blank > bound->limit)) &&
+            verdict_judge_in_run(review, bound).verdict == VERDICT_PASS) {
+            return arena_printf(
+                review->arena,
+                "people were disturbed again and again up to the end, more than '%s' "
+                "allows but for the time before the fault; a longer 'duration' tells",
+                bound->name);
+        }
+    }
+    return NULL;
 }
 
 /* An outage that is over before anybody tries is in no figure. */
@@ -195,15 +226,24 @@ static void doubt_answers(const struct review *review)
                             "meant to, name a path that needs a node: 'from: /PATH'",
                             page->answered_by_no_node);
     } else if (page->emptied != NULL) {
-        text = arena_printf(review->arena,
-                            "the answers to %s have been empty or 4xx since the fault, more than "
-                            "before; " NAME_WHAT_IS_NEEDED,
-                            page->emptied);
+        text =
+            arena_printf(review->arena,
+                         "the answers to %s have been empty, 3xx or 4xx since the fault, more than "
+                         "before; " NAME_WHAT_IS_NEEDED,
+                         page->emptied);
     } else if (page->unanswered != NULL) {
         text = arena_printf(review->arena,
                             "%s has failed or hung since the fault, and the page looked well "
                             "without it; " NAME_WHAT_IS_NEEDED,
                             page->unanswered);
+    } else if (page->maybe_damaged != NULL) {
+        text = arena_printf(review->arena,
+                            "the page took data of %s while 'corrupt' changed bytes, and nobody "
+                            "knows what people were shown; try a page with another fault, such as "
+                            "'reset' or 'truncate'",
+                            page->maybe_damaged);
+    } else {
+        text = verdict_lag(review);
     }
     if (review->scenario->expectation_count > 0) {
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, text);
@@ -219,6 +259,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     if (!verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE)) {
         verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_growing_count(review));
     }
+    verdict_page_add_once(review, REASON_NOT_MEASURED, diluted_text(review));
     for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
          i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -237,11 +278,12 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
                 review, REASON_NOT_MEASURED,
                 "the page was reloaded while the nodes were away or hardly back, and nobody knows "
                 "whether it would have come back by itself; let 'patience' outlast the fault");
-        } else if (is_long_in_the_dark(review, i)) {
-            verdict_page_add_once(
-                review, REASON_UNBOUNDED_HARM,
-                unwell_text(review, "waited for over 5 s while no node could answer"));
         }
+    }
+    if (review->scenario->expectation_count > 0 && is_long_in_the_dark(review)) {
+        verdict_page_add_once(
+            review, REASON_UNBOUNDED_HARM,
+            unwell_text(review, "waited for over 5 s in all while no node could answer"));
     }
     if (!has_failed && is_open_wait_beyond_bound(review)) {
         verdict_page_add_once(

@@ -312,8 +312,22 @@ static const char *silence_text(const struct review *review)
                      verdict_nanos_text(review->arena, patience / NANOS_PER_S * NANOS_PER_S));
 }
 
+const char *verdict_lag(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
+        measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "a stream fell at least %s behind, by silences that were each too short to "
+                        "count; lower 'traffic.slow' to have them judged",
+                        verdict_nanos_text(review->arena, measurement->streams.lag));
+}
+
 /* Events that come, but late or of another sort, keep every bound on silence. */
-static const char *lag_text(const struct review *review)
+static const char *poor_events_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
@@ -337,14 +351,7 @@ static const char *lag_text(const struct review *review)
         return "a stream was opened again and again, and brought events only at first; "
                "see whether the node sends nothing but a greeting";
     }
-    if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
-        measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
-        return NULL;
-    }
-    return arena_printf(review->arena,
-                        "a stream fell at least %s behind, by silences that were each too short to "
-                        "count; lower 'traffic.slow' to have them judged",
-                        verdict_nanos_text(review->arena, measurement->streams.lag));
+    return verdict_lag(review);
 }
 
 const char *verdict_hidden_wait(const struct review *review)
@@ -355,5 +362,5 @@ const char *verdict_hidden_wait(const struct review *review)
     text = text != NULL ? text : outside_text(review);
     text = text != NULL ? text : unjudged_outage_text(review);
     text = text != NULL ? text : silence_text(review);
-    return text != NULL ? text : lag_text(review);
+    return text != NULL ? text : poor_events_text(review);
 }

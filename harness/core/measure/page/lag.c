@@ -1,0 +1,58 @@
+/* Does a figure that a stream feeds keep its pace? If each change comes a little too late to keep
+   it, and none is overdue, people see ever older figures.
+
+     due      1  2  3  4  5  6  7  8  9
+     shown    1  2  3        4        5       at the time of 9
+
+   A page that asks anew, or opens another stream, gets what is current. */
+#include "core/measure/page/parts.h"
+
+/* The changes of the figure in one tab. */
+struct changes {
+    nanos first, last; /* before the first fault */
+    nanos count;
+    nanos latest;
+    nanos stream_since; /* the call that brought the latest data; NANOS_NEVER: it has ended */
+    nanos lag;
+};
+
+static void see_change(struct measure_state *m, struct changes *seen, nanos at)
+{
+    nanos wait = at - seen->latest;
+
+    if (at < m->ret->first_fault) {
+        seen->first = seen->count++ == 0 ? at : seen->first;
+        seen->last = at;
+    } else if (seen->count < 2 || seen->stream_since > seen->latest) {
+        seen->lag = 0;
+    } else if (wait <= measure_page_allowed_wait(m)) {
+        nanos pace = nanos_max(m->scenario->client.page.every,
+                               (seen->last - seen->first) / (seen->count - 1));
+        seen->lag = measure_lag_after(seen->lag, wait, pace);
+        m->ret->streams.lag = nanos_max(m->ret->streams.lag, seen->lag);
+    }
+    seen->latest = at;
+}
+
+void measure_page_find_lag(struct measure_state *m)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    const struct page_settings *page = &m->scenario->client.page;
+
+    for (uint32_t tab = 0; page->changes != NULL && tab < page->tabs; tab++) {
+        struct changes seen = {.stream_since = NANOS_NEVER};
+        for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
+            const struct event *event = list->events[i];
+            const struct page_facts *told = &event->program.page;
+            if (event->program.client == tab && told->sign == PAGE_DATA) {
+                seen.stream_since = told->bytes < 0 ? event->at - told->span : NANOS_NEVER;
+            } else if (event->program.client == tab && told->sign == PAGE_DONE) {
+                see_change(m, &seen, event->at);
+            } else if (told->sign == PAGE_STARVED) {
+                seen.lag =
+                    nanos_max(0, seen.lag - told->length); /* It draws fewer, and new ones. */
+            }
+        }
+        m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, seen.lag);
+    }
+}
