@@ -17,6 +17,7 @@
          percentiles.c         ... while they were slower than a percentile allows?
          growing_queue.c       was a queue still growing then?
          untried_faults.c      did a fault leave untried what it is there to try?
+         untried_kinds.c       ... in a way of its own kind?
          untried_upgrades.c    ... or an upgrade?
          commits.c             ... or an `after_commit`, in all runs?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
@@ -206,6 +207,8 @@ bool verdict_doubt_answers(const struct review *review);
 bool verdict_find_hollow(const struct review *review, struct run_result *run);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
+const char *verdict_why_kind_is_unfelt(const struct review *review,
+                                       const struct fault_record *record);
 const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                                           const struct fault_record *record);
 const struct spoiled_commits *verdict_find_commits(const struct review *review);
@@ -343,6 +346,13 @@ struct requests_met {
 struct requests_met verdict_requests_met(const struct scenario *scenario,
                                          const struct measurement *measurement, nanos from,
                                          nanos to);
+/* The same of the time for which a fault held. */
+static inline struct requests_met verdict_met_by(const struct review *review,
+                                                 const struct fault_record *record)
+{
+    return verdict_requests_met(review->scenario, review->measurement, record->applied,
+                                record->cleared);
+}
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record);
 /* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */

@@ -3,12 +3,6 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
-static struct requests_met met_by(const struct review *review, const struct fault_record *record)
-{
-    return verdict_requests_met(review->scenario, review->measurement, record->applied,
-                                record->cleared);
-}
-
 /* Did all nodes fail between two requests, or after the last? */
 static bool is_dark_unseen(const struct review *review, const struct fault_record *record)
 {
@@ -34,7 +28,7 @@ static bool has_joined_unseen(const struct review *review, const struct fault_re
            review->measurement->disturbances[record->disturbance].fault_count > 1 &&
            kind != FAULT_FLAP && kind != FAULT_UPGRADE && kind != FAULT_RUN &&
            record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
-           review->scenario->traffic.stream_count == 0 && !met_by(review, record).any;
+           review->scenario->traffic.stream_count == 0 && !verdict_met_by(review, record).any;
 }
 
 static bool has_any_request_arrived(const struct journal *journal)
@@ -63,21 +57,6 @@ static bool were_all_unused(const struct review *review, const struct fault_reco
            !has_any_request_arrived(review->journal);
 }
 
-/* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
-static bool is_left_out(const struct review *review, const struct fault_record *record)
-{
-    const struct register_measurement *seen = &review->measurement->registers;
-
-    for (size_t i = 0; seen->kept.any_value && i < record->target_count; i++) {
-        uint16_t node = record->targets[i];
-        if (node < review->scenario->node_count && !seen->kept.has_answered[node] &&
-            !seen->copies.has_answered[node]) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Did a fault hold for a second or more while the register was not both written and read? */
 static bool is_register_idle(const struct review *review, const struct fault_record *record)
 {
@@ -101,8 +80,9 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
     return (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
            fault->parameters.of_ppm < RATIO_ONE && record->was_active &&
            !scenario_client_is_seen(&review->scenario->client) &&
-           review->scenario->traffic.stream_count == 0 && !met_by(review, record).disturbed &&
-           met_by(review, record).longest < VERDICT_BLINK_NS;
+           review->scenario->traffic.stream_count == 0 &&
+           !verdict_met_by(review, record).disturbed &&
+           verdict_met_by(review, record).longest < VERDICT_BLINK_NS;
 }
 
 /* Health checks are among the requests of which a share is slowed. A client that gave the node up
@@ -117,7 +97,7 @@ static bool has_slowed_no_caller(const struct review *review, const struct fault
         return false;
     }
     const struct figure *figures = review->measurement->disturbances[record->disturbance].figures;
-    struct requests_met met = met_by(review, record);
+    struct requests_met met = verdict_met_by(review, record);
     return met.any && !met.stumbled &&
            met.longest < fault->parameters.by - fault->parameters.jitter &&
            figures[METRIC_DETECTION].state == FIGURE_ABSENT;
@@ -167,7 +147,7 @@ static bool were_writes_spared(const struct review *review, const struct fault *
         if (!fault->by_chance && &scenario->faults[record->fault] != fault) {
             continue;
         }
-        struct requests_met met = met_by(review, record);
+        struct requests_met met = verdict_met_by(review, record);
         if (scenario->verify.enabled ? met.numbered_write : met.write) {
             return false;
         }
@@ -191,7 +171,7 @@ static bool has_flapped_unseen(const struct review *review, uint32_t index)
     nanos down = 0;
     for (size_t i = 0; i < review->measurement->fault_count; i++) {
         const struct fault_record *phase = &review->measurement->faults[i];
-        if (phase->fault == index && met_by(review, phase).any) {
+        if (phase->fault == index && verdict_met_by(review, phase).any) {
             return false;
         }
         down += phase->fault == index ? fault->parameters.down : 0;
@@ -199,106 +179,9 @@ static bool has_flapped_unseen(const struct review *review, uint32_t index)
     return down >= VERDICT_BLINK_NS;
 }
 
-/* A stub logs the requests that have a number, as those of callers do. If it refused more than
-   these, and nothing else comes without one, they were health checks. */
-static bool has_failed_health_checks(const struct review *review, const struct fault_record *record)
-{
-    const struct scenario *scenario = review->scenario;
-    uint64_t refused = 0;
-    bool has_numbers = false;
-
-    for (size_t i = 0; i < review->journal->count; i++) {
-        const struct event *event = journal_at(review->journal, i);
-        has_numbers |= event->kind == EVENT_EXECUTED;
-        refused += event->kind == EVENT_EXECUTED && !event->executed.executed &&
-                   verdict_share_a_node(&event->node, 1, record->targets, record->target_count);
-    }
-    return has_numbers && record->hits > refused && scenario->traffic.stream_count == 0 &&
-           !scenario->leader.enabled;
-}
-
-/* A server that seldom syncs may meet its bad disk so late that a bound cannot be missed any more.
- */
-static bool has_bitten_too_late(const struct review *review, const struct fault_record *record)
-{
-    nanos end = nanos_min(record->cleared, review->measurement->traffic_end);
-
-    if (record->effective == NANOS_NEVER || record->effective < record->applied + QUIET_NS) {
-        return false;
-    }
-    bool is_too_late = end - record->effective < QUIET_NS;
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        is_too_late |=
-            metric_unit(bound->metric) == UNIT_NANOS && bound->metric != METRIC_FAILBACK &&
-            verdict_is_upper_bound_on(review, bound, record->disturbance) &&
-            bound->limit >= end - record->effective && bound->limit < end - record->applied;
-    }
-    return is_too_late;
-}
-
-/* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
-static const char *why_disk_is_unfelt(const struct review *review,
-                                      const struct fault_record *record)
-{
-    struct requests_met met = met_by(review, record);
-
-    if (has_bitten_too_late(review, record)) {
-        return "its node met it only when it was nearly over; hold it longer";
-    }
-    if (met.disturbed) {
-        return NULL;
-    }
-    if (review->scenario->client.page.given) {
-        return record->was_shunned
-                   ? "the page wrote nothing while it held; give it a task that does"
-                   : NULL;
-    }
-    if (!met.write) {
-        return "no caller wrote while it held; add a write to 'traffic.requests'";
-    }
-    return met.taken_write ? NULL
-                           : "no write was taken while it held; see why the nodes refuse them";
-}
-
-/* What only one kind of fault can leave untried. */
-static const char *why_kind_is_unfelt(const struct review *review,
-                                      const struct fault_record *record)
-{
-    const struct fault *fault = &review->scenario->faults[record->fault];
-
-    if (fault->parameters.between == BETWEEN_NODES && record->hits == 0) {
-        return "no packet between nodes was lost; nodes reach each other at $(address.NODE), and "
-               "built-in stubs never do";
-    }
-    if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
-        return "health checks failed too, as it spares only /api/health; let them ask for that";
-    }
-    if (fault->kind == FAULT_NAME && record->hits == 0) {
-        return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
-               "stop the old node too";
-    }
-    if (fault->kind == FAULT_NAME && record->was_shunned &&
-        (record->was_met || (record->was_active && !met_by(review, record).disturbed))) {
-        return "the name was looked up, but callers stayed with the old node; stop that too, to "
-               "see whether they can follow";
-    }
-    if (fault->kind == FAULT_UPGRADE) {
-        return verdict_why_upgrade_is_unfelt(review, record);
-    }
-    if (fault->kind == FAULT_DISK) {
-        return why_disk_is_unfelt(review, record);
-    }
-    if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
-        return "the node that lost its data answered no read at the end; see its log, or, if only "
-               "a leader answers, give 'register' a 'local'";
-    }
-    return NULL;
-}
-
 static const char *why_unfelt(const struct review *review, const struct fault_record *record)
 {
-    const char *why = why_kind_is_unfelt(review, record);
+    const char *why = verdict_why_kind_is_unfelt(review, record);
 
     if (why != NULL || review->scenario->faults[record->fault].by_chance ||
         review->scenario->client.page.given) {
@@ -333,7 +216,7 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     }
     if (record->twin != NULL &&
         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
-        !met_by(review, record).disturbed) {
+        !verdict_met_by(review, record).disturbed) {
         return arena_printf(review->arena,
                             "nobody missed its node, and the requests there also came to '%s', "
                             "which may be the one that answers; hit that too, or list a mirror "

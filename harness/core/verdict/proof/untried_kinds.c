@@ -1,0 +1,113 @@
+/* What only one kind of fault can leave untried: a disk, a name, lost data, a gray failure. */
+#include "core/verdict/parts.h"
+
+/* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
+static bool is_left_out(const struct review *review, const struct fault_record *record)
+{
+    const struct register_measurement *seen = &review->measurement->registers;
+
+    for (size_t i = 0; seen->kept.any_value && i < record->target_count; i++) {
+        uint16_t node = record->targets[i];
+        if (node < review->scenario->node_count && !seen->kept.has_answered[node] &&
+            !seen->copies.has_answered[node]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A stub logs the requests that have a number, as those of callers do. If it refused more than
+   these, and nothing else comes without one, they were health checks. */
+static bool has_failed_health_checks(const struct review *review, const struct fault_record *record)
+{
+    const struct scenario *scenario = review->scenario;
+    uint64_t refused = 0;
+    bool has_numbers = false;
+
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        has_numbers |= event->kind == EVENT_EXECUTED;
+        refused += event->kind == EVENT_EXECUTED && !event->executed.executed &&
+                   verdict_share_a_node(&event->node, 1, record->targets, record->target_count);
+    }
+    return has_numbers && record->hits > refused && scenario->traffic.stream_count == 0 &&
+           !scenario->leader.enabled;
+}
+
+/* A server that seldom syncs may meet its bad disk so late that a bound cannot be missed any more.
+ */
+static bool has_bitten_too_late(const struct review *review, const struct fault_record *record)
+{
+    nanos end = nanos_min(record->cleared, review->measurement->traffic_end);
+
+    if (record->effective == NANOS_NEVER || record->effective < record->applied + QUIET_NS) {
+        return false;
+    }
+    bool is_too_late = end - record->effective < QUIET_NS;
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        is_too_late |=
+            metric_unit(bound->metric) == UNIT_NANOS && bound->metric != METRIC_FAILBACK &&
+            verdict_is_upper_bound_on(review, bound, record->disturbance) &&
+            bound->limit >= end - record->effective && bound->limit < end - record->applied;
+    }
+    return is_too_late;
+}
+
+/* Many servers sync now and then by themselves, which confirms a bad disk all the same. */
+static const char *why_disk_is_unfelt(const struct review *review,
+                                      const struct fault_record *record)
+{
+    struct requests_met met = verdict_met_by(review, record);
+
+    if (has_bitten_too_late(review, record)) {
+        return "its node met it only when it was nearly over; hold it longer";
+    }
+    if (met.disturbed) {
+        return NULL;
+    }
+    if (review->scenario->client.page.given) {
+        return record->was_shunned
+                   ? "the page wrote nothing while it held; give it a task that does"
+                   : NULL;
+    }
+    if (!met.write) {
+        return "no caller wrote while it held; add a write to 'traffic.requests'";
+    }
+    return met.taken_write ? NULL
+                           : "no write was taken while it held; see why the nodes refuse them";
+}
+
+const char *verdict_why_kind_is_unfelt(const struct review *review,
+                                       const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    if (fault->parameters.between == BETWEEN_NODES && record->hits == 0) {
+        return "no packet between nodes was lost; nodes reach each other at $(address.NODE), and "
+               "built-in stubs never do";
+    }
+    if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
+        return "health checks failed too, as it spares only /api/health; let them ask for that";
+    }
+    if (fault->kind == FAULT_NAME && record->hits == 0) {
+        return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
+               "stop the old node too";
+    }
+    if (fault->kind == FAULT_NAME && record->was_shunned &&
+        (record->was_met || (record->was_active && !verdict_met_by(review, record).disturbed))) {
+        return "the name was looked up, but callers stayed with the old node; stop that too, to "
+               "see whether they can follow";
+    }
+    if (fault->kind == FAULT_UPGRADE) {
+        return verdict_why_upgrade_is_unfelt(review, record);
+    }
+    if (fault->kind == FAULT_DISK) {
+        return why_disk_is_unfelt(review, record);
+    }
+    if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
+        return "the node that lost its data answered no read at the end; see its log, or, if only "
+               "a leader answers, give 'register' a 'local'";
+    }
+    return NULL;
+}
