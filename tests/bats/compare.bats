@@ -317,6 +317,21 @@ YAML
     compared 0 head base
 }
 
+@test "compare: nor do the quick runs speak for those that were too slow for their second fault" {
+    scenario cued <<'YAML'
+duration: 14s
+client: {attempt_timeout: 8s, request_deadline: 30s, health_check: {interval: 4s, fall: 1, jitter: 50%}}
+faults:
+  - {at: 1s..2s, pause: primary}
+  - {after: pause-1, when: recovered, within: 4s, kill: current}
+YAML
+    bascule simulate --seed 1 --repeat 20 --report -o base --set client.attempt_timeout=1s cued.yaml
+    run -3 bascule simulate --seed 1 --repeat 20 --report -o head cued.yaml
+    compared 3 base head
+    [[ $output == *"runs of HEAD that were unwell or too slow are left out"* ]]
+    compared 0 head head
+}
+
 @test "compare: streams that are silent for longer are worse" {
     scenario fed <<'YAML'
 traffic: {rate: 0/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}

@@ -66,6 +66,18 @@ static bool has_lost_client(struct changes_span span)
     return false;
 }
 
+static double share_of_stuck(struct changes_span span)
+{
+    size_t stuck = 0;
+    size_t all = 0;
+
+    for (size_t i = 0; i < span.count; i++) {
+        stuck += span.items[i].stuck;
+        all += span.items[i].run_count + span.items[i].doubted;
+    }
+    return all == 0 ? 0 : (double)stuck / (double)all;
+}
+
 /* ---- Figures ---- */
 
 /* Leaves the values in order of runs in *ret_values, too. */
@@ -203,6 +215,7 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         bool one_empty = scenario->base_runs == 0 || scenario->head_runs == 0;
         changes->unusable += one_empty && !scenario->skipped ? 1 : 0;
         changes->has_death |= has_lost_client(head) && !has_lost_client(base);
+        changes->lacks_worst_runs |= share_of_stuck(head) > 2 * share_of_stuck(base);
         for (size_t i = 0; i < head.count; i++) {
             changes->has_death |= head.items[i].hides_death;
         }
@@ -299,6 +312,7 @@ int changes_make(struct changes *ret, struct arena *arena, struct archive *base,
 
 bool changes_is_open(const struct changes *changes)
 {
-    return changes->total.worse == 0 && (changes->total.too_few > 0 || changes->unusable > 0 ||
-                                         changes->compared == 0 || changes->has_death);
+    return changes->total.worse == 0 &&
+           (changes->total.too_few > 0 || changes->unusable > 0 || changes->compared == 0 ||
+            changes->has_death || changes->lacks_worst_runs);
 }

@@ -37,6 +37,7 @@ struct changes {
     size_t compared; /* scenarios that have a row with figures of both sides */
     size_t unusable; /* scenarios of both sides, one of which has no run that counts */
     bool has_death;  /* of a node, in a run of HEAD that is left out, or of HEAD's client alone */
+    bool lacks_worst_runs; /* over twice as many of HEAD's are left out for what a change can do */
 };
 
 /* Sorts the archives. Error: a scenario is simulated in one of its reports and real in another. */

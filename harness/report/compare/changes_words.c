@@ -174,6 +174,9 @@ const char *changes_words_verdict(struct arena *arena, const struct changes *cha
     if (changes->has_death) {
         return arena_printf(arena, TEXT_DIED_IN_HEAD, better);
     }
+    if (changes->lacks_worst_runs) {
+        return arena_printf(arena, TEXT_STUCK_IN_HEAD, better);
+    }
     return arena_printf(arena, TEXT_NOTHING_WORSE, better);
 }
 

@@ -87,6 +87,10 @@ static void take_runs(struct arena *arena, const struct document *document,
         ret->lost_client |= has_reason(run, "client_died") || has_reason(run, "client_protocol");
         if (is_doubted(run)) {
             ret->doubted++;
+            ret->stuck +=
+                has_reason(run, "fault_never_came") || has_reason(run, "node_not_ready") ||
+                has_reason(run, "operation_unfinished") || has_reason(run, "operation_failed") ||
+                has_reason(run, "baseline_unhealthy");
             ret->hides_death |= has_reason(run, "node_died");
             continue;
         }

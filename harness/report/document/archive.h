@@ -67,6 +67,7 @@ struct archive_report {
     struct archive_run *runs; /* those whose figures can be relied on */
     size_t run_count;
     size_t doubted;   /* runs left out, because bascule doubts its own measurement */
+    size_t stuck;     /* in so many of these what is under test was unwell, or not done in time */
     bool hides_death; /* in one of these a node ended by itself */
     bool lost_client; /* it died or broke the protocol, which cut a run short */
     struct document_figure switchover_ms, outage_ms; /* the worst of all runs, as tables show it */

@@ -87,11 +87,13 @@
 #define TEXT_TOO_FEW_RUNS       "too few runs to say: %zu figure%s%s"
 #define TEXT_NO_RUN_COUNTS      "nothing can be said of %zu scenario%s: no run of it counts%s"
 #define TEXT_DIED_IN_HEAD       "it may be worse: the client or a node died in runs of HEAD%s"
-#define TEXT_NOTHING_WORSE      "nothing is worse%s"
-#define TEXT_FIGURES_TESTED     "%zu figure%s tested%s at 5%% (Mann-Whitney, one-sided, p by Holm)"
-#define TEXT_TOGETHER           " together"
-#define TEXT_THRESHOLD          "changes up to %.4g%%, or within the resolution, are none"
-#define TEXT_RUNS_NEEDED        "%zu runs on each side would do: bascule run --repeat %zu"
+#define TEXT_STUCK_IN_HEAD                                                                         \
+    "it may be worse: runs of HEAD that were unwell or too slow are left out%s"
+#define TEXT_NOTHING_WORSE  "nothing is worse%s"
+#define TEXT_FIGURES_TESTED "%zu figure%s tested%s at 5%% (Mann-Whitney, one-sided, p by Holm)"
+#define TEXT_TOGETHER       " together"
+#define TEXT_THRESHOLD      "changes up to %.4g%%, or within the resolution, are none"
+#define TEXT_RUNS_NEEDED    "%zu runs on each side would do: bascule run --repeat %zu"
 #define TEXT_WIDE_SCATTER                                                                          \
     "finds from: so widely scattered that a smaller rise would probably be missed; more runs "     \
     "find it"
