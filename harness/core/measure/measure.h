@@ -294,6 +294,7 @@ struct stream_oddities {
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */
     bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */
+    bool has_lost_a_kind;    /* one that was frequent has not come since a fault */
     bool has_run_dry;        /* it had a few events, and only heartbeats since the first fault */
     bool is_blind;           /* its events went on, but their numbers had stopped */
     bool is_only_greeted;    /* again and again an opening brought events only at first */

@@ -112,6 +112,36 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
     return strange > GREETINGS_MAX;
 }
 
+/* What goes on may be only signs of life, which had come between the events before, too. Has a kind
+   that came often stopped for good with a fault? */
+static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
+                            const struct usual_kinds *usual, size_t past)
+{
+    const struct event_list *all = &m->callers[index].events;
+
+    for (size_t k = 0; k < usual->count; k++) {
+        size_t before = 0;
+        size_t last = 0;
+        nanos lull = 0;
+        for (size_t i = 0; i < all->count; i++) {
+            if (is_of_kind(usual, k, all->events[i]) && !all->events[i]->stream.is_heartbeat) {
+                bool follows = i < past && before++ > 0;
+                lull = nanos_max(lull, follows ? all->events[i]->at - all->events[last]->at : 0);
+                last = i;
+            }
+        }
+        nanos at = all->events[last]->at;
+        if (before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count &&
+            at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
+            measure_streams_is_too_long(m, index,
+                                        all->events[all->count - 1]->at - at - 3 * lull) &&
+            comes_of_a_fault(m, &m->callers[index], at)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_strange(struct measure_state *m, uint32_t index, bool minds_family)
 {
     const struct event_list *all = &m->callers[index].events;
@@ -128,6 +158,7 @@ static void find_strange(struct measure_state *m, uint32_t index, bool minds_fam
         return;
     }
     m->ret->streams.is_mixed_otherwise |= is_mixed_otherwise(&usual, all, past.count);
+    m->ret->streams.has_lost_a_kind |= has_lost_a_kind(m, index, &usual, past.count);
     nanos last = all->events[0]->at; /* of a usual kind */
     for (size_t i = 0, row = 0; i < all->count; i++) {
         nanos since = all->events[i]->at - last;

@@ -343,6 +343,11 @@ static const char *poor_events_text(const struct review *review)
             "these are no errors or signs of life, add to the stream: 'messages: any'",
             verdict_nanos_text(review->arena, measurement->streams.strange));
     }
+    if (measurement->streams.has_lost_a_kind) {
+        return "a kind of message that a stream had often has not come since a fault, and what "
+               "goes on may be only signs of life; if that is meant, add to the stream: 'messages: "
+               "any'";
+    }
     if (measurement->streams.has_run_dry) {
         return "a stream had events up to the first fault, and only heartbeats since; a longer "
                "'warmup' tells whether that is usual";
