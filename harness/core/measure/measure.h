@@ -355,6 +355,7 @@ struct measurement {
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */
     nanos first_sourceless_event;                   /* ... from then on */
+    bool opened_other_feed;     /* since the first fault, a stream that was not ordered */
     const char *unasked_source; /* a stub that the client named for an event before it had opened a
                                    stream there */
     bool goes_on[METRICS]; /* what it counts happened again and again since `settled`, to the end */

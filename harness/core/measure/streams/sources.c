@@ -6,7 +6,10 @@
      backup-1   no stream was opened
      events     e  e  e  e  e  e  e  e  e  e  e  e  e  e
                                  ├─ 1 s ─┤ without a source */
+#include "base/request_form.h"
 #include "core/measure/parts.h"
+
+#include <string.h>
 
 /* So long a client may take to pass on what it has got. */
 static const nanos handed_on_within_ns = NANOS_PER_S;
@@ -95,6 +98,44 @@ static void find_unasked(struct measure_state *m)
     }
 }
 
+/* A client may resume by a query of its own, and may have changed the path from the start. */
+static bool is_as_ordered(const struct measure_state *m, uint32_t form)
+{
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    bool is_known = false;
+
+    for (size_t i = 0; i < m->scenario->traffic.stream_count; i++) {
+        const char *ordered = m->scenario->traffic.streams[i].path;
+        size_t length = strcspn(ordered, "?");
+        const char *path = arena_copy(m->scratch, ordered, length);
+        for (int query = ordered[length] == '?'; query <= 1; query++) {
+            is_known |=
+                ((request_form("GET", path, query, false, 0) ^ form) & REQUEST_FORM_OUTLINE) == 0;
+        }
+    }
+    for (size_t i = 0; i < executed->count && executed->events[i]->at < m->ret->first_fault; i++) {
+        const struct event *opening = executed->events[i];
+        is_known |= opening->executed.request == REQUEST_NONE &&
+                    ((opening->executed.form ^ form) & REQUEST_FORM_OUTLINE) == 0;
+    }
+    return is_known;
+}
+
+static void find_other_feed(struct measure_state *m)
+{
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+
+    for (size_t i = 0;
+         m->scenario->traffic.stream_count > 0 && !m->ret->opened_other_feed && i < executed->count;
+         i++) {
+        const struct event *opening = executed->events[i];
+        m->ret->opened_other_feed =
+            opening->executed.request == REQUEST_NONE && opening->executed.executed &&
+            opening->at >= m->ret->first_fault && opening->executed.form != REQUEST_FORM_UNKNOWN &&
+            !is_as_ordered(m, opening->executed.form);
+    }
+}
+
 void measure_stream_sources_fill(struct measure_state *m)
 {
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
@@ -119,4 +160,5 @@ void measure_stream_sources_fill(struct measure_state *m)
         }
     }
     find_unasked(m);
+    find_other_feed(m);
 }

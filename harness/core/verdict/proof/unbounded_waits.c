@@ -343,6 +343,11 @@ static const char *poor_events_text(const struct review *review)
             "these are no errors or signs of life, add to the stream: 'messages: any'",
             verdict_nanos_text(review->arena, measurement->streams.strange));
     }
+    if (measurement->opened_other_feed) {
+        return "since the fault the client has opened a stream at another path than was ordered, "
+               "or "
+               "without its query; see how it builds the address of the next node";
+    }
     if (measurement->streams.has_lost_a_kind) {
         return "a kind of message that a stream had often has not come since a fault, and what "
                "goes on may be only signs of life; if that is meant, add to the stream: 'messages: "
