@@ -175,6 +175,7 @@ struct disturbance {
     /* Of the metrics of disturbances, and of failed_requests. */
     struct figure figures[METRICS];
     nanos untried_for;  /* of a page: from the onset until somebody did the task */
+    nanos held_for;     /* ... and until that was done, if it took unusually long; else 0 */
     nanos lateness_max; /* the largest delay of the harness in it: the error of its figures */
     const uint16_t *served_by; /* nodes that served its requests, in order of their first success */
     size_t served_by_count;

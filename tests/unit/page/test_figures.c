@@ -533,6 +533,37 @@ TEST(a_switchover_is_not_proved_if_nobody_tried_within_its_bound)
     assert_verdict(METRIC_SWITCHOVER, 5 * S, VERDICT_PASS, REASONS);
 }
 
+TEST(nor_if_the_first_try_was_kept_waiting_beyond_it)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(2800 * MS, 3250 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    assert_verdict(METRIC_SWITCHOVER, 1300 * MS, VERDICT_PASS, REASONS);
+}
+
+static void repeat_through_a_proxy(nanos at, uint16_t node)
+{
+    sign(at, PAGE_BEGAN);
+    tell(at + MS, node, (struct page_facts){.sign = PAGE_DATA, .is_relayed = true, .bytes = 200});
+    tell(at + MS, node, (struct page_facts){.sign = PAGE_DONE});
+}
+
+TEST(a_proxy_that_takes_turns_has_to_come_to_the_turn_of_the_node)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repeat_through_a_proxy(500 * MS, BACKUP_1);
+    repeat_through_a_proxy(1500 * MS, PRIMARY);
+    for (nanos i = 1; i < BUILDER_NODES; i++) {
+        repeat_through_a_proxy((2 + i) * S, (uint16_t)i);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repeat_through_a_proxy(9 * S, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
 TEST(a_pause_that_outlasts_the_baseline_is_not_unhealthy)
 {
     begin();

@@ -25,8 +25,9 @@ size_t measure_page_find_call(const struct call_names *names, const char *call)
     return i;
 }
 
-/* Did the page itself send one call now to this node and now to that one, while all were well? */
-static bool spreads_calls(const struct measure_state *m)
+/* Did the page itself, or a proxy, send one call now to this node and now to that one, while all
+   were well? */
+static bool spreads_calls(const struct measure_state *m, bool is_relayed)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct call_names names = {.count = 0};
@@ -35,7 +36,7 @@ static bool spreads_calls(const struct measure_state *m)
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->first_fault; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
-        size_t k = told->sign == PAGE_DATA && !told->is_relayed
+        size_t k = told->sign == PAGE_DATA && told->is_relayed == is_relayed
                        ? measure_page_find_call(&names, told->text)
                        : PAGE_CALLS_MAX;
         if (k < names.count && nodes[k] != event->node) {
@@ -51,12 +52,14 @@ static bool spreads_calls(const struct measure_state *m)
 
 /* A call that always goes to another node does not try the fault, nor one that goes there by turns.
    A page that spreads its calls may learn of the fault by a health check, which fails without
-   the name of a node. */
+   the name of a node. A proxy that spreads them may pass over a node unseen, once it has been its
+   turn. */
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct call_names theirs = {.count = 0}; /* those that its targets have answered */
-    bool is_spread = spreads_calls(m);
+    bool is_spread = spreads_calls(m, false);
+    size_t turns_of_others = spreads_calls(m, true) ? m->scenario->node_count - 1 : 0;
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
@@ -68,7 +71,8 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
         }
         bool is_theirs = measure_page_find_call(&theirs, told->text) < theirs.count;
         if (event->at >= fault->applied && event->at - told->span < fault->cleared &&
-            (may_be_at_target(fault, event) || (!is_spread && (is_theirs || theirs.count == 0)))) {
+            (may_be_at_target(fault, event) ||
+             (!is_spread && (is_theirs || theirs.count == 0) && turns_of_others-- == 0))) {
             return true;
         }
         if (told->sign == PAGE_DATA && !is_theirs && theirs.count < PAGE_CALLS_MAX &&

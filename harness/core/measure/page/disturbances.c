@@ -19,6 +19,7 @@ struct experience {
     nanos switchover;
     nanos worst;    /* -1: no repetition touched it */
     nanos tried_at; /* when the first repetition began that tells of it */
+    nanos held_for; /* since the onset, if a first good repetition took longer than is usual */
     int64_t failed, slow;
     bool is_stuck; /* a tab was disturbed, and not well after that */
     bool is_shown; /* each tab went through its task */
@@ -45,6 +46,21 @@ static bool shows_recovery(const struct measure_state *m, const struct request_r
              !measure_is_among(disturbance->targets, disturbance->target_count, record->node)));
 }
 
+/* Did it take twice as long as any before the first fault, and enough longer to be no noise? */
+static bool was_held(const struct measure_state *m, size_t index)
+{
+    const struct repetition *repetitions = m->ret->page.repetitions;
+    nanos usual = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        if (m->ret->requests[i].ended <= m->ret->first_fault) {
+            usual = nanos_max(usual, repetitions[i].wait);
+        }
+    }
+    return repetitions[index].wait - repetitions[index].starved >
+           usual + nanos_max(usual, QUIET_NS / 4);
+}
+
 static void add_tab(const struct measure_state *m, const struct disturbance *disturbance,
                     uint16_t tab, struct experience *all)
 {
@@ -68,6 +84,9 @@ static void add_tab(const struct measure_state *m, const struct disturbance *dis
         } else if (shows_recovery(m, record, disturbance)) {
             nanos first = is_shown ? 0 : nanos_min(since_onset, record->ended - record->due);
             all->switchover = nanos_max(all->switchover, first);
+            if (!is_shown && !is_stuck && was_held(m, i)) {
+                all->held_for = nanos_max(all->held_for, since_onset);
+            }
             is_stuck = false;
             is_shown = true;
         } else {
@@ -153,6 +172,7 @@ static void judge(struct measure_state *m, struct disturbance *disturbance)
     disturbance->calm_from = disturbance->onset;
     disturbance->aftermath_end = disturbance->end;
     disturbance->untried_for = nanos_max(0, all.tried_at - disturbance->onset);
+    disturbance->held_for = all.held_for;
     disturbance->untouched = all.worst < 0;
     disturbance->recovered = all.is_shown && !all.is_stuck;
     disturbance->was_active = disturbance->kind == DISTURBANCE_RECOVERY;

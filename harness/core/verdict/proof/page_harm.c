@@ -132,16 +132,27 @@ static const char *diluted_text(const struct review *review)
     return NULL;
 }
 
-/* An outage that is over before anybody tries is in no figure. */
+/* What lies of an outage before anybody tries is in no figure. */
 static const char *late_try_text(const struct review *review, uint32_t index)
 {
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
-        if (bound->metric == METRIC_SWITCHOVER && verdict_is_upper_bound_on(review, bound, index) &&
-            disturbance->kind == DISTURBANCE_FAULT && disturbance->was_active &&
-            disturbance->recovered && disturbance->untried_for > bound->limit) {
+        if (bound->metric != METRIC_SWITCHOVER ||
+            !verdict_is_upper_bound_on(review, bound, index) ||
+            disturbance->kind != DISTURBANCE_FAULT || !disturbance->was_active ||
+            !disturbance->recovered) {
+            continue;
+        }
+        if (disturbance->held_for > bound->limit) {
+            return arena_printf(review->arena,
+                                "whoever tried the page first was kept waiting until %s after the "
+                                "fault, so '%s %s' is not proved; shorten 'every'",
+                                verdict_nanos_text(review->arena, disturbance->held_for),
+                                bound->name, bound->limit_text);
+        }
+        if (disturbance->untried_for > bound->limit) {
             return arena_printf(review->arena,
                                 "nobody tried the page for %s after the fault, so '%s %s' is not "
                                 "proved; shorten 'every'",
