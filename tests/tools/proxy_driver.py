@@ -219,7 +219,7 @@ class Proxy(Helper):
         return self.ack(self.order(CLEAR, clear=Clear(fault, node)))
 
     def arrivals(self, count):
-        """That many requests as they are told, and no more: node and number of each, and of an answer its status."""
+        """That many as they are told, and no more: node and number of each, and of an answer its status."""
         told = []
         while len(told) < count:
             report = self.report()

@@ -137,6 +137,8 @@ TEST(nor_is_one_that_is_beyond_its_bound_and_not_yet_overdue)
     repetition(1 * S, 1100 * MS, PRIMARY);
     repetition(3 * S, 3100 * MS, BACKUP_1);
     sign(builder.scenario.duration - 400 * MS, PAGE_BEGAN);
+    assert_verdict(METRIC_PAGE_WAIT, 450 * MS, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    sign(builder.scenario.duration + 10 * MS, PAGE_DONE); /* Else it might hang for ever. */
     assert_verdict(METRIC_PAGE_WAIT, 450 * MS, VERDICT_PASS, REASONS);
     assert_verdict(METRIC_PAGE_WAIT, 300 * MS, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
@@ -616,6 +618,17 @@ TEST(a_poll_that_ends_with_its_first_failure_is_missed)
     assert_non_null(builder_measure()->page.unanswered);
     sign(6 * S, PAGE_ACCEPTED);
     assert_null(builder_measure()->page.unanswered);
+}
+
+TEST(it_has_been_away_since_it_failed_and_not_since_that_was_told)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 6 * S, NANOS_NEVER);
+    for (nanos at = S; at < 6 * S; at += S) {
+        sign(at, PAGE_ACCEPTED);
+    }
+    tell(9 * S, NODE_NONE, (struct page_facts){.sign = PAGE_UNANSWERED, .span = 2500 * MS});
+    assert_non_null(builder_measure()->page.unanswered);
 }
 
 TEST(a_loop_fails_although_it_let_no_repetition_end)

@@ -46,7 +46,7 @@ static bool shows_recovery(const struct measure_state *m, const struct request_r
              !measure_is_among(disturbance->targets, disturbance->target_count, record->node)));
 }
 
-/* Did it take twice as long as any before the first fault, and enough longer to be no noise? */
+/* Did it take much longer than any before the first fault? */
 static bool was_held(const struct measure_state *m, size_t index)
 {
     const struct repetition *repetitions = m->ret->page.repetitions;
@@ -57,8 +57,7 @@ static bool was_held(const struct measure_state *m, size_t index)
             usual = nanos_max(usual, repetitions[i].wait);
         }
     }
-    return repetitions[index].wait - repetitions[index].starved >
-           usual + nanos_max(usual, QUIET_NS / 4);
+    return page_wait_stands_out(repetitions[index].wait - repetitions[index].starved, usual);
 }
 
 static void add_tab(const struct measure_state *m, const struct disturbance *disturbance,

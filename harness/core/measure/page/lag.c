@@ -8,7 +8,7 @@
 #include "core/measure/page/parts.h"
 
 /* The changes of the figure in one tab. */
-struct changes {
+struct figure_changes {
     nanos first, last; /* before the first fault */
     nanos count;
     nanos latest;
@@ -16,7 +16,7 @@ struct changes {
     nanos lag;
 };
 
-static void see_change(struct measure_state *m, struct changes *seen, nanos at)
+static void see_change(struct measure_state *m, struct figure_changes *seen, nanos at)
 {
     nanos wait = at - seen->latest;
 
@@ -40,7 +40,7 @@ void measure_page_find_lag(struct measure_state *m)
     const struct page_settings *page = &m->scenario->client.page;
 
     for (uint32_t tab = 0; page->changes != NULL && tab < page->tabs; tab++) {
-        struct changes seen = {.stream_since = NANOS_NEVER};
+        struct figure_changes seen = {.stream_since = NANOS_NEVER};
         for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
             const struct event *event = list->events[i];
             const struct page_facts *told = &event->program.page;

@@ -13,7 +13,7 @@ struct call_account {
     struct absences {
         bool is_usual; /* there was one before the first fault */
         size_t since;  /* while a node could answer */
-        nanos last;
+        nanos last, last_began;
     } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
 };
 
@@ -25,6 +25,7 @@ static void add_absence(const struct measure_state *m, struct absences *absences
 
     absences->is_usual |= event->at < m->ret->first_fault;
     absences->last = event->at;
+    absences->last_began = event->at - event->program.page.span;
     absences->since += event->at >= m->ret->first_fault && !touches_dark;
 }
 
@@ -41,7 +42,7 @@ static bool are_new(const struct measure_state *m, const struct call_account *ca
                     const struct absences *absences)
 {
     bool has_ended = call->heads_before >= HABIT_FROM && absences->last > call->last_head &&
-                     m->ret->traffic_end - absences->last > 2 * call->longest_pause;
+                     m->ret->traffic_end - absences->last_began > 2 * call->longest_pause;
 
     return !absences->is_usual && absences->since >= (has_ended ? 1 : UNANSWERED_FROM);
 }

@@ -57,8 +57,15 @@ struct page_measurement {
     const char *unanswered; /* a call that the page has done without since then; NULL */
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
     struct page_shares since_settled;
-    nanos starved_max; /* of a repetition: the error of all waits */
-    nanos open_wait;   /* the longest that the end of the run cut before it was overdue */
+    nanos starved_max;  /* of a repetition: the error of all waits */
+    nanos open_wait;    /* the longest that the end of the run cut before it was overdue */
+    nanos unended_wait; /* the same, less starving, of those that were not done even after it */
 };
+
+/* Is it twice as long as the longest that is usual, and by enough to be no noise? */
+static inline bool page_wait_stands_out(nanos wait, nanos usual)
+{
+    return wait > usual + nanos_max(usual, 250 * NANOS_PER_MS);
+}
 
 #endif

@@ -120,6 +120,20 @@ static void follow(struct measure_state *m, struct sign_walk *walk, size_t began
     pass_time(m, walk, m->ret->traffic_end);
 }
 
+/* The driver lets the last repetition go on for a moment past the end. */
+static bool is_ever_done(const struct measure_state *m, size_t began)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+
+    for (size_t i = began; i < list->count; i++) {
+        if (list->events[i]->program.page.sign == PAGE_DONE &&
+            list->events[i]->program.client == list->events[began]->program.client) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_repetition(struct measure_state *m, size_t began)
 {
     const struct event *event = m->events[EVENT_CLIENT].events[began];
@@ -148,8 +162,12 @@ static void add_repetition(struct measure_state *m, size_t began)
     bool is_harmed = record->failed || repetition->unwell_from != NANOS_NEVER;
     bool is_done = record->outcome == OUTCOME_ANSWER;
     if (walk.now == due || (!is_done && !is_harmed)) {
-        ret->page.open_wait =
-            nanos_max(ret->page.open_wait, light_time(m, (struct interval){due, walk.now}));
+        const struct interval time = {due, walk.now};
+        ret->page.open_wait = nanos_max(ret->page.open_wait, light_time(m, time));
+        if (!is_ever_done(m, began)) {
+            ret->page.unended_wait = nanos_max(ret->page.unended_wait,
+                                               light_time(m, time) - starved_time(m, began, time));
+        }
         return; /* it was over in the warm-up, or had hardly begun at the end */
     }
     record->ended = walk.now;

@@ -96,12 +96,20 @@ static const char *waiting_text(const struct review *review)
                         verdict_nanos_text(review->arena, bound));
 }
 
-static bool is_open_wait_beyond_bound(const struct review *review)
+/* A wait that is unlike any other of the run, and never ended, might have lasted for ever. */
+static bool is_open_wait_in_doubt(const struct review *review)
 {
+    const struct measurement *measurement = review->measurement;
+
+    if (review->scenario->expectation_count > 0 &&
+        page_wait_stands_out(measurement->page.unended_wait,
+                             measurement->metrics[METRIC_PAGE_WAIT].value)) {
+        return true;
+    }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if ((bound->metric == METRIC_PAGE_WAIT || bound->metric == METRIC_WORST_LATENCY) &&
-            verdict_is_upper_bound(bound) && review->measurement->page.open_wait > bound->limit) {
+            verdict_is_upper_bound(bound) && measurement->page.open_wait > bound->limit) {
             return true;
         }
     }
@@ -296,7 +304,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
             review, REASON_UNBOUNDED_HARM,
             unwell_text(review, "waited for over 5 s in all while no node could answer"));
     }
-    if (!has_failed && is_open_wait_beyond_bound(review)) {
+    if (!has_failed && is_open_wait_in_doubt(review)) {
         verdict_page_add_once(
             review, REASON_NOT_MEASURED,
             arena_printf(review->arena,
