@@ -9,6 +9,7 @@ const LOOP = { count: 40, within: 3000 };
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
+const BINARY = 2; // the opcode of such frames of a WebSocket, which may hold JSON all the same
 const TELL_EVERY = 250; // of the data that go on coming over one call
 const GIVEN_UP = 'given up by the page';
 const CLOSED = 'closed';
@@ -117,7 +118,9 @@ export class Network {
             }
         });
         session.on('Network.eventSourceMessageReceived', (event) => this.#hear(event, event.data, event.eventName));
-        session.on('Network.webSocketFrameReceived', (event) => this.#hear(event, event.response.payloadData));
+        session.on('Network.webSocketFrameReceived', (event) =>
+            this.#hear(event, event.response.opcode === BINARY
+                ? Buffer.from(event.response.payloadData, 'base64').toString() : event.response.payloadData));
         session.on('Network.loadingFinished', (event) => this.#end(event));
         session.on('Network.webSocketClosed', (event) => this.#end(event));
         session.on('Network.loadingFailed', (event) => this.#end(event,

@@ -264,7 +264,7 @@ static void begin_data(struct websocket_frames *frames, const struct wslay_frame
     } else if (is_first != (frames->opcode == NO_MESSAGE)) {
         break_rule(frames, "a fragment out of place");
     } else if (frame->payload_length > frames->settings.capacity - frames->length) {
-        fail(frames, WSLAY_CODE_MESSAGE_TOO_BIG, "a message is too long");
+        fail(frames, WSLAY_CODE_MESSAGE_TOO_BIG, WEBSOCKET_TOO_LONG);
     } else if (is_first) {
         frames->opcode = frame->opcode;
     }

@@ -18,6 +18,7 @@
 #include <stdint.h>
 
 #define WEBSOCKET_MESSAGE_MAX ((size_t)1 << 20)
+#define WEBSOCKET_TOO_LONG    "a message is too long" /* the error, which is no fault of the peer */
 #define WEBSOCKET_OUTPUT_MAX  1024
 
 enum websocket_code {

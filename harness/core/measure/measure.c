@@ -48,10 +48,17 @@ static void find_ends(struct measure_state *m)
 }
 
 /* What more load brings about before the first fault must not become usual. Without either, as in a
-   soak or a drill by hand, the first seconds have to do. */
+   soak or a drill by hand, the first seconds have to do. A rise at the very start leaves the first
+   answers, since without a past nothing would be new. */
 static nanos usual_until(const struct measure_state *m)
 {
-    nanos until = nanos_min(m->ret->first_fault, rate_first_rise(&m->scenario->traffic));
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    nanos rise = rate_first_rise(&m->scenario->traffic);
+
+    if (m->past == NULL && ends->count > QUIET_REQUESTS && ends->events[0]->at >= rise) {
+        rise = ends->events[QUIET_REQUESTS]->at;
+    }
+    nanos until = nanos_min(m->ret->first_fault, rise);
 
     return until == NANOS_NEVER ? SCENARIO_BASELINE : until;
 }

@@ -3,6 +3,7 @@
 #include "world/http/stream_client.h"
 
 #include "base/check.h"
+#include "base/fnv.h"
 #include "core/stream/sse_parser.h"
 #include "world/http/stream_message.h"
 #include "world/http/websocket_link.h"
@@ -45,6 +46,7 @@ struct stream_client {
     const char **targets;             /* by entry of the traffic: path with the interval */
     struct channel **channels;        /* by the stream's number; NULL: not open */
     char (*last_ids)[SSE_ID_MAX + 1]; /* likewise: the last `id` of a server of the user's */
+    uint64_t *last_hashes;            /* likewise: of that `id` and its data */
     struct channel *in_use;
     struct channel *free;
     uint64_t opened;
@@ -154,6 +156,20 @@ static struct stream_message message_of(const struct channel *channel,
                             : stream_message_read(event->type, event->data, event->data_length);
 }
 
+/* Returns whether `id` and data are those of the event before, which tells the caller nothing new.
+ */
+static bool keep_id(const struct channel *channel, const struct sse_event *event)
+{
+    uint64_t *last = &channel->client->last_hashes[channel->what.ref.stream];
+    uint64_t hash = fnv_add(fnv_add(FNV_START, event->id, strlen(event->id) + 1), event->data,
+                            event->data_length);
+    bool is_repeated = hash == *last;
+
+    (void)stpcpy(channel->client->last_ids[channel->what.ref.stream], event->id);
+    *last = hash;
+    return is_repeated;
+}
+
 static bool sse_body(void *context, const char *bytes, size_t length)
 {
     struct channel *channel = context;
@@ -175,10 +191,12 @@ static bool sse_body(void *context, const char *bytes, size_t length)
             continue; /* A browser gives it to `onerror`. It is no more than a sign of life. */
         }
         any = true;
+        struct stream_message message = message_of(channel, &event);
         if (!is_stub(channel) && event.id[0] != '\0') {
-            (void)stpcpy(channel->client->last_ids[channel->what.ref.stream], event.id);
+            bool is_repeated = keep_id(channel, &event);
+            message.is_heartbeat |= is_repeated && message.number == 0;
         }
-        report(channel, now, WORLD_EVENT_STREAM_EVENT, message_of(channel, &event));
+        report(channel, now, WORLD_EVENT_STREAM_EVENT, message);
     }
     if (!any) {
         report(channel, now, WORLD_EVENT_STREAM_ALIVE, no_message);
@@ -262,7 +280,8 @@ static void websocket_message(void *context, const struct websocket_message *mes
     if (message->kind == WEBSOCKET_TEXT) {
         take_text(channel, message);
     } else if (message->kind == WEBSOCKET_BINARY && !is_stub(channel)) {
-        report(channel, loop_clock(), WORLD_EVENT_STREAM_EVENT, no_message);
+        report(channel, loop_clock(), WORLD_EVENT_STREAM_EVENT,
+               stream_message_read_binary(message->bytes, message->length));
     } else if (message->kind != WEBSOCKET_CLOSE) {
         report(channel, loop_clock(), WORLD_EVENT_STREAM_ALIVE, no_message);
     }
@@ -322,6 +341,7 @@ struct stream_client *stream_client_new(const struct stream_client_settings *set
 
     client->settings = *settings;
     client->channels = ARENA_ARRAY(arena, struct channel *, scenario_stream_callers(traffic) + 1);
+    client->last_hashes = ARENA_ARRAY(arena, uint64_t, scenario_stream_callers(traffic) + 1);
     client->last_ids =
         arena_alloc(arena, (scenario_stream_callers(traffic) + 1) * sizeof *client->last_ids);
     client->targets = ARENA_ARRAY(arena, const char *, traffic->stream_count + 1);

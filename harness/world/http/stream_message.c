@@ -120,3 +120,13 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     json_decref(value);
     return message;
 }
+
+struct stream_message stream_message_read_binary(const char *bytes, size_t length)
+{
+    json_t *value = foreign_json_load(bytes, length);
+    bool is_text =
+        json_is_object(value) || json_is_array(value) || length == 0 || is_heartbeat(bytes, length);
+
+    json_decref(value);
+    return is_text ? stream_message_read("", bytes, length) : (struct stream_message){.number = 0};
+}

@@ -254,7 +254,9 @@ static void take_frames(struct websocket_link *link, const char *bytes, size_t l
 
     send_frames(link);
     if (broke) {
-        finish(link, OUTCOME_TRUNCATED, "it broke the rules of WebSocket");
+        finish(link, OUTCOME_TRUNCATED,
+               strcmp(error.text, WEBSOCKET_TOO_LONG) == 0 ? WEBSOCKET_TOO_LONG
+                                                           : "it broke the rules of WebSocket");
     }
 }
 

@@ -1,5 +1,5 @@
 /* Does a figure that a stream feeds keep its pace? If each change comes a little too late to keep
-   it, and none is overdue, people see ever older figures.
+   it, people see ever older figures.
 
      due      1  2  3  4  5  6  7  8  9
      shown    1  2  3        4        5       at the time of 9
@@ -14,24 +14,27 @@ struct figure_changes {
     nanos latest;
     nanos stream_since; /* the call that brought the latest data; NANOS_NEVER: it has ended */
     nanos lag;
+    bool was_overdue; /* Once, that is an outage. */
 };
 
 static void see_change(struct measure_state *m, struct figure_changes *seen, nanos at)
 {
     nanos wait = at - seen->latest;
+    bool is_overdue = wait > measure_page_allowed_wait(m);
 
     if (at < m->ret->first_fault) {
         seen->first = seen->count++ == 0 ? at : seen->first;
         seen->last = at;
     } else if (seen->count < 2 || seen->stream_since > seen->latest) {
         seen->lag = 0;
-    } else if (wait <= measure_page_allowed_wait(m)) {
+    } else if (!is_overdue || seen->was_overdue) {
         nanos pace = nanos_max(m->scenario->client.page.every,
                                (seen->last - seen->first) / (seen->count - 1));
         seen->lag = measure_lag_after(seen->lag, wait, pace);
         m->ret->streams.lag = nanos_max(m->ret->streams.lag, seen->lag);
     }
     seen->latest = at;
+    seen->was_overdue = is_overdue;
 }
 
 void measure_page_find_lag(struct measure_state *m)

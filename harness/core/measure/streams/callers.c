@@ -2,6 +2,7 @@
    events? docs/metrics.md, "Streams". */
 #include "core/measure/parts.h"
 #include "core/stats.h"
+#include "scenario/rate.h"
 
 /* Events that were kept from the caller do not count. */
 static size_t caller_of(const struct measure_state *m, const struct event *event)
@@ -35,12 +36,13 @@ static void read_openings(struct measure_state *m)
 
 nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events)
 {
+    nanos until = nanos_min(m->ret->usual_until, rate_first_rise(&m->scenario->traffic));
     size_t count = 0;
 
-    for (size_t i = 0; i < events->count && events->events[i]->at < m->ret->usual_until; i++) {
+    for (size_t i = 0; i < events->count && events->events[i]->at < until; i++) {
         count += !events->events[i]->stream.is_heartbeat;
     }
-    return count >= REGULAR_EVENTS ? m->ret->usual_until : m->ret->first_fault;
+    return count >= REGULAR_EVENTS ? until : m->ret->first_fault;
 }
 
 /* Had the other events come in time while all was as usual, and often enough to tell? */

@@ -171,12 +171,14 @@ static void find_strange(struct measure_state *m, uint32_t index, bool minds_fam
         nanos row_began = all->events[i - row++]->at;
         /* A usual event now and then does not end the stretch. */
         bool goes_on = stretch.to > row_began - QUIET_NS;
-        if (row >= REGULAR_EVENTS && i >= past.count &&
-            measure_streams_is_too_long(m, index, since - 3 * lull) &&
+        if (row >= REGULAR_EVENTS && i >= past.count && since > 3 * lull &&
             (goes_on || comes_of_a_fault(m, &m->callers[index], last))) {
             stretch = (struct interval){goes_on ? stretch.from : row_began, all->events[i]->at};
             m->ret->streams.strange = nanos_max(m->ret->streams.strange, stretch.to - stretch.from);
-            m->ret->streams.ends_strange |= i + 1 == all->count;
+            m->ret->streams.ends_strange |=
+                i + 1 == all->count &&
+                measure_streams_is_too_long(m, index,
+                                            nanos_max(since, stretch.to - stretch.from) - 3 * lull);
         }
     }
 }

@@ -2,26 +2,48 @@
    in time. docs/metrics.md, "Streams". */
 #include "core/measure/parts.h"
 
-/* A stream may never be silent for long, and yet fall behind. */
+/* Servers of the user's need not heed the interval. One that has always been quicker is held to its
+   longest silence, unless its past is to say nothing. */
+static nanos usual_pace(const struct measure_state *m, uint32_t index, size_t before)
+{
+    const struct event_list *all = &m->callers[index].events;
+    const struct traffic_stream *stream = &m->scenario->traffic.streams[m->callers[index].entry];
+    nanos last = all->events[before - 1]->at;
+    nanos longest = measure_streams_usual_until(m, all) - last;
+
+    for (size_t i = 1; i < before; i++) {
+        longest = nanos_max(longest, all->events[i]->at - all->events[i - 1]->at);
+    }
+    bool is_known = before >= QUIET_REQUESTS && !stream->takes_any_kind;
+    return nanos_max(is_known ? nanos_min(stream->interval, longest) : stream->interval,
+                     (last - all->events[0]->at) / (nanos)(before - 1));
+}
+
+/* A stream may keep each bound on silence, and yet fall behind. One long silence is an outage,
+   after which a stream may begin anew; of several in a row only what is skipped is no lag. */
 static void find_lag(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
     size_t before =
         measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)});
     nanos lag = 0;
+    bool was_long = false;
 
     if (before < 2) {
         return;
     }
-    nanos pace =
-        nanos_max(m->scenario->traffic.streams[m->callers[index].entry].interval,
-                  (all->events[before - 1]->at - all->events[0]->at) / (nanos)(before - 1));
+    nanos pace = usual_pace(m, index, before);
     for (size_t i = before; i < all->count; i++) {
-        nanos silence = all->events[i]->at - all->events[i - 1]->at;
-        if (!measure_streams_is_too_long(m, index, silence)) {
-            lag = measure_lag_after(lag, silence, pace);
+        const struct event *event = all->events[i];
+        const struct event *last = all->events[i - 1];
+        bool is_long = measure_streams_is_too_long(m, index, event->at - last->at);
+        bool is_next = event->stream.opening == last->stream.opening &&
+                       event->stream.number <= last->stream.number + 1;
+        if (!is_long || (was_long && is_next)) {
+            lag = measure_lag_after(lag, event->at - last->at, pace);
             m->ret->streams.lag = nanos_max(m->ret->streams.lag, lag);
         }
+        was_long = is_long;
     }
     m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, lag);
 }

@@ -5,6 +5,18 @@
 
 static const nanos starts_late_max_ns = 50 * NANOS_PER_MS;
 
+/* Returns why a stream ended, as the end of a sentence; "" if nothing is known. */
+static const char *stream_end_text(const struct review *review)
+{
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->kind == EVENT_STREAM_END && event->stream.why[0] != '\0') {
+            return arena_printf(review->arena, " (one ended so: %s)", event->stream.why);
+        }
+    }
+    return "";
+}
+
 static void find_no_traffic(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -21,6 +33,12 @@ static void find_no_traffic(const struct review *review)
         VERDICT_ADD_REASON(review, REASON_NOT_MEASURED,
                            "the page's task was neither done nor overdue when the run ended; raise "
                            "'duration', or lower 'traffic.slow'");
+        return;
+    }
+    if (review->scenario->traffic.stream_count > 0 && measurement->request_count == 0) {
+        VERDICT_ADD_REASON(review, REASON_NO_TRAFFIC,
+                           "no stream had an event%s; a run without traffic proves nothing",
+                           stream_end_text(review));
         return;
     }
     VERDICT_ADD_REASON(

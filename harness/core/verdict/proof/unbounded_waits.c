@@ -320,10 +320,13 @@ const char *verdict_lag(const struct review *review)
         measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
         return NULL;
     }
-    return arena_printf(review->arena,
-                        "a stream fell at least %s behind, by silences that were each too short to "
-                        "count; lower 'traffic.slow' to have them judged",
-                        verdict_nanos_text(review->arena, measurement->streams.lag));
+    return arena_printf(
+        review->arena,
+        "a stream fell at least %s behind its pace before the fault, which no bound "
+        "on silence or waiting shows; if it may be so slow, %s",
+        verdict_nanos_text(review->arena, measurement->streams.lag),
+        review->scenario->client.page.given ? "lengthen 'every'"
+                                            : "give it that 'interval', and 'messages: any'");
 }
 
 /* Events that come, but late or of another sort, keep every bound on silence. */
