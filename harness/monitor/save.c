@@ -150,10 +150,11 @@ static bool expect(struct draft *draft, enum metric metric, const char *limit, u
 }
 
 /* The scenario's own bounds on harm hold under any faults. Others, as on `share`, were about its
-   own faults. */
-static void keep_bounds(struct draft *draft)
+   own faults. Returns whether one says how stale a read may be. */
+static bool keep_bounds(struct draft *draft)
 {
     const struct scenario *written = draft->monitor->written;
+    bool may_be_stale = false;
 
     for (size_t i = 0; i < written->expectation_count; i++) {
         const struct expectation *own = &written->expectations[i];
@@ -161,11 +162,15 @@ static void keep_bounds(struct draft *draft)
         bool is_of_harm = (metric >= METRIC_SUCCESS_RATIO && metric <= METRIC_CORRUPTED) ||
                           (metric >= METRIC_STREAM_GAP && metric <= METRIC_STREAM_DUPLICATED) ||
                           metric == METRIC_DOWNTIME || metric == METRIC_OUTAGE ||
-                          metric == METRIC_WORST_LATENCY || metric == METRIC_STREAM_SWITCHOVER;
+                          metric == METRIC_WORST_LATENCY || metric == METRIC_STREAM_SWITCHOVER ||
+                          metric == METRIC_STALE_READS || metric == METRIC_STALENESS ||
+                          metric == METRIC_DIVERGED;
         if (is_of_harm && own->fault == FAULT_NONE && own->pooled == POOLED_NONE) {
-            (void)expect(draft, metric, own->limit_text, FAULT_NONE, &(struct error){0});
+            bool is_kept = expect(draft, metric, own->limit_text, FAULT_NONE, &(struct error){0});
+            may_be_stale |= is_kept && metric == METRIC_STALENESS;
         }
     }
+    return may_be_stale;
 }
 
 static void add_expectations(struct draft *draft)
@@ -178,7 +183,7 @@ static void add_expectations(struct draft *draft)
 
     scenario->expectations =
         ARENA_ARRAY(&draft->arena, struct expectation, scenario->fault_count + METRICS);
-    keep_bounds(draft);
+    bool may_be_stale = keep_bounds(draft);
     draft->is_weaker = !draft->met_callers || draft->was_dark ||
                        !expect(draft, METRIC_SWITCHOVER, limit, FAULT_NONE, &ignored);
     for (uint32_t i = 0; draft->is_weaker && i < scenario->fault_count; i++) {
@@ -200,7 +205,7 @@ static void add_expectations(struct draft *draft)
     if (draft->was_dark) {
         (void)expect(draft, METRIC_UNAVOIDABLE, "0", FAULT_NONE, &ignored);
     }
-    if (scenario->registers.enabled) {
+    if (scenario->registers.enabled && !may_be_stale) {
         (void)expect(draft, METRIC_STALE_READS, "0", FAULT_NONE, &ignored);
     }
     if (scenario->verify.enabled || scenario->registers.enabled) {

@@ -121,6 +121,23 @@ ask_primary() {
     [[ $output == *stream_switchover* ]]
 }
 
+@test "monitor: and so does its bound on how stale a read may be" {
+    scenario copied <<'YAML'
+nodes: [{name: primary}, {name: copy, stub: {copy: 200ms}}]
+register:
+  write: {put: /api/values/$(key), body: {value: $(value)}}
+  read: {get: /api/values/$(key), field: value}
+faults: [{at: 2s, kill: primary}]
+expect: {staleness: < 1s}
+YAML
+    monitor copied.yaml
+    order 'do' kill primary
+    shows '.disturbances[0].recovered'
+    order save stale
+    grep -q 'staleness: < 1s' stale.yaml
+    run ! grep stale_reads stale.yaml
+}
+
 @test "monitor: a fault that meets nobody keeps no target, nor does one that leaves no node" {
     monitor --set nodes=2
     order 'do' kill backup-1
