@@ -441,7 +441,7 @@ TEST(websocket_bounds_a_message)
     websocket(upgrade, huge, sizeof huge - 1);
     UNTIL(seen(WORLD_EVENT_STREAM_OPENED) == 1);
     flood();
-    assert_ends(OUTCOME_TRUNCATED, 101, "rules");
+    assert_ends(OUTCOME_TRUNCATED, 101, "too long");
 }
 
 TEST(websocket_says_goodbye)
