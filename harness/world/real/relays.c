@@ -22,8 +22,7 @@ bool real_needs_proxy(const struct scenario *scenario)
 static bool would_relay_change_a_fault(const struct scenario *scenario)
 {
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
-        if ((measure_may_drain(kind) || kind == FAULT_REFUSE || kind == FAULT_RUN) &&
-            scenario_may_suffer(scenario, kind)) {
+        if ((measure_may_drain(kind) || kind == FAULT_RUN) && scenario_may_suffer(scenario, kind)) {
             return true;
         }
     }
