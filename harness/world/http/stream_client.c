@@ -41,12 +41,19 @@ struct channel {
     bool waits_for_resume; /* what comes before is not meant for us */
 };
 
+/* Whether the events of a server of the user's say anything new. */
+struct novelty {
+    uint64_t last;       /* the hash of an `id` and its data */
+    uint64_t count;      /* of events that were new */
+    bool always_repeats; /* it did so before its third new event, so that is its feed */
+};
+
 struct stream_client {
     struct stream_client_settings settings;
     const char **targets;             /* by entry of the traffic: path with the interval */
     struct channel **channels;        /* by the stream's number; NULL: not open */
     char (*last_ids)[SSE_ID_MAX + 1]; /* likewise: the last `id` of a server of the user's */
-    uint64_t *last_hashes;            /* likewise: of that `id` and its data */
+    struct novelty *novelties;        /* likewise */
     struct channel *in_use;
     struct channel *free;
     uint64_t opened;
@@ -156,18 +163,17 @@ static struct stream_message message_of(const struct channel *channel,
                             : stream_message_read(event->type, event->data, event->data_length);
 }
 
-/* Returns whether `id` and data are those of the event before, which tells the caller nothing new.
- */
-static bool keep_id(const struct channel *channel, const struct sse_event *event)
+/* Are `id` and data those of the event before, in a stream that began with new ones? */
+static bool is_stuck(struct novelty *novelty, const struct sse_event *event)
 {
-    uint64_t *last = &channel->client->last_hashes[channel->what.ref.stream];
     uint64_t hash = fnv_add(fnv_add(FNV_START, event->id, strlen(event->id) + 1), event->data,
                             event->data_length);
-    bool is_repeated = hash == *last;
+    bool is_repeated = hash == novelty->last;
 
-    (void)stpcpy(channel->client->last_ids[channel->what.ref.stream], event->id);
-    *last = hash;
-    return is_repeated;
+    novelty->last = hash;
+    novelty->count += !is_repeated;
+    novelty->always_repeats |= is_repeated && novelty->count < 3;
+    return is_repeated && !novelty->always_repeats;
 }
 
 static bool sse_body(void *context, const char *bytes, size_t length)
@@ -193,8 +199,10 @@ static bool sse_body(void *context, const char *bytes, size_t length)
         any = true;
         struct stream_message message = message_of(channel, &event);
         if (!is_stub(channel) && event.id[0] != '\0') {
-            bool is_repeated = keep_id(channel, &event);
-            message.is_heartbeat |= is_repeated && message.number == 0;
+            uint32_t stream = channel->what.ref.stream;
+            (void)stpcpy(channel->client->last_ids[stream], event.id);
+            message.is_heartbeat |=
+                is_stuck(&channel->client->novelties[stream], &event) && message.number == 0;
         }
         report(channel, now, WORLD_EVENT_STREAM_EVENT, message);
     }
@@ -341,7 +349,7 @@ struct stream_client *stream_client_new(const struct stream_client_settings *set
 
     client->settings = *settings;
     client->channels = ARENA_ARRAY(arena, struct channel *, scenario_stream_callers(traffic) + 1);
-    client->last_hashes = ARENA_ARRAY(arena, uint64_t, scenario_stream_callers(traffic) + 1);
+    client->novelties = ARENA_ARRAY(arena, struct novelty, scenario_stream_callers(traffic) + 1);
     client->last_ids =
         arena_alloc(arena, (scenario_stream_callers(traffic) + 1) * sizeof *client->last_ids);
     client->targets = ARENA_ARRAY(arena, const char *, traffic->stream_count + 1);

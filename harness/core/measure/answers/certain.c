@@ -2,9 +2,11 @@
 #include "core/measure/answers/survey.h"
 
 #include "base/text.h"
+#include "scenario/rate.h"
 
 /* Where too few answers came before the fault, chance explains anything. It is no excuse if no
-   request at all had ended by then, nor if every write was taken before and none since. */
+   request at all had ended by then or by an earlier rise of the rate, nor if every write was taken
+   before and none since. */
 bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uint16_t mix)
 {
     const struct measure_state *m = survey->m;
@@ -25,7 +27,8 @@ bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uin
     if (refused < NEVER_SERVED_FROM) {
         return false;
     }
-    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >= m->ret->usual_until;
+    bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >=
+                       nanos_min(m->ret->usual_until, rate_first_rise(&m->scenario->traffic));
     return has_no_past ? refused * 100 > since : is_write && refused == since;
 }
 
