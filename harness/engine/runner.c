@@ -22,7 +22,8 @@ struct runner {
     const struct scenario *scenario;
     const struct runner_options *options;
     struct scenario_result *result;
-    uint32_t planned; /* runs, reruns included */
+    uint32_t planned;  /* runs, reruns included */
+    bool shuns_relays; /* since they have spoiled a run */
     int signal;
 };
 
@@ -58,6 +59,7 @@ static int drive(struct runner *runner, struct arena *arena, struct run_result *
         .scenario = run->scenario,
         .run = run->index,
         .seed = run->seed,
+        .shuns_relays = runner->shuns_relays,
     };
     struct world *world = runner->options->open(runner->options->context, &settings, reterr);
     if (world == NULL) {
@@ -76,6 +78,7 @@ static int drive(struct runner *runner, struct arena *arena, struct run_result *
     struct engine_end end = engine_run(arena, &engine);
     runner->signal = end.signal;
     run->turns = end.turns;
+    run->was_changed_by_relay = world->has_changed_a_fault;
     world->ops->close(world);
     return 0;
 }
@@ -127,7 +130,8 @@ static struct run_result *add_run(struct runner *runner, uint32_t number, uint32
 
 /* A rerun repeats the seed of the run that it replaces: only the noise shall differ. What was
    unwell before any fault may be so by itself, and every other time, so a pass right after that
-   has to be repeated, which is not taken from the reruns that are left. */
+   has to be repeated, which is not taken from the reruns that are left. Neither is the one run
+   that does without relays. */
 static int run_with_reruns(struct runner *runner, uint32_t number, uint32_t *reruns_left,
                            struct error *reterr)
 {
@@ -139,12 +143,14 @@ static int run_with_reruns(struct runner *runner, uint32_t number, uint32_t *rer
         }
         runner->result->run_count++;
         bool wants_proof = was_unwell && run->verdict == VERDICT_PASS;
-        bool is_spoiled = *reruns_left > 0 && verdict_wants_rerun(run);
-        if (runner->signal != 0 || !(wants_proof || is_spoiled)) {
+        bool blames_relay = verdict_may_be_due_to_relay(run);
+        bool is_spoiled = !blames_relay && *reruns_left > 0 && verdict_wants_rerun(run);
+        if (runner->signal != 0 || !(wants_proof || blames_relay || is_spoiled)) {
             return 0;
         }
         was_unwell = reason_list_has(&run->reasons, REASON_BASELINE_UNHEALTHY);
         *reruns_left -= is_spoiled;
+        runner->shuns_relays |= blames_relay;
         runner->planned++;
         verdict_replace_run(runner->arena, run);
         run = add_run(runner, number, run->index);
@@ -166,7 +172,7 @@ int runner_run(struct arena *arena, const struct scenario *scenario,
         .scenario = scenario,
         .seed = options->has_seed ? options->seed : scenario->seed,
         .simulated = options->virtual_time,
-        .runs = ARENA_ARRAY(arena, struct run_result, repeat + 2 * (size_t)reruns),
+        .runs = ARENA_ARRAY(arena, struct run_result, repeat + 2 * ((size_t)reruns + 1)),
     };
     struct runner runner = {
         .arena = arena,

@@ -9,7 +9,7 @@
 
 #include <stdint.h>
 
-#define PROXY_CONTROL_VERSION 5
+#define PROXY_CONTROL_VERSION 6
 #define PROXY_CONTROL_FD      3 /* in the proxy: its end of the pair */
 
 /* What a relay can do to a connection. Each has the name of the scenario's fault that orders it
@@ -44,9 +44,8 @@ struct proxy_relay {
     uint16_t node;             /* index: the relay's name in all orders */
     uint16_t public_port;      /* where clients connect */
     uint16_t upstream_port;    /* where the node listens; if it does not, the client is reset */
-    uint16_t notes;            /* 1: callers' requests that pass are told */
+    uint16_t is_tapped;        /* 1: what passes is told */
     uint32_t upstream_address; /* IPv4, host byte order; 0: 127.0.0.1 */
-    uint32_t run;              /* notes: of the X-Request-Ids that count */
     uint32_t public_address;   /* of loopback, as upstream_address */
 };
 
@@ -84,28 +83,34 @@ enum proxy_report_kind {
     PROXY_READY,
     PROXY_FAILED,  /* node and os_errno; the proxy then exits with status 1 */
     PROXY_ACK,     /* the order is in force for every byte that is relayed from now on */
-    PROXY_ARRIVED, /* bytes of callers passed, and `hits` numbered requests or answers to them */
+    PROXY_PASSED,  /* bytes went to `node`, which follow in the packet; or a `status` came back */
+    PROXY_REFUSED, /* `node` refused a connection that its relay had accepted */
 };
 
-struct proxy_arrival {
-    nanos at;
-    uint32_t request;
-    uint16_t node;
-    uint16_t status; /* 0: the request itself passed; else its answer, the other way */
+/* Where bytes passed. */
+struct proxy_passage {
+    uint32_t connection; /* counts those of its relay */
+    uint32_t slot;       /* a small number that no other open connection has */
+    uint32_t offset;     /* so many bytes had gone to the node before */
 };
-
-#define PROXY_ARRIVALS_MAX 32 /* in one packet */
 
 struct proxy_report {
     uint32_t version;
     uint32_t kind;
     uint64_t sequence;
     nanos at;
-    uint64_t hits;  /* connections that it hit: of SET those open now, of CLEAR all of them */
-    uint64_t reads; /* ARRIVED: how often bytes of callers have been read so far */
+    uint64_t hits; /* connections that it hit: of SET those open now, of CLEAR all of them */
     uint16_t node;
+    uint16_t status;
     int32_t os_errno;
-    struct proxy_arrival arrivals[PROXY_ARRIVALS_MAX];
+    struct proxy_passage passage;
+};
+
+#define PROXY_COPY_MAX ((size_t)64 << 10)
+
+struct proxy_packet {
+    struct proxy_report report;
+    char bytes[PROXY_COPY_MAX]; /* PASSED: as many as the packet is longer */
 };
 
 /* The proxy's end. proxy_control_receive gives 1 with an order, 0 when the harness is gone, -1 when

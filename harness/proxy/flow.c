@@ -244,15 +244,10 @@ static enum flow_state end_of_input(struct flow *flow, ssize_t got)
     return drain(flow, now);
 }
 
-static void note(struct flow *flow, const unsigned char *bytes, ssize_t size)
+static void copy_to_tap(struct flow *flow, const unsigned char *bytes, ssize_t size)
 {
-    if (flow->conversation == NULL) {
-        return;
-    }
-    if (flow->shaper.direction == PROXY_IN) {
-        notes_read_request(flow->conversation, bytes, (size_t)size);
-    } else {
-        notes_read_answer(flow->conversation, bytes, (size_t)size);
+    if (flow->tapped != NULL) {
+        tap_copy(flow->tapped, flow->shaper.direction, bytes, (size_t)size);
     }
 }
 
@@ -265,9 +260,9 @@ static enum flow_state read_plain(struct flow *flow)
     if (got <= 0) {
         return end_of_input(flow, got);
     }
-    note(flow, buffer, got);
+    copy_to_tap(flow, buffer, got);
     flow->shaper.passed += (size_t)got;
-    flow->bulk = (size_t)got == FLOW_BUFFER && flow->conversation == NULL;
+    flow->bulk = (size_t)got == FLOW_BUFFER && flow->tapped == NULL;
     gone = write_bytes(flow, buffer, (size_t)got);
     if (gone < 0) {
         return broken(flow);
@@ -319,7 +314,7 @@ static enum flow_state read_some(struct flow *flow, size_t limit, nanos now)
     if (got <= 0) {
         return end_of_input(flow, got);
     }
-    note(flow, buffer, got);
+    copy_to_tap(flow, buffer, got);
     due = shaper_take(&flow->shaper, now, buffer, (size_t)got);
     queue_push(&flow->queue, due, buffer, (size_t)got);
     if (shaper_resets(&flow->shaper)) {

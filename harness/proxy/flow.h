@@ -10,10 +10,10 @@
 #define BASCULE_PROXY_FLOW_H
 
 #include "base/alarms.h"
-#include "proxy/notes.h"
 #include "proxy/queue.h"
 #include "proxy/rules/shaper.h"
 #include "proxy/splicer.h"
+#include "proxy/tap.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -47,7 +47,7 @@ struct flow {
     int from_fd;
     int to_fd;
     struct shaper shaper;
-    struct conversation *conversation; /* NULL: nobody wants to know which requests pass */
+    struct tapped_connection *tapped; /* NULL: nobody wants to know which requests pass */
     struct splicer *splicer; /* its bytes go before those of the queue; NULL: none borrowed */
     struct queue queue;
     size_t counted; /* of queue.bytes, in kit->queued */

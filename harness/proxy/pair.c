@@ -41,7 +41,7 @@ struct relay_pair {
     struct end node;
     struct flow in;
     struct flow out;
-    struct conversation conversation;
+    struct tapped_connection tapped;
     struct grip *grips;
     uint64_t number;
     enum upstream upstream; /* the connection to the node */
@@ -150,6 +150,9 @@ static bool node_refused(struct relay_pair *pair)
 {
     end_close(&pair->node, pair->owner->loop);
     pair->upstream = UPSTREAM_REFUSED;
+    if (pair->tapped.tap != NULL) {
+        tap_tell_refusal(&pair->tapped);
+    }
     flow_done(&pair->in);
     return act_on(pair, &pair->out, flow_sender_reset(&pair->out, loop_clock()));
 }
@@ -303,9 +306,12 @@ static struct relay_pair *pair_new(struct pair_owner *owner, int client_fd, int 
     pair->node.watch = (struct loop_watch){.fd = node_fd, .ready = node_ready};
     flow_init(&pair->in, owner->kit, PROXY_IN, owner->faults.seed + pair->number, in_rings);
     flow_init(&pair->out, owner->kit, PROXY_OUT, owner->faults.seed + pair->number, out_rings);
-    if (owner->taker.notes != NULL) {
-        pair->conversation.taker = &owner->taker;
-        pair->in.conversation = pair->out.conversation = &pair->conversation;
+    if (owner->tap != NULL) {
+        pair->tapped = (struct tapped_connection){
+            .tap = owner->tap,
+            .node = owner->node,
+            .next = {.connection = (uint32_t)pair->number, .slot = (uint32_t)client_fd}};
+        pair->in.tapped = pair->out.tapped = &pair->tapped;
     }
     pair->in.from_fd = client_fd;
     pair->in.to_fd = node_fd;

@@ -23,7 +23,8 @@ struct pair_owner {
     struct relay_faults faults;
     uint64_t opened; /* pairs so far: the number of the next one */
     uint64_t open;
-    struct note_taker taker;
+    struct tap *tap; /* NULL: nobody wants to know what passes */
+    uint16_t node;
     uint16_t node_port;
     uint32_t node_address; /* host byte order */
 };

@@ -19,7 +19,7 @@ struct proxy {
     struct arena arena;
     struct loop *loop;
     struct flow_kit kit;
-    struct arrival_notes notes;
+    struct tap tap;
     struct loop_watch control;
     bool control_ready;
     bool started;
@@ -70,8 +70,8 @@ static int add_relay(struct proxy *proxy, const struct proxy_relay *order, struc
     CHECK_MEMORY(relay != NULL);
     relay_init(relay, order, proxy->loop, &proxy->kit, proxy->pairs_max);
     relay->pairs.faults.arena = &proxy->arena;
-    relay->pairs.taker = (struct note_taker){
-        .notes = order->notes ? &proxy->notes : NULL, .run = order->run, .node = order->node};
+    relay->pairs.tap = order->is_tapped ? &proxy->tap : NULL;
+    relay->pairs.node = order->node;
     proxy->relays[proxy->relay_count++] = relay;
     return 0;
 }
@@ -190,8 +190,9 @@ static int run_turn(struct proxy *proxy, struct error *reterr)
     if (alarms_next(&proxy->kit.alarms) != NANOS_NEVER) {
         ring_alarms(&proxy->kit.alarms, loop_clock());
     }
-    notes_send(&proxy->notes);
-    return 0;
+    tap_send(&proxy->tap);
+    return loop_watch(proxy->loop, &proxy->control,
+                      LOOP_READ | (proxy->tap.unsent.bytes > 0 ? LOOP_WRITE : 0), reterr);
 }
 
 static int proxy_init(struct proxy *proxy, int control_fd, struct error *reterr)
@@ -199,7 +200,7 @@ static int proxy_init(struct proxy *proxy, int control_fd, struct error *reterr)
     static const int signals[] = {SIGTERM};
 
     proxy->control = (struct loop_watch){.fd = control_fd, .ready = control_ready};
-    proxy->notes.control_fd = control_fd;
+    proxy->tap.control_fd = control_fd;
     arena_init(&proxy->arena, 0);
     alarms_init(&proxy->kit.alarms, &proxy->arena);
     proxy->loop = loop_new(reterr);
@@ -215,6 +216,7 @@ static void proxy_free(struct proxy *proxy)
         relay_done(proxy->relays[i]);
         free(proxy->relays[i]);
     }
+    queue_clear(&proxy->tap.unsent);
     splicers_done(&proxy->kit.splicers);
     arena_done(&proxy->arena);
     loop_free(proxy->loop);

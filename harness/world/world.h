@@ -226,6 +226,7 @@ struct world_settings {
     uint32_t run; /* its number, from 0: part of X-Request-Id */
     uint64_t seed;
     bool keeps_relays; /* faults on the wire may come that the scenario does not have yet */
+    bool shuns_relays; /* that would only watch */
 };
 
 struct world;
@@ -291,6 +292,7 @@ struct world_ops {
 /* A world's first member. */
 struct world {
     const struct world_ops *ops;
+    bool has_changed_a_fault; /* by a relay that was only to watch */
 };
 
 #endif

@@ -526,46 +526,32 @@ with Proxy() as proxy:
 PY
 }
 
-@test "proxy: tells what requests pass, in pieces and in crowds, and does not wait for the harness" {
+@test "proxy: copies what callers send, tells statuses, and neither waits for the harness nor loses a copy" {
     drive <<'PY'
-def request(number, body=b""):
-    return (b"POST / HTTP/1.1\r\nHost: x\r\nx-request-ID: 7-%d\r\nContent-Length: %d\r\n\r\n"
-            % (number, len(body))) + body
-with Proxy(notes_run=7) as proxy:
+with Proxy(is_tapped=True) as proxy:
     client, peer = proxy.pair()
-    other = b"GET / HTTP/1.1\r\nX-Request-Id: 6-1\r\n\r\n"
-    client.sendall(other + request(1)[:40])
-    client.sendall(request(1)[40:])
-    assert proxy.arrivals(1) == [(0, 1)]
-    crowd = b"".join(request(number) for number in range(100, 400))
-    client.sendall(crowd)
-    assert proxy.arrivals(300) == [(0, number) for number in range(100, 400)]
-    exactly(peer, len(other) + len(request(1)) + len(crowd))
-    # Behind megabytes, and while bytes are held back.
-    bulk = request(2, b"x" * 3_000_000) + request(3)
+    # Nobody listens yet, and what passes is not held up.
+    bulk = os.urandom(3_000_000)
     threading.Thread(target=client.sendall, args=(bulk,)).start()
     exactly(peer, len(bulk))
-    assert proxy.arrivals(2) == [(0, 2), (0, 3)]
+    copy = b""
+    while len(copy) < len(bulk):
+        first, more = proxy.passed()
+        assert (first.offset, first.status) == (len(copy), 0)
+        copy += more
+    assert copy == bulk
+    # Another connection is told apart, also while its bytes are held back.
     proxy.set("throttle", rate_bytes=100_000)
-    client.sendall(request(4))
-    assert proxy.arrivals(1) == [(0, 4)]
-    peer.sendall(request(5))  # an answer
-    exactly(client, len(request(5)))
+    other, _ = proxy.pair()
+    other.sendall(b"G")
+    second, more = proxy.passed()
+    assert (more, second.offset) == (b"G", 0) and second.connection != first.connection and second.slot != first.slot
     proxy.clear(1)
-    # The status of the answer is told once, and the same number after it is a repetition.
-    for answer in (b"HTTP/1.1 100 Continue\r\n\r\n", b"HTTP/1.1 503 No\r\n\r\n", b"HTTP/1.1 200 in its body"):
+    for answer in (b"no head", b"HTTP/1.1 503 No\r\n\r\n"):
         peer.sendall(answer)
         exactly(client, len(answer))
-    client.sendall(request(4))
-    assert proxy.arrivals(2) == [(0, 4, 503), (0, 4)]
-    # Nobody listens: what passes is not held up.
-    many = b"".join(request(number) for number in range(100_000, 150_000))
-    threading.Thread(target=client.sendall, args=(many,)).start()
-    exactly(peer, 2 * len(request(4)) + len(many))
-    proxy.control.settimeout(QUIET_S)
-    with contextlib.suppress(TimeoutError):
-        while True:
-            proxy.arrivals(1)
+    report, more = proxy.passed()
+    assert (report.status, report.slot, more) == (503, first.slot, b"")
 PY
 }
 

@@ -497,27 +497,6 @@ YAML
     report nameless.reports/nameless.json 'passed and .runs[-1].faults[0].hits > 0'
 }
 
-# So it is for an ordinary user where namespaces are forbidden. The relays are there though no fault needs them.
-@test "wire: where packets may not be read, relays see a spare, a repeated write and a refused one" {
-    local name port situation
-    isolate=never
-    [ "$(id -u)" -ne 0 ] || under=(setpriv --bounding-set -net_raw --inh-caps -net_raw)
-    ln -s "$root"/tests/situations/{server,balancer} .
-    for situation in lying/direct-spread-declared-and-the-spare-killed lying/writes-repeated-over-one-connection \
-        honest/writes-turned-away-and-sent-on; do
-        name=${situation#*/} port=$(free_ports 3)
-        sed "s/8080/$port/; s/8081/$((port + 1))/; s/8090/$((port + 2))/; s|\.\./|./|" \
-            "$root/tests/situations/$situation.yaml" >"$name.yaml"
-        start "$name" "$name.yaml"
-        if [[ $situation == honest/* ]]; then
-            finish "$name" 0
-        else
-            finish "$name" 3
-            report "$name.reports/$name.json" 'any(.reasons[]; .text | test("was serving|reached the nodes twice"))'
-        fi
-    done
-}
-
 @test "wire: cut_off: connections are taken and hear nothing, and what was sent arrives afterwards" {
     single cut <<'YAML'
 duration: 3s

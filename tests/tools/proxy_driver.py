@@ -24,7 +24,7 @@ from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, o
 from helper_driver import FAILED, MS, S, until  # noqa: F401
 
 RELAY, START, SET, CLEAR = 0, 1, 2, 3
-ARRIVED = 3
+PASSED = 3
 
 
 def fault_kinds():
@@ -41,9 +41,8 @@ class Relay(ctypes.Structure):
         ("node", ctypes.c_uint16),
         ("public_port", ctypes.c_uint16),
         ("upstream_port", ctypes.c_uint16),
-        ("notes", ctypes.c_uint16),
+        ("is_tapped", ctypes.c_uint16),
         ("upstream_address", ctypes.c_uint32),
-        ("run", ctypes.c_uint32),
         ("public_address", ctypes.c_uint32),
     ]
 
@@ -72,11 +71,6 @@ class Subject(ctypes.Union):
     ]
 
 
-class Arrival(ctypes.Structure):
-    _fields_ = [("at", ctypes.c_int64), ("request", ctypes.c_uint32), ("node", ctypes.c_uint16),
-                ("status", ctypes.c_uint16)]
-
-
 class Report(ctypes.Structure):
     _fields_ = [
         ("version", ctypes.c_uint32),
@@ -84,10 +78,12 @@ class Report(ctypes.Structure):
         ("sequence", ctypes.c_uint64),
         ("at", ctypes.c_int64),
         ("hits", ctypes.c_uint64),
-        ("reads", ctypes.c_uint64),
         ("node", ctypes.c_uint16),
+        ("status", ctypes.c_uint16),
         ("os_errno", ctypes.c_int32),
-        ("arrivals", Arrival * 32),
+        ("connection", ctypes.c_uint32),
+        ("slot", ctypes.c_uint32),
+        ("offset", ctypes.c_uint32),
     ]
 
 
@@ -170,20 +166,19 @@ class Proxy(Helper):
     """A proxy before one node, or several."""
 
     PROGRAM = program("bascule-proxy")
-    VERSION = 5
+    VERSION = 6
     Order, Subject, Report = order_of(Subject), Subject, Report
 
-    def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, notes_run=None):
+    def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, is_tapped=False):
         super().__init__(expect_exit)
         self.node = None if node_ports else Node()
         self.upstreams = list(node_ports) or [self.node.port]
         self.ports = ports or [free_port() for _ in self.upstreams]
         self.port = self.ports[0]
         self.faults = 0
-        self.reads = 0
         self.spawn()
         for number, (public, upstream) in enumerate(zip(self.ports, self.upstreams)):
-            self.order(RELAY, relay=Relay(number, public, upstream, notes_run is not None, 0, notes_run or 0))
+            self.order(RELAY, relay=Relay(number, public, upstream, is_tapped))
         if start:
             sequence = self.order(START, seed=seed)
             report = self.report()
@@ -192,12 +187,6 @@ class Proxy(Helper):
     def release(self):
         if self.node:
             self.node.close()
-
-    def report(self):
-        """The next one that says more than that nameless bytes passed."""
-        report = super().report()
-        self.reads = max(self.reads, report.reads)
-        return self.report() if report.kind == ARRIVED and report.hits == 0 else report
 
     def order_fault(self, kind, node=0, of=1_000_000, ratio=0, **values):
         """Does not wait; acked_fault gives how many connections it hits now."""
@@ -218,15 +207,12 @@ class Proxy(Helper):
         """Gives the connections that it touched."""
         return self.ack(self.order(CLEAR, clear=Clear(fault, node)))
 
-    def arrivals(self, count):
-        """That many as they are told, and no more: node and number of each, and of an answer its status."""
-        told = []
-        while len(told) < count:
-            report = self.report()
-            assert report.kind == ARRIVED
-            told += [(each.node, each.request, each.status) if each.status else (each.node, each.request)
-                     for each in report.arrivals[:report.hits]]
-        return told
+    def passed(self):
+        """The next report of a tapped relay, and the bytes behind it."""
+        packet = self.control.recv(1 << 17)
+        report = Report.from_buffer_copy(packet)
+        assert report.kind == PASSED
+        return report, packet[ctypes.sizeof(Report):]
 
     def connect(self):
         return connect(self.port)

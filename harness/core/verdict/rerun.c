@@ -39,6 +39,20 @@ bool verdict_wants_rerun(const struct run_result *run)
     return !run->has_damage && run->verdict == VERDICT_INCONCLUSIVE && run->reasons.count > 0;
 }
 
+/* A reset in place of a refusal may hurt callers, or spare them. It brings no write to a node, and
+   explains no doubt where nobody was hurt: what the relays have seen then stands. */
+bool verdict_may_be_due_to_relay(const struct run_result *run)
+{
+    const struct measurement *measurement = &run->measurement;
+    bool is_doubted_unhurt =
+        run->verdict == VERDICT_INCONCLUSIVE && measurement->metrics[METRIC_DOWNTIME].value == 0;
+    bool has_damage =
+        run->verdict != VERDICT_PASS && (run->has_damage || measurement->writes_sent_twice > 0 ||
+                                         measurement->metrics[METRIC_LOST].value > 0);
+
+    return run->was_changed_by_relay && !is_doubted_unhurt && !has_damage;
+}
+
 static bool has_spoiled_a_pool(const struct review *review)
 {
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
@@ -91,6 +105,14 @@ void verdict_replace_run(struct arena *arena, struct run_result *run)
         .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
 
     run->superseded = true;
+    if (verdict_may_be_due_to_relay(run)) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "rerun",
+            arena_printf(arena,
+                         "run %u was made again without relays, as one had accepted a connection "
+                         "for a node that listened no more; as root none is needed",
+                         (unsigned)run->index));
+    }
     if (run->harm_beside_noise != NULL) {
         note_finding(arena, run, run->harm_beside_noise);
     }

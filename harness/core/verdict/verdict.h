@@ -58,10 +58,11 @@ struct spoiled_commits {
 };
 
 struct run_result {
-    uint32_t index;    /* from 0 */
-    uint32_t rerun_of; /* index of the noisy run that it replaces; UINT32_MAX: none */
-    bool has_damage;   /* to data, beside noise: no rerun may take its place */
-    bool superseded;   /* a rerun took its place */
+    uint32_t index;            /* from 0 */
+    uint32_t rerun_of;         /* index of the noisy run that it replaces; UINT32_MAX: none */
+    bool has_damage;           /* to data, beside noise: no rerun may take its place */
+    bool superseded;           /* a rerun took its place */
+    bool was_changed_by_relay; /* a connection was reset that its node would have refused */
     uint64_t seed;
     const struct scenario *scenario; /* with the chaos of this run's seed resolved */
     enum verdict verdict;
@@ -121,6 +122,8 @@ int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int6
 
 /* True if the run is inconclusive for noise alone and may be run again. */
 bool verdict_wants_rerun(const struct run_result *run);
+/* True if only a run without relays can tell whether its verdict is right. */
+bool verdict_may_be_due_to_relay(const struct run_result *run);
 /* Lets the run count no more, and notes the harm that it had shown. */
 void verdict_replace_run(struct arena *arena, struct run_result *run);
 

@@ -143,7 +143,7 @@ static const char *set_aside_for(struct arena *arena, const struct document *doc
         struct figure failed = document_words_number(
             UNIT_COUNT, document_metric(&document->runs[i], "failed_requests"));
         if (document->runs[i].superseded && failed.value > 0) {
-            return arena_printf(arena, TEXT_FAILED_WHILE_LATE, (long long)failed.value,
+            return arena_printf(arena, TEXT_FAILED_WHILE_SPOILED, (long long)failed.value,
                                 TEXT_PLURAL(failed.value));
         }
     }

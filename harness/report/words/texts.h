@@ -23,7 +23,7 @@
 #define TEXT_MET_NO_CALLER        "no fault met a caller; each hit a node that was serving nobody"
 #define TEXT_MET_NO_CALLER_IN     "in %zu of %zu runs no fault met a caller"
 #define TEXT_AT_SECOND_TRY        "that was the second try; of the first, %s"
-#define TEXT_FAILED_WHILE_LATE    "in which bascule was late, %lld request%s failed"
+#define TEXT_FAILED_WHILE_SPOILED "which bascule itself had spoiled, %lld request%s failed"
 #define TEXT_AGAIN                "again"
 #define TEXT_FOR_REAL             "for real"
 #define TEXT_ALL_OF_IT            "all of it"

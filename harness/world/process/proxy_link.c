@@ -15,6 +15,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#define REPORTS_A_PASS 64 /* so that a flood holds nobody back */
+
 struct proxy_link {
     struct loop_watch control; /* first: the callback finds the link from it */
     struct loop_watch pidfd;
@@ -22,6 +24,7 @@ struct proxy_link {
     pid_t pid; /* 0: not running */
     uint64_t sequence;
     bool failed_told;
+    struct proxy_packet packet;
 };
 
 static void tell(struct proxy_link *link, struct proxy_event event)
@@ -84,23 +87,9 @@ static void listen_failed(struct proxy_link *link, const struct proxy_report *re
     tell_failed(link, report->os_errno == EADDRINUSE, text);
 }
 
-static void tell_arrivals(struct proxy_link *link, const struct proxy_report *report)
+static void reported(struct proxy_link *link, size_t length)
 {
-    CHECK(report->hits <= PROXY_ARRIVALS_MAX);
-    for (size_t i = 0; i < report->hits; i++) {
-        const struct proxy_arrival *arrival = &report->arrivals[i];
-        tell(link, (struct proxy_event){.at = arrival->at,
-                                        .kind = PROXY_EVENT_ARRIVED,
-                                        .request = arrival->request,
-                                        .node = arrival->node,
-                                        .status = arrival->status});
-    }
-    tell(link, (struct proxy_event){
-                   .at = loop_clock(), .kind = PROXY_EVENT_PASSED, .hits = report->reads});
-}
-
-static void reported(struct proxy_link *link, const struct proxy_report *report)
-{
+    const struct proxy_report *report = &link->packet.report;
     CHECK(report->version == PROXY_CONTROL_VERSION);
     switch ((enum proxy_report_kind)report->kind) {
     case PROXY_READY:
@@ -115,8 +104,15 @@ static void reported(struct proxy_link *link, const struct proxy_report *report)
                                         .sequence = report->sequence,
                                         .hits = report->hits});
         return;
-    case PROXY_ARRIVED:
-        tell_arrivals(link, report);
+    case PROXY_REFUSED:
+        tell(link, (struct proxy_event){
+                       .at = report->at, .kind = PROXY_EVENT_REFUSED, .packet = &link->packet});
+        return;
+    case PROXY_PASSED:
+        tell(link, (struct proxy_event){.at = report->at,
+                                        .kind = PROXY_EVENT_PASSED,
+                                        .packet = &link->packet,
+                                        .size = length - sizeof *report});
         return;
     }
     CHECK(false && "a report of a known kind");
@@ -125,12 +121,14 @@ static void reported(struct proxy_link *link, const struct proxy_report *report)
 static void control_ready(struct loop_watch *watch, unsigned events)
 {
     struct proxy_link *link = (struct proxy_link *)(void *)watch;
-    struct proxy_report report;
-    ssize_t length = sizeof report;
+    ssize_t length = 0;
     (void)events;
-    while (watch->fd >= 0 && (length = recv(watch->fd, &report, sizeof report, MSG_DONTWAIT)) ==
-                                 (ssize_t)sizeof report) {
-        reported(link, &report);
+    for (int i = 0; i < REPORTS_A_PASS && watch->fd >= 0; i++) {
+        length = recv(watch->fd, &link->packet, sizeof link->packet, MSG_DONTWAIT);
+        if (length < (ssize_t)sizeof link->packet.report) {
+            break;
+        }
+        reported(link, (size_t)length);
     }
     if (length == 0 || (length < 0 && errno != EAGAIN && errno != EINTR)) {
         close_watch(link, &link->control); /* its end is told by the pidfd */
@@ -170,8 +168,7 @@ static bool give_relays(struct proxy_link *link)
                       .public_address = places->seen[node].address,
                       .public_port = places->seen[node].port,
                       .upstream_port = places->own[node].port,
-                      .notes = link->settings.notes[node],
-                      .run = link->settings.run,
+                      .is_tapped = link->settings.tapped[node],
                       .upstream_address = places->own[node].address},
         };
         if (send_order(link, &order, 0) == 0) {

@@ -1,5 +1,5 @@
 /* The harness's end of bascule-proxy: starts it, gives it its relays, sends orders and hears the
-   answers. There is one only in the runs that world/real/relays.c names. */
+   answers. There is one only in the runs that world/real/arrivals/relays.c names. */
 #ifndef BASCULE_WORLD_PROCESS_PROXY_LINK_H
 #define BASCULE_WORLD_PROCESS_PROXY_LINK_H
 
@@ -19,21 +19,19 @@ enum proxy_event_kind {
     PROXY_EVENT_FAILED, /* could not be started, or could not listen */
     PROXY_EVENT_ACK,
     PROXY_EVENT_DIED,
-    PROXY_EVENT_ARRIVED, /* a caller's request passed on its way to `node` */
-    PROXY_EVENT_PASSED,  /* bytes of callers have passed `hits` times so far, to nodes with `notes`
-                          */
+    PROXY_EVENT_PASSED,  /* something passed a relay that is tapped */
+    PROXY_EVENT_REFUSED, /* its node refused a connection that it had accepted */
 };
 
 struct proxy_event {
     nanos at;
     enum proxy_event_kind kind;
-    bool port_was_taken; /* FAILED */
-    uint64_t sequence;   /* ACK */
-    uint64_t hits;       /* ACK: connections */
-    uint32_t request;    /* ARRIVED */
-    uint16_t node;       /* ARRIVED */
-    uint16_t status;     /* ARRIVED: unless 0, the node has answered that request so */
-    const char *text;    /* FAILED, DIED; lives as long as the link */
+    bool port_was_taken;               /* FAILED */
+    uint64_t sequence;                 /* ACK */
+    uint64_t hits;                     /* ACK: connections */
+    const struct proxy_packet *packet; /* PASSED, REFUSED: lives for this call ... */
+    size_t size;                       /* ... and has so many bytes of the caller */
+    const char *text;                  /* FAILED, DIED; lives as long as the link */
 };
 
 struct proxy_link_settings {
@@ -44,8 +42,7 @@ struct proxy_link_settings {
     struct guardian *guardian; /* NULL: none is needed */
     const char *program;
     uint64_t seed;
-    const bool *notes; /* by node: does the harness want to know what requests pass? */
-    uint32_t run;      /* of the X-Request-Ids that count */
+    const bool *tapped; /* by node: does the harness want to know what requests pass? */
     void (*report)(void *context, const struct proxy_event *event);
     void *context;
 };

@@ -181,27 +181,6 @@ static uint64_t count_answers(const struct journal *journal)
     return count;
 }
 
-/* Tells of which nodes it is known which requests came there (world_event.arrived). */
-static void tell_watched(struct real *real, uint64_t answers)
-{
-    if (real->arrivals != NULL) {
-        arrivals_tell_watched(real->arrivals, answers);
-    }
-    /* Nodes that tell callers their own ports are reached past the relays. */
-    if (real->relayed == NULL || (real->relays_only_watch && real->relayed_packets == 0) ||
-        !arrivals_are_numbered(real->relayed_packets, real->relayed_number, answers)) {
-        return;
-    }
-    for (uint16_t node = 0; node < real->settings.scenario->node_count; node++) {
-        if (real->relayed[node]) {
-            real_tell(real, &(struct world_event){.at = real->t0,
-                                                  .kind = WORLD_EVENT_ARRIVED,
-                                                  .node = node,
-                                                  .arrived = {.request = REQUEST_NONE}});
-        }
-    }
-}
-
 /* As with requests that start late, one in a hundred is too many. */
 static void tell_held(struct real *real, const struct journal *journal)
 {
@@ -224,13 +203,16 @@ static void tell_held(struct real *real, const struct journal *journal)
 void real_finish(struct world *world, struct journal *journal)
 {
     struct real *real = (struct real *)(void *)world;
+    bool sees_arrivals = real->arrivals != NULL && !real_were_relays_bypassed(real);
     real_release(world);
     real_operations_finish(real);
     let_hooks_finish(real);
     real_client_finish(real);
     let_commands_stop(real);
     real_containers_finish(real);
-    tell_watched(real, count_answers(journal));
+    if (sees_arrivals) {
+        arrivals_tell_watched(real->arrivals, count_answers(journal));
+    }
     struct log_reading reading = {.real = real, .journal = journal};
     bool full;
     supervisor_visit_logs(real->supervisor, append_log, &reading, &full);

@@ -70,20 +70,22 @@ static uint64_t ops_hits(void *context, uint16_t node, uint32_t fault)
     return supervisor_hits(real->supervisor, node, fault);
 }
 
-/* Some ask a service over a new connection each time, so that hardly one is open at any moment. But
-   what ended while the service was becoming ready was our own question whether it is. */
+/* What ended while the process was becoming ready was our own question whether it is. */
+bool real_is_port_used(const struct real *real, uint16_t process, nanos within)
+{
+    const nanos question_ends = 250 * NANOS_PER_MS; /* a busy server closes late */
+    nanos ready_for = loop_clock() - supervisor_ready_at(real->supervisor, process);
+    return real->places.own[process].port != 0 &&
+           port_is_used(real->places.own[process].port,
+                        nanos_max(0, nanos_min(within, ready_for - question_ends)));
+}
+
+/* Some ask a service over a new connection each time, so that hardly one is open at any moment. */
 static bool ops_is_used(void *context, uint16_t service)
 {
-    const nanos lately = NANOS_PER_S;
-    const nanos question_ends = 250 * NANOS_PER_MS; /* a busy server closes late */
     const struct real *real = context;
-    if (real_contained(real, service) != NULL) {
-        return real_contained(real, service)->is_used;
-    }
-    nanos ready_for = loop_clock() - supervisor_ready_at(real->supervisor, service);
-    return real->places.own[service].port != 0 &&
-           port_is_used(real->places.own[service].port,
-                        nanos_max(0, nanos_min(lately, ready_for - question_ends)));
+    return real_contained(real, service) != NULL ? real_contained(real, service)->is_used
+                                                 : real_is_port_used(real, service, NANOS_PER_S);
 }
 
 static int ops_drop(void *context, uint32_t rule, uint16_t node,

@@ -60,27 +60,12 @@ static void open_arrivals(struct real *real)
     };
     if (!scenario_client_is_seen(&settings->scenario->client)) {
         real->arrivals = arrivals_new(&arrivals);
+        real->packets = packet_tap_new(&arrivals, real->arrivals);
     }
-}
-
-/* Returns by node whether the proxy has to tell what arrives there, since nobody else does. It
- * cannot read TLS. */
-static const bool *find_relayed(const struct real *real)
-{
-    const struct scenario *scenario = real->settings.scenario;
-    bool *relayed = ARENA_ARRAY(real->settings.arena, bool, scenario->node_count);
-    for (uint16_t node = 0; node < scenario->node_count; node++) {
-        relayed[node] = !scenario_client_is_seen(&scenario->client) &&
-                        scenario->nodes[node].kind != NODE_STUB &&
-                        !scenario->nodes[node].url.is_tls &&
-                        !arrivals_tell_of(real->arrivals, node);
-    }
-    return relayed;
 }
 
 static void open_proxy(struct real *real)
 {
-    real->relayed = find_relayed(real);
     const struct proxy_link_settings proxy = {
         .loop = real->loop,
         .arena = real->settings.arena,
@@ -89,8 +74,7 @@ static void open_proxy(struct real *real)
         .guardian = real->guardian,
         .program = real->programs.proxy,
         .seed = real->settings.seed,
-        .notes = real->relayed,
-        .run = real->settings.run,
+        .tapped = real_tap_relays(real),
         .report = real_proxy_event,
         .context = real,
     };
@@ -102,8 +86,8 @@ static void open_proxy(struct real *real)
 static int open_between(struct real *real, struct error *reterr)
 {
     const struct scenario *scenario = real->settings.scenario;
-    real->relays_only_watch = !real->settings.keeps_relays && real->programs.proxy != NULL &&
-                              real_watches_by_relay(scenario);
+    real->relays_only_watch = !real->settings.keeps_relays && !real->settings.shuns_relays &&
+                              real->programs.proxy != NULL && real_watches_by_relay(scenario);
     bool behind_proxy =
         real_needs_proxy(scenario) || real->settings.keeps_relays || real->relays_only_watch;
     if (real_needs_filter(scenario)) {
@@ -232,14 +216,14 @@ static int open_guarded(struct real *real, struct error *reterr)
 static void hide_in_blackhole(struct real *real, const struct world_event *told)
 {
     bool begins = told->kind == WORLD_EVENT_FAULT_APPLIED;
-    if (real->arrivals == NULL || told->node >= real->settings.scenario->node_count ||
+    if (real->packets == NULL || told->node >= real->settings.scenario->node_count ||
         (!begins && told->kind != WORLD_EVENT_FAULT_CLEARED)) {
         return;
     }
     const struct fault *fault = &real->settings.scenario->faults[told->fault.fault];
     if (fault->kind == FAULT_BLACKHOLE && fault->parameters.of_ppm == RATIO_ONE &&
         fault->parameters.direction != DIRECTION_OUT) {
-        arrivals_hide(real->arrivals, told->node, begins);
+        packet_tap_hide(real->packets, told->node, begins);
     }
 }
 

@@ -19,7 +19,7 @@
 #include "world/process/proxy_link.h"
 #include "world/process/supervisor.h"
 #include "world/real/ability.h"
-#include "world/real/arrivals.h"
+#include "world/real/arrivals/packets.h"
 #include "world/real/real.h"
 #include "world/real/served.h"
 #include "world/tls/client.h"
@@ -49,11 +49,10 @@ struct real {
     struct look_ups *look_ups;
     struct ability_asker *ability;
     struct served *served;           /* NULL: the client's attempts are seen */
-    struct arrival_reader *arrivals; /* NULL: they are, or logs tell enough, or nobody can tell */
-    const bool *relayed;         /* by node: the proxy tells what arrives there; NULL: no proxy */
-    bool relays_only_watch;      /* no fault needs them */
-    uint64_t relayed_packets;    /* of callers, to those nodes ... */
-    bool relayed_number;         /* ... and did any of them bring the number of a request? */
+    struct arrival_reader *arrivals; /* NULL: likewise */
+    struct packet_tap *packets;      /* NULL: likewise, or logs tell enough, or none may be read */
+    bool relays_only_watch;          /* no fault needs them */
+    bool were_relays_used;
     struct keeper_link *keepers; /* one an operation */
     nanos held_since;
     int held_signal;   /* the first that came; 0 */
@@ -83,6 +82,13 @@ void real_process_event(void *context, const struct process_event *event);
 void real_proxy_event(void *context, const struct proxy_event *event);
 /* Waits once, and takes what is ready; all of it where a deadline has passed. */
 void real_turn(struct real *real, nanos until);
+
+/* arrivals/relays.c: the proxy as a source of `arrivals`. The first returns by node whether it is
+   one. The last is asked at the end, while the nodes live. */
+const bool *real_tap_relays(struct real *real);
+void real_read_relayed(struct real *real, const struct proxy_event *passed);
+void real_see_refusal(struct real *real, uint16_t node);
+bool real_were_relays_bypassed(const struct real *real);
 
 /* open.c: everything that the scenario needs, started or not. */
 int real_open(struct real *real, struct error *reterr);
@@ -117,6 +123,8 @@ void real_operations_close(struct real *real);
 /* injector_ops.c: what faults do to processes, proxy and packet filter; the context is the
    world. */
 extern const struct injector_ops real_injector_ops;
+/* Has anybody else a connection to the process, or had one so lately? */
+bool real_is_port_used(const struct real *real, uint16_t process, nanos within);
 
 /* finish.c: collect, release and finish of world_ops. */
 void real_collect(struct world *world, struct journal *journal);

@@ -72,15 +72,10 @@ void real_proxy_event(void *context, const struct proxy_event *event)
         real_problem(real, REASON_PROXY_DIED, event->text);
         return;
     case PROXY_EVENT_PASSED:
-        real->relayed_packets = event->hits;
+        real_read_relayed(real, event);
         return;
-    case PROXY_EVENT_ARRIVED:
-        real->relayed_number = true;
-        real_tell(real, &(struct world_event){
-                            .at = event->at,
-                            .kind = WORLD_EVENT_ARRIVED,
-                            .node = event->node,
-                            .arrived = {.request = event->request, .status = event->status}});
+    case PROXY_EVENT_REFUSED:
+        real_see_refusal(real, event->packet->report.node);
         return;
     case PROXY_EVENT_ACK:
         injector_see_proxy(real->injector, event);
@@ -335,7 +330,7 @@ static void real_close(struct world *world)
     real_operations_close(real);
     notifier_free(real->notifier);
     proxy_link_free(real->proxy);
-    arrivals_free(real->arrivals);
+    packet_tap_free(real->packets);
     supervisor_free(real->supervisor); /* it may be asking whether one is ready */
     if (real->http != NULL) {
         http_client_free(real->http);

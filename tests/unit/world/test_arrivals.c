@@ -2,7 +2,7 @@
 #include "unit/test.h"
 
 #include "world/network/isolation.h"
-#include "world/real/arrivals.h"
+#include "world/real/arrivals/packets.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -25,6 +25,7 @@ static struct fixture {
     struct scenario scenario;
     struct node_places places;
     struct arrival_reader *arrivals;
+    struct packet_tap *packets;
     int listeners[NODES];
     int clients[NODES];
     int servers[NODES];
@@ -99,6 +100,7 @@ static void open_fixture(void)
                                                .run = 2,
                                                .report = keep};
     fixture.arrivals = arrivals_new(&settings);
+    fixture.packets = packet_tap_new(&settings, fixture.arrivals);
     WANT(arrivals_tell_of(fixture.arrivals, FIRST) && !arrivals_tell_of(fixture.arrivals, STUB));
     for (size_t i = 0; i < NODES; i++) {
         fixture.listeners[i] = socket_at(fixture.nodes[i].port);
@@ -150,17 +152,17 @@ static int requests_are_seen_on_their_way(void)
     say(SECOND, "60\r\n\r\n");
     expect(FIRST, 5);
     expect(SECOND, 60);
-    arrivals_hide(fixture.arrivals, FIRST, true);
+    packet_tap_hide(fixture.packets, FIRST, true);
     say(FIRST, "GET / HTTP/1.1\r\nX-Request-Id: 2-7\r\n\r\n");
     say(SECOND, "GET / HTTP/1.1\r\nX-Request-Id: 2-8\r\n\r\n");
     expect(SECOND, 8);
-    arrivals_hide(fixture.arrivals, FIRST, false);
+    packet_tap_hide(fixture.packets, FIRST, false);
     say(FIRST, "GET / HTTP/1.1\r\nX-Request-Id: 2-9\r\n\r\n");
     expect(FIRST, 9);
     arrivals_tell_watched(fixture.arrivals, 10);
     expect(FIRST, REQUEST_NONE);
     expect(SECOND, REQUEST_NONE);
-    WANT(arrivals_free(fixture.arrivals) == NULL);
+    WANT(packet_tap_free(fixture.packets) == NULL);
     return 0;
 }
 
@@ -184,7 +186,7 @@ static int packets_without_a_number(void)
     arrivals_tell_watched(fixture.arrivals, 10);
     expect(FIRST, REQUEST_NONE);
     expect(SECOND, REQUEST_NONE);
-    WANT(arrivals_free(fixture.arrivals) == NULL);
+    WANT(packet_tap_free(fixture.packets) == NULL);
     return 0;
 }
 
@@ -247,7 +249,6 @@ TEST(nobody_to_watch)
     const struct node_places own = {.own = places};
     const struct scenario scenario = {.nodes = nodes, .node_count = 2};
     const struct arrivals_settings settings = {.scenario = &scenario, .places = &own};
-    assert_null(arrivals_new(&settings));
-    assert_false(arrivals_tell_of(NULL, 1));
-    assert_null(arrivals_free(NULL));
+    assert_null(packet_tap_new(&settings, NULL));
+    assert_null(packet_tap_free(NULL));
 }

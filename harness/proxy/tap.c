@@ -1,0 +1,55 @@
+#include "proxy/tap.h"
+
+#include "base/check.h"
+#include "base/status_line.h"
+#include "ipc/loop.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/socket.h>
+
+void tap_copy(struct tapped_connection *connection, enum proxy_direction direction,
+              const void *bytes, size_t size)
+{
+    struct proxy_packet *packet = &connection->tap->packet;
+    uint16_t status = direction == PROXY_OUT ? status_line_read(bytes, size) : 0;
+    size_t copied = direction == PROXY_IN ? size : 0;
+
+    CHECK(size <= PROXY_COPY_MAX);
+    if (direction == PROXY_OUT && status == 0) {
+        return;
+    }
+    packet->report = (struct proxy_report){.version = PROXY_CONTROL_VERSION,
+                                           .kind = PROXY_PASSED,
+                                           .at = loop_clock(),
+                                           .node = connection->node,
+                                           .status = status,
+                                           .passage = connection->next};
+    memcpy(packet->bytes, bytes, copied);
+    connection->next.offset += (uint32_t)copied;
+    queue_push(&connection->tap->unsent, 0, packet, sizeof packet->report + copied);
+}
+
+void tap_tell_refusal(const struct tapped_connection *connection)
+{
+    const struct proxy_report report = {.version = PROXY_CONTROL_VERSION,
+                                        .kind = PROXY_REFUSED,
+                                        .at = loop_clock(),
+                                        .node = connection->node};
+
+    queue_push(&connection->tap->unsent, 0, &report, sizeof report);
+}
+
+/* A harness that is gone is no error: the next look for orders tells. */
+void tap_send(struct tap *tap)
+{
+    const void *packet = NULL;
+
+    for (size_t size; (size = queue_due(&tap->unsent, 0, &packet)) > 0;) {
+        int flags = MSG_NOSIGNAL | (tap->unsent.bytes > TAP_QUEUE_MAX ? 0 : MSG_DONTWAIT);
+        if (send(tap->control_fd, packet, size, flags) < 0 && (errno == EAGAIN || errno == EINTR)) {
+            return;
+        }
+        queue_sent(&tap->unsent, size);
+    }
+}

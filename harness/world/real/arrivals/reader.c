@@ -1,0 +1,263 @@
+/* A request is known by its header "X-Request-Id: 0-17", and the head of the next answer over that
+   connection tells what the node said to it. The header may be cut by the end of a packet. Then the
+   state of the search is kept under the connection and the sequence number of its next byte, and
+   the packet with that number goes on:
+
+       packet 1, bytes 100 to 179   "... X-Reque"         kept for byte 180
+       packet 2, bytes 180 to 240   "st-Id: 0-17 ..."     found: request 17
+
+   Packets that come in another order, or were lost to us, cost an arrival and break nothing. One
+   that TCP sends again is no second arrival. A request that is repeated over the same connection is
+   one, if a later packet begins with its head. */
+#include "world/real/arrivals/reader.h"
+
+#include "base/request_form.h"
+#include "base/request_id.h"
+#include "world/http/client.h"
+
+#include <string.h>
+
+enum {
+    CUT_LINES_MAX = 32, /* connections whose last packet ended inside a line that matters */
+    RECENT_MAX = 4096,  /* requests of which it is known over which connection they came */
+};
+
+/* A line that the next packet of the connection goes on with. */
+struct cut_line {
+    struct packet_flow flow;
+    struct request_id_search search;
+    bool is_open;
+};
+
+/* Where a request came last: its connection, and the byte behind the packet with its number. */
+struct recent_arrival {
+    struct packet_flow flow;
+    uint32_t request;
+};
+
+/* The request that is still to be answered over a connection. */
+struct open_request {
+    uint32_t request;
+    bool is_open;
+};
+
+struct arrival_reader {
+    struct arrivals_settings settings;
+    struct cut_line cut_lines[CUT_LINES_MAX];
+    size_t next_cut;
+    struct recent_arrival recent[RECENT_MAX]; /* by request */
+    struct open_request **open; /* by node, once it was called, and by the client's port */
+    bool *watched;              /* by node */
+    nanos began;
+    uint64_t packets;    /* to all nodes ... */
+    bool any_number;     /* ... and did any of them bring the number of a request? */
+    uint64_t *nameless;  /* by node: so many are like requests of the traffic */
+    uint64_t unnumbered; /* writes */
+    bool *called;        /* by node: bytes came that were no question of ours */
+};
+
+void arrivals_watch(struct arrival_reader *arrivals, uint16_t node)
+{
+    arrivals->watched[node] = true;
+}
+
+bool arrivals_tell_of(const struct arrival_reader *arrivals, uint16_t node)
+{
+    return arrivals->watched[node];
+}
+
+static bool same_connection(const struct packet_flow *a, const struct packet_flow *b)
+{
+    return a->address == b->address && a->port == b->port && a->node == b->node;
+}
+
+/* Where the last packet of the connection left off; else at the beginning of a line. */
+static struct request_id_search take_search(struct arrival_reader *arrivals,
+                                            const struct packet_flow *flow)
+{
+    for (size_t i = 0; i < CUT_LINES_MAX; i++) {
+        struct cut_line *line = &arrivals->cut_lines[i];
+        if (line->is_open && same_connection(&line->flow, flow) &&
+            line->flow.sequence == flow->sequence) {
+            line->is_open = false;
+            return line->search;
+        }
+    }
+    return (struct request_id_search){.length = 0};
+}
+
+static void keep_search(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                        const struct request_id_search *search)
+{
+    if (search->part == REQUEST_ID_REST ||
+        (search->part == REQUEST_ID_NAME && search->length == 0)) {
+        return;
+    }
+    arrivals->cut_lines[arrivals->next_cut] =
+        (struct cut_line){.flow = *flow, .search = *search, .is_open = true};
+    arrivals->next_cut = (arrivals->next_cut + 1) % CUT_LINES_MAX;
+}
+
+static void tell(const struct arrival_reader *arrivals, uint16_t node, uint32_t request,
+                 uint32_t form, nanos at)
+{
+    arrivals->settings.report(arrivals->settings.context,
+                              &(struct world_event){.at = at,
+                                                    .kind = WORLD_EVENT_ARRIVED,
+                                                    .node = node,
+                                                    .arrived = {.request = request, .form = form}});
+}
+
+static bool is_our_question(const char *bytes, size_t size)
+{
+    static const char ours[] = "\n" HTTP_CLIENT_MARK ":";
+
+    return memmem(bytes, size, ours, sizeof ours - 1) != NULL;
+}
+
+/* "GET /items HTTP/1.1", up to what is replaced by a number. */
+static bool is_like_traffic(const struct scenario *scenario, const char *prefix, const char *bytes,
+                            size_t size)
+{
+    for (size_t i = 0; i < scenario->traffic.request_count; i++) {
+        const struct traffic_request *request = &scenario->traffic.requests[i];
+        const char *method = http_method_word(request->method);
+        size_t head = strlen(method);
+        size_t path = strcspn(request->path, "$");
+        size_t begin = head + 1;
+        if (size > begin + strlen(prefix) && memcmp(bytes + begin, prefix, strlen(prefix)) == 0) {
+            begin += strlen(prefix);
+        }
+        if (size > begin + path && memcmp(bytes, method, head) == 0 && bytes[head] == ' ' &&
+            memcmp(bytes + begin, request->path, path) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One port of a client may be connected to several nodes at once. */
+static struct open_request *open_request_of(struct arrival_reader *arrivals,
+                                            const struct packet_flow *flow)
+{
+    struct open_request **of_node = &arrivals->open[flow->node];
+
+    if (*of_node == NULL) {
+        *of_node = ARENA_ARRAY(arrivals->settings.arena, struct open_request, UINT16_MAX + 1);
+    }
+    return &(*of_node)[flow->port];
+}
+
+/* Is it only the other header of a request that has arrived, or a packet that TCP sends again? If
+   not, it is noted. */
+static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow flow, size_t size,
+                            bool begins_request, uint32_t request)
+{
+    struct recent_arrival *recent = &arrivals->recent[request % RECENT_MAX];
+    bool is_later = flow.sequence - recent->flow.sequence <= INT32_MAX; /* the numbers wrap */
+
+    if (recent->request == request && same_connection(&recent->flow, &flow) &&
+        !(begins_request && is_later)) {
+        return true;
+    }
+    flow.sequence += (uint32_t)size;
+    *recent = (struct recent_arrival){.flow = flow, .request = request};
+    *open_request_of(arrivals, &flow) = (struct open_request){.request = request, .is_open = true};
+    return false;
+}
+
+void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
+                         const char *bytes, size_t size, nanos at)
+{
+    const char *end = bytes + size;
+    uint32_t run;
+    uint32_t request;
+    struct request_id_search search = take_search(arrivals, &flow);
+    const char *prefix = arrivals->settings.places->own[flow.node].prefix;
+    bool is_ours = is_our_question(bytes, size);
+    bool is_nameless =
+        !is_ours && is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);
+    bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
+    uint32_t form = request_form_of_head(bytes, size, prefix);
+    arrivals->packets++;
+    arrivals->called[flow.node] |= !is_ours;
+    arrivals->nameless[flow.node] += is_nameless;
+    bool has_number = false;
+    bool begins_request = form != REQUEST_FORM_UNKNOWN;
+    while (request_id_next(&search, &bytes, end, &run, &request)) {
+        if (run == arrivals->settings.run) {
+            arrivals->any_number = has_number = true;
+            if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
+                tell(arrivals, flow.node, request, form, at);
+            }
+            form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
+        }
+    }
+    if (begins_request && !has_number) {
+        open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
+    }
+    if (is_nameless && !is_read && form != REQUEST_FORM_UNKNOWN &&
+        arrivals->unnumbered++ < UNNUMBERED_MAX) {
+        tell(arrivals, flow.node, REQUEST_NONE, form, at);
+    }
+    flow.sequence += (uint32_t)size;
+    keep_search(arrivals, &flow, &search);
+}
+
+void arrivals_read_status(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                          uint16_t status, nanos at)
+{
+    struct open_request *open = open_request_of(arrivals, flow);
+
+    if (open->is_open && status >= 200) {
+        open->is_open = false;
+        arrivals->settings.report(
+            arrivals->settings.context,
+            &(struct world_event){.at = at,
+                                  .kind = WORLD_EVENT_ARRIVED,
+                                  .node = flow->node,
+                                  .arrived = {.request = open->request, .status = status}});
+    }
+}
+
+void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node)
+{
+    arrivals->called[node] = true;
+}
+
+struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
+{
+    struct arrival_reader *arrivals = ARENA_NEW(settings->arena, struct arrival_reader);
+    arrivals->settings = *settings;
+    arrivals->open =
+        ARENA_ARRAY(settings->arena, struct open_request *, settings->scenario->node_count);
+    arrivals->watched = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
+    arrivals->nameless = ARENA_ARRAY(settings->arena, uint64_t, settings->scenario->node_count);
+    arrivals->called = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
+    arrivals->began = loop_clock();
+    return arrivals;
+}
+
+/* Of requests without numbers it is only known that they are not at a node to which none like them
+   came; of requests under TLS or in another protocol, that they are not at a node to which nothing
+   came. */
+void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answers)
+{
+    const struct arrivals_settings *settings = &arrivals->settings;
+    /* A load balancer may drop the header. Then packets come for callers, half as many as they got
+       answers or more, and never a number. The few of health checks do not look like that. */
+    bool are_numbered = arrivals->any_number || answers == 0 || 2 * arrivals->packets < answers;
+    uint64_t nameless = 0;
+    for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
+        nameless += arrivals->nameless[node];
+    }
+    for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
+        bool is_known =
+            !arrivals->called[node] ||
+            (!settings->places->own[node].is_tls &&
+             (are_numbered || (2 * nameless >= answers && arrivals->nameless[node] == 0)));
+        if (arrivals->watched[node] && is_known) {
+            tell(arrivals, node, REQUEST_NONE, REQUEST_FORM_UNKNOWN, arrivals->began);
+        }
+    }
+}
