@@ -1,0 +1,105 @@
+/* A fault that the page never met proves nothing. */
+#include "unit/page/page_builder.h"
+#include "unit/test.h"
+
+TEST(a_fault_between_two_calls_proves_nothing)
+{
+    begin_with_a_short_fault(3100 * MS, 3300 * MS);
+    tell(3200 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    answer(3200 * MS, 3250 * MS, BACKUP_1, "GET /news", 200);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    answer(3200 * MS, 3350 * MS, BACKUP_1, "POST /login", 200);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_does_one_that_a_page_misses_which_takes_turns_with_its_nodes)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(200 * MS, 300 * MS, BACKUP_1);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(4 * S, 4100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    tell(4020 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED, .is_relayed = true});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    tell(4050 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED}); /* a health check */
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_new_version_that_the_page_never_asks_proves_nothing)
+{
+    begin();
+    builder_fault(FAULT_UPGRADE, 1U << PRIMARY, 2 * S, 4 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, BACKUP_1);
+    repetition(5 * S, 5100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repetition(6 * S, 6100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_does_a_bad_disk_under_a_page_that_only_reads)
+{
+    begin();
+    builder_fault(FAULT_DISK, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    builder_event((struct event){
+        .at = 4 * S, .node = PRIMARY, .kind = EVENT_FAULT_CLEARED, .fault = {.hits = 1}});
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    sign(3 * S, PAGE_BEGAN);
+    answer(3 * S, 3100 * MS, PRIMARY, "GET /seats", 200);
+    tell(3100 * MS, PRIMARY, (struct page_facts){.sign = PAGE_DONE});
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repetition(3500 * MS, 3600 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_fault_on_a_spare_node_proves_nothing)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << BACKUP_2, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+}
+
+TEST(a_switchover_is_not_proved_if_nobody_tried_within_its_bound)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(6 * S, 6100 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, 3 * S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    assert_verdict(METRIC_SWITCHOVER, 5 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_if_the_first_try_was_kept_waiting_beyond_it)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(2800 * MS, 3250 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    assert_verdict(METRIC_SWITCHOVER, 1300 * MS, VERDICT_PASS, REASONS);
+}
+
+static void repeat_through_a_proxy(nanos at, uint16_t node)
+{
+    sign(at, PAGE_BEGAN);
+    tell(at + MS, node, (struct page_facts){.sign = PAGE_DATA, .is_relayed = true, .bytes = 200});
+    tell(at + MS, node, (struct page_facts){.sign = PAGE_DONE});
+}
+
+TEST(a_proxy_that_takes_turns_has_to_come_to_the_turn_of_the_node)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repeat_through_a_proxy(500 * MS, BACKUP_1);
+    repeat_through_a_proxy(1500 * MS, PRIMARY);
+    for (nanos i = 1; i < BUILDER_NODES; i++) {
+        repeat_through_a_proxy((2 + i) * S, (uint16_t)i);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repeat_through_a_proxy(9 * S, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
