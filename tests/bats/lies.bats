@@ -40,12 +40,9 @@ setup() {
     done
 }
 
-# allowance REPORT: the line by which its reason offers to allow the harm, if it does. Repeated runs offer a count
-# each, of which the largest holds for all.
+# allowance REPORT: the first line by which a reason offers to allow the harm, if one does.
 allowance() {
-    jq -r '[.reasons[].text | capture("is allowed, add to expect: '\''(?<line>[^'\'']+)'\''").line]
-        | (.[0] // "" | sub("at most \\d+$"; "at most ")) as $head | map(select(startswith($head)))
-        | max_by(ltrimstr($head) | tonumber? // 0) // empty' "$1"
+    jq -r '[.reasons[].text | capture("is allowed, add to expect: '\''(?<line>[^'\'']+)'\''").line][0] // empty' "$1"
 }
 
 @test "lies: the line that is offered to allow a harm holds for that run, and settles it" {

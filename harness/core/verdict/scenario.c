@@ -226,7 +226,8 @@ static void unite_reasons(struct arena *arena, struct scenario_result *result)
         for (size_t k = 0; k < run->reasons.count && verdict_run_counts(run); k++) {
             const struct reason_text *own = &run->reasons.items[k];
             const char *text =
-                name_run ? arena_printf(arena, "run %u: %s", (unsigned)run->index, own->text)
+                name_run ? arena_printf(arena, "run %u: %s", (unsigned)run->index,
+                                        verdict_offer_for_all_runs(arena, result, run, own->text))
                          : own->text;
             reason_list_add(&result->reasons, arena, own->reason, own->code, text);
         }

@@ -19,6 +19,8 @@
 #include "core/verdict/parts.h"
 #include "core/verdict/register.h"
 
+#include <string.h>
+
 /* Proposes a limit: what was seen and a tenth more, rounded up to two digits. */
 static unsigned long long budget_for(uint64_t seen)
 {
@@ -31,6 +33,33 @@ static unsigned long long budget_for(uint64_t seen)
     return (budget + grain - 1) / grain * grain;
 }
 
+static const char *budget_line(struct arena *arena, enum metric metric, uint64_t seen)
+{
+    return arena_printf(arena, "'%s: at most %llu'", metric_word(metric), budget_for(seen));
+}
+
+const char *verdict_offer_for_all_runs(struct arena *arena, const struct scenario_result *result,
+                                       const struct run_result *run, const char *text)
+{
+    static const enum metric counts[] = {METRIC_FAILED_REQUESTS, METRIC_UNAVOIDABLE,
+                                         METRIC_CANCELLED};
+
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        int64_t most = run->measurement.metrics[counts[i]].value;
+        const char *line = strstr(text, budget_line(arena, counts[i], (uint64_t)most));
+        if (line == NULL) {
+            continue;
+        }
+        for (size_t k = 0; k < result->run_count; k++) {
+            int64_t seen = result->runs[k].measurement.metrics[counts[i]].value;
+            most = verdict_run_counts(&result->runs[k]) && seen > most ? seen : most;
+        }
+        return arena_printf(arena, "%.*s%s", (int)(line - text), text,
+                            budget_line(arena, counts[i], (uint64_t)most));
+    }
+    return text;
+}
+
 static const char *count_text(const struct review *review, uint64_t count, const char *what,
                               enum metric metric)
 {
@@ -39,9 +68,9 @@ static const char *count_text(const struct review *review, uint64_t count, const
 
     return arena_printf(review->arena,
                         "%llu of %zu requests %s, and nothing bounds that; if it is allowed, add "
-                        "to expect: '%s: at most %llu'",
+                        "to expect: %s",
                         (unsigned long long)count, review->measurement->request_count, what,
-                        metric_word(metric), budget_for(all > count ? all : count));
+                        budget_line(review->arena, metric, all > count ? all : count));
 }
 
 /* ---- Failures ---- */
