@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
-const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script', 'Font']);
+const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script', 'Font', 'Ping']);
 const PROBE = /^[^*]*\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/; // after an id it is somebody's
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
@@ -25,6 +25,7 @@ const VALUES_KEPT = 50;
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
  * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or a service's answer
+ * @property {boolean} isBeacon such a part, of which only the status matters
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
  * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`
@@ -94,6 +95,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
         bytes: 0,
         isPart: from === undefined &&
             (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
+        isBeacon: type === 'Ping',
         isStream,
     };
 }

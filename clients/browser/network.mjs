@@ -183,14 +183,19 @@ export class Network {
         const mustEnd = !call.isStream && this.#ending.has(`${call.name} ${call.isFetchedStream}`);
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
+        const isLostId = this.owed.countRefusal(call, status >= 400);
         if (status < 500 && call.isData && !call.isStream) {
             this.#tellHead(status < 300 || status === 304 ? 'accepted' : 'refused', call, event.timestamp * 1000);
         }
-        if (status >= 400 && status < 500 && call.isData && !call.isStream) {
+        if (status >= 400 && status < 500 && call.isData && !call.isStream && !isLostId) {
             this.#tellData(call, event.timestamp * 1000, 0); // a page may draw that as an empty list
         }
         if (status >= 400) {
             this.#fail(call, event.timestamp, `status ${status}`);
+        } else if (call.isPart && call.isBeacon) {
+            this.open.delete(event.requestId);
+            this.owed.learn(call);
+            this.owed.settle(call);
         } else if (call.isPart && !call.isWanted && status === 200 && header('content-length') === '0') {
             this.#fail(call, event.timestamp, 'a 200 without a byte');
         } else if ((call.isData || (call.isPart && !call.isScripted)) &&

@@ -5,6 +5,7 @@ import { now, oneLine } from './tell.mjs';
 const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on ...
 const LEFT_IN_A_ROW = 2; // ... unless it does so more often than that, without any answer in between
 const HANDED_OVER_WITHIN = 2000; // a page that closes a stream so soon after it opened another has changed over
+const REFUSED_FROM = 3; // so many 4xx in a row are no chance
 const POLLED_FROM = 3; // so many answers in quick succession
 
 /**
@@ -47,6 +48,8 @@ export class Owed {
     /** @type {WeakSet<Call>} ... and takes the place of one stream that had served. */ #heirs = new WeakSet();
     /** @type {Map<string, { at: number, count: number }>} The latest row of answers to each pattern. */
     #rows = new Map();
+    /** @type {Map<string, number>} The refusals in a row of each call with ids that had been answered well. */
+    #refusals = new Map();
 
     /** @param {number} allowed @param {(sign: string, facts: object) => void} note */
     constructor(allowed, note) {
@@ -200,6 +203,19 @@ export class Owed {
         if (debt && isFailure) {
             debt.hasFailed = true;
         }
+    }
+
+    /** A 4xx is an answer, and others judge their share. But one id that always gets it hides among those that take
+     * turns with it. Returns whether this is such a one. @param {Call} call @param {boolean} isRefused */
+    countRefusal(call, isRefused) {
+        const key = this.#keyOf(call);
+        const before = this.#refusals.get(key);
+        if (key === call.question || (isRefused && before === undefined)) {
+            return false;
+        }
+        const count = isRefused ? (before ?? 0) + 1 : 0;
+        this.#refusals.set(key, count);
+        return count >= REFUSED_FROM;
     }
 
     /** Since when the page has been without it, if it is. @param {Call} call */

@@ -56,9 +56,9 @@ misses() {
 }
 
 @test "page: pictures, streams and polls that stay with the dead node are missed, although the list fails over" {
-    beside picture,stream,fetched,poll,long,patient,head,unread,denied,camera,twin
+    beside picture,stream,fetched,poll,long,patient,head,unread,denied,camera,twin,beacon
     misses '/pictures/*' /events/stream /events/fetched /price /long '/patients/*/health' /head /unread /denied \
-        '/*' /twin
+        '/*' /twin /kept
 }
 
 @test "page: what the other node has sent all along makes nothing good, nor does one stream make good two" {
@@ -99,6 +99,13 @@ misses() {
     is_doubted_for 'GET /graph have been empty, 3xx or 4xx'
 }
 
+@test "page: nor is one of three items, which the second node always refuses" {
+    beside 'items&follows' denies=/item/1
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /item/* ha'
+}
+
 @test "page: a service that dies together with the node is missed" {
     beside service
     sed -i "s/kill: primary/kill: [primary, prices]/; /^client:/i\\
@@ -108,7 +115,7 @@ misses() {
 
 @test "page: pictures, streams and polls that follow the list pass, and a call that is made no more is named" {
     local widgets
-    for widgets in picture,stream,fetched,poll,long,rotating \
+    for widgets in picture,stream,fetched,poll,long,rotating,beacon \
         camera,chart,panels,trying,renewed,twin,muddled gallery,topics,rooms,quotes,patient,head,unread,shy; do
         beside "$widgets&follows"
         judge it.yaml
