@@ -4,10 +4,11 @@
    twice, the busy keys are the latest, and every other read goes to any key.
 
    Each write to a busy key hides the one before. So some make a spare key instead, and half as many
-   write the oldest spare a second and last time: what was made before a fault is changed in it. */
+   write the oldest spare a second and last time: what was made before a fault is changed in it.
+   Chance alone would leave long rows of updates without one whose loss shows. */
 #include "engine/register.h"
 
-enum { YOUNG_KEYS = 4 };
+enum { YOUNG_KEYS = 4, HIDDEN_IN_A_ROW_MAX = 7 };
 
 static const struct traffic_request *entry_of(const struct engine *engine, uint32_t request)
 {
@@ -66,7 +67,9 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
     run->begun = request + 1;
     uint64_t eighth = role == REGISTER_WRITES ? prng_below(&run->choice, 8) : 7;
     bool is_spare = eighth < 2;
-    bool changes_spare = eighth == 2 && run->spares_used < run->spare_count;
+    bool changes_spare =
+        (eighth == 2 || (role == REGISTER_WRITES && run->hidden_in_a_row >= HIDDEN_IN_A_ROW_MAX)) &&
+        run->spares_used < run->spare_count;
     if (role == REGISTER_CREATES || run->busy_count == 0 || is_spare) {
         ARENA_GROW(engine->arena, run->keys, run->key_count, run->key_capacity);
         run->keys[run->key_count] =
@@ -76,6 +79,7 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
     }
     run->key_of[request] =
         changes_spare ? run->spares[run->spares_used++] : choose_key(engine, role);
+    run->hidden_in_a_row = changes_spare ? 0 : run->hidden_in_a_row + (role == REGISTER_WRITES);
     run->covered_from[request] = role == REGISTER_WRITES ? REQUEST_NONE : 0;
     return mix;
 }

@@ -23,6 +23,7 @@ struct register_run {
     uint32_t busy_count;
     uint32_t *spares; /* keys that get a second and last write, in that order */
     size_t spare_count, spare_capacity, spares_used;
+    uint32_t hidden_in_a_row; /* writes to busy keys since a spare was changed */
     uint16_t creating_mix;
     nanos written_at; /* the last write ended then */
     struct prng choice;

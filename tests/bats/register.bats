@@ -55,6 +55,15 @@ real() { # real SCENARIO ARGUMENT...: the report has to tell how it ended
     says out 'codes == ["unbounded_harm"] and tells("stale_reads: 0")'
 }
 
+@test "register: of eight updates in a row one is the last of its key, so that its loss would show" {
+    simulated 0 --set 'faults=[]' --set duration=60s
+    # At first no key may be there for that.
+    jq -rs 'map(select(.event == "register" and .step == "write")) | group_by(.key)
+        | map(length as $writes | .[1:][] | [.request, if $writes == 2 then "L" else "h" end])
+        | sort | map(.[1])[100:] | join("")' out/stubs.journal.jsonl >updates
+    [[ $(<updates) == *hhhhhhhL* && $(<updates) != *hhhhhhhh* ]]
+}
+
 @test "register: a copy has 10 s to catch up" {
     simulated 0 --set 'faults=[]' --set nodes.1.stub.copy=9900ms
     simulated 1 --set 'faults=[]' --set nodes.1.stub.copy=11s
