@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#define STATUS_LINE_BYTES (sizeof "HTTP/1.1 200" - 1) /* that have to be seen */
+
 uint16_t status_line_read(const char *bytes, size_t size)
 {
     uint16_t status = 0;

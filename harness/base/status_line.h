@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define STATUS_LINE_BYTES (sizeof "HTTP/1.1 200" - 1) /* that have to be seen */
+#define ANSWER_START_MAX 16384 /* so many bytes of an answer they look at */
 
 /* Returns the status of the answer that the bytes begin; 0 if they begin none. */
 uint16_t status_line_read(const char *bytes, size_t size);

@@ -140,7 +140,8 @@ static void request_arrived(struct engine *engine, const struct world_event *see
                                          .kind = (uint8_t)kind,
                                          .arrived = {.request = seen->arrived.request,
                                                      .form = seen->arrived.form,
-                                                     .status = seen->arrived.status}});
+                                                     .status = seen->arrived.status,
+                                                     .body = seen->arrived.body}});
 }
 
 static void handshake_failed(struct engine *engine, const struct world_event *seen)

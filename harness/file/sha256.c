@@ -4,6 +4,7 @@
 #include "base/check.h"
 
 #include <openssl/evp.h>
+#include <stdlib.h>
 
 const char *sha256_hex(const void *bytes, size_t length, char buffer[static SHA256_HEX_MAX])
 {
@@ -19,4 +20,13 @@ const char *sha256_hex(const void *bytes, size_t length, char buffer[static SHA2
     }
     buffer[SHA256_HEX_MAX - 1] = '\0';
     return buffer;
+}
+
+uint64_t sha256_head(const void *bytes, size_t length)
+{
+    char hex[SHA256_HEX_MAX];
+
+    sha256_hex(bytes, length, hex);
+    hex[2 * sizeof(uint64_t)] = '\0';
+    return strtoull(hex, NULL, 16);
 }

@@ -83,7 +83,7 @@ enum proxy_report_kind {
     PROXY_READY,
     PROXY_FAILED,  /* node and os_errno; the proxy then exits with status 1 */
     PROXY_ACK,     /* the order is in force for every byte that is relayed from now on */
-    PROXY_PASSED,  /* bytes went to `node`, which follow in the packet; or a `status` came back */
+    PROXY_PASSED,  /* the bytes that follow went to `node`, or began its answer with `status` */
     PROXY_REFUSED, /* `node` refused a connection that its relay had accepted */
 };
 

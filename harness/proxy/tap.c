@@ -13,7 +13,7 @@ void tap_copy(struct tapped_connection *connection, enum proxy_direction directi
 {
     struct proxy_packet *packet = &connection->tap->packet;
     uint16_t status = direction == PROXY_OUT ? status_line_read(bytes, size) : 0;
-    size_t copied = direction == PROXY_IN ? size : 0;
+    size_t copied = direction == PROXY_IN || size < ANSWER_START_MAX ? size : ANSWER_START_MAX;
 
     CHECK(size <= PROXY_COPY_MAX);
     if (direction == PROXY_OUT && status == 0) {
@@ -26,7 +26,7 @@ void tap_copy(struct tapped_connection *connection, enum proxy_direction directi
                                            .status = status,
                                            .passage = connection->next};
     memcpy(packet->bytes, bytes, copied);
-    connection->next.offset += (uint32_t)copied;
+    connection->next.offset += direction == PROXY_IN ? (uint32_t)size : 0;
     queue_push(&connection->tap->unsent, 0, packet, sizeof packet->report + copied);
 }
 

@@ -1,4 +1,4 @@
-/* Gives the harness a copy of what callers send through a relay, and the statuses of the answers.
+/* Gives the harness a copy of what callers send through a relay, and of how each answer starts.
    What they mean is read there (world/real/arrivals/reader.h). No copy is lost, and callers wait
    for the harness only once it is TAP_QUEUE_MAX bytes behind. */
 #ifndef BASCULE_PROXY_TAP_H

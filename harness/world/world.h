@@ -148,6 +148,7 @@ struct world_event {
             uint32_t request; /* REQUEST_NONE: none so far, but the node is watched */
             uint32_t form;    /* if it is known without a request: a write came without a number */
             uint16_t status;  /* if not 0: it came before, and now the node answers it so */
+            struct overheard_body body; /* of that answer */
         } arrived;
         struct {
             nanos end; /* at: when it was asked */

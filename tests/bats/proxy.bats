@@ -551,7 +551,7 @@ with Proxy(is_tapped=True) as proxy:
         peer.sendall(answer)
         exactly(client, len(answer))
     report, more = proxy.passed()
-    assert (report.status, report.slot, more) == (503, first.slot, b"")
+    assert (report.status, report.slot, more) == (503, first.slot, answer)
 PY
 }
 

@@ -22,14 +22,6 @@ static const struct event *executed(const struct client_bench *bench, uint32_t r
 }
 
 /* As execution logs have it: the first 8 bytes. */
-static uint64_t hash_of(const char *text)
-{
-    char hex[SHA256_HEX_MAX];
-    char first[17];
-    (void)snprintf(first, sizeof first, "%.16s", sha256_hex(text, strlen(text), hex));
-    return strtoull(first, NULL, 16);
-}
-
 static void look_at_body(struct client_check *check)
 {
     const struct client_bench *bench = check->bench;
@@ -42,7 +34,7 @@ static void look_at_body(struct client_check *check)
     if (event == NULL) {
         return; /* said already */
     }
-    if (event->executed.body_hash == hash_of(sent)) {
+    if (event->executed.body_hash == sha256_head(sent, strlen(sent))) {
         client_check_good("body", "reached the node byte by byte");
     } else {
         client_check_bad(check, "body",
@@ -107,7 +99,8 @@ static const char *text_of(const struct client_check *check, const struct event 
 {
     const char *const texts[] = {check->told.body, "[]"};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        if (texts[i] != NULL && hash_of(texts[i]) == event->executed.answer_hash) {
+        if (texts[i] != NULL &&
+            sha256_head(texts[i], strlen(texts[i])) == event->executed.answer_hash) {
             return texts[i];
         }
     }

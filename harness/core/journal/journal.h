@@ -138,6 +138,7 @@ enum {
     ANSWER_LEADS_ON = 1 << 4,   /* a redirect to the node or service `leads_to` */
     ANSWER_LEADS_AWAY = 1 << 5, /* a redirect to an address that the scenario does not have */
     ANSWER_LEADS_BACK = 1 << 6, /* a redirect to the one URL of the client, or to what was asked */
+    ANSWER_LEADS_INWARD = 1 << 7, /* with AWAY: it is invalid, loopback, or a name without a dot */
 };
 
 /* Does the body hold what `right` of its entry asks for? */
@@ -156,6 +157,13 @@ struct answer_facts {
     uint16_t leads_to;      /* a node or service, if ANSWER_LEADS_ON */
     uint8_t flags;          /* ANSWER_... */
     uint8_t body;           /* enum body_judgement */
+};
+
+/* The body of an answer as it left its node. 0: that was not seen. */
+struct overheard_body {
+    uint64_t hash;
+    uint32_t length;
+    bool may_go_on; /* both may be only of its beginning */
 };
 
 enum page_sign {
@@ -385,9 +393,10 @@ struct event {
         } verified; /* node: who said so */
         struct register_news registered;
         struct {
-            uint32_t request; /* REQUEST_NONE: none so far, but the node is watched */
-            uint32_t form;    /* see base/request_form.h */
-            uint16_t status;  /* of EVENT_REPLIED */
+            uint32_t request;           /* REQUEST_NONE: none so far, but the node is watched */
+            uint32_t form;              /* see base/request_form.h */
+            uint16_t status;            /* of EVENT_REPLIED */
+            struct overheard_body body; /* likewise */
         } arrived;
         struct {
             nanos end;

@@ -291,20 +291,25 @@ struct stream_oddities {
     nanos flapped;           /* for so long it was overdue in all phases of one flap */
     uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
     nanos strange;           /* for so long nearly all its events were of unusual kinds */
+    nanos padded_gap;        /* so far apart were usual events with only such between them ... */
+    nanos put_off;           /* ... and so much of that followed the first of these */
     nanos unnumbered;        /* for so long they had lost their numbers */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */
     bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */
     bool has_lost_a_kind;    /* one that was frequent has not come since a fault */
     bool has_run_dry;        /* it had a few events, and only heartbeats since the first fault */
+    bool has_stand_ins;      /* heartbeats have begun to take the numbers of events */
     bool is_blind;           /* its events went on, but their numbers had stopped */
     bool is_only_greeted;    /* again and again an opening brought events only at first */
 };
 
 enum astray {
-    ASTRAY_AWAY,  /* out of the scenario */
-    ASTRAY_BACK,  /* to the URL that was asked */
-    ASTRAY_ASIDE, /* to another path of the same node */
+    ASTRAY_AWAY,    /* out of the scenario */
+    ASTRAY_BACK,    /* to the URL that was asked */
+    ASTRAY_ASIDE,   /* to another path of the same node */
+    ASTRAY_INWARD,  /* out of it, and to no address that callers can reach */
+    ASTRAY_NOWHERE, /* without a location */
     ASTRAY_WAYS,
 };
 

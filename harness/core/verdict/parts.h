@@ -255,6 +255,8 @@ const char *verdict_offer_for_all_runs(struct arena *arena, const struct scenari
 
 /* The same of callers who waited, and of streams that said nothing. */
 const char *verdict_hidden_wait(const struct review *review);
+/* The same of streams that went on with something else than their events. */
+const char *verdict_poor_events(const struct review *review);
 /* Tells how far a stream fell behind, a caller's or a page's; NULL if none did much. */
 const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */

@@ -449,6 +449,15 @@ static void add_replied(struct text *line, const struct event *event)
 {
     add_number(line, "request", event->arrived.request);
     add_number(line, "status", event->arrived.status);
+    if (event->arrived.body.length != 0) {
+        add_number(line, "length", event->arrived.body.length);
+    }
+    if (event->arrived.body.may_go_on) {
+        add_bool(line, "may_go_on", true);
+    }
+    if (event->arrived.body.hash != 0) {
+        add_hash(line, "body_hash", event->arrived.body.hash);
+    }
 }
 
 static void add_asked(struct text *line, const struct event *event)
@@ -498,6 +507,23 @@ static void (*const members[EVENT_KINDS])(struct text *line, const struct event 
     [EVENT_ASKED] = add_asked,
 };
 
+static void add_destination(struct text *line, const struct scenario *scenario,
+                            const struct answer_facts *answer)
+{
+    if ((answer->flags & ANSWER_LEADS_ON) != 0) {
+        add_word(line, "leads_to", scenario->nodes[answer->leads_to].name);
+    }
+    if ((answer->flags & ANSWER_LEADS_AWAY) != 0) {
+        add_bool(line, "leads_away", true);
+    }
+    if ((answer->flags & ANSWER_LEADS_INWARD) != 0) {
+        add_bool(line, "leads_inward", true);
+    }
+    if ((answer->flags & ANSWER_LEADS_BACK) != 0) {
+        add_bool(line, "leads_back", true);
+    }
+}
+
 void journal_event_add(struct text *line, const struct scenario *scenario,
                        const struct event *event)
 {
@@ -511,17 +537,8 @@ void journal_event_add(struct text *line, const struct scenario *scenario,
         add_word(line, "node", scenario->nodes[event->node].name);
     }
     members[event->kind](line, event);
-    if (event->kind == EVENT_REQUEST_END &&
-        (event->request_end.answer.flags & ANSWER_LEADS_ON) != 0) {
-        add_word(line, "leads_to", scenario->nodes[event->request_end.answer.leads_to].name);
-    }
-    if (event->kind == EVENT_REQUEST_END &&
-        (event->request_end.answer.flags & ANSWER_LEADS_AWAY) != 0) {
-        add_bool(line, "leads_away", true);
-    }
-    if (event->kind == EVENT_REQUEST_END &&
-        (event->request_end.answer.flags & ANSWER_LEADS_BACK) != 0) {
-        add_bool(line, "leads_back", true);
+    if (event->kind == EVENT_REQUEST_END) {
+        add_destination(line, scenario, &event->request_end.answer);
     }
     text_add_bytes(line, "}\n", 2);
 }

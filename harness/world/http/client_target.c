@@ -119,7 +119,9 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     if (node >= targets->node_count && direct->authority != NULL && is_at(direct, host, port)) {
         facts->flags |= ANSWER_LEADS_BACK;
     } else if (node == NODE_NONE) {
-        facts->flags |= ANSWER_LEADS_AWAY;
+        bool is_inward = address_of(host) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET ||
+                         strcmp(host, "0.0.0.0") == 0 || strpbrk(host, ".:") == NULL;
+        facts->flags |= ANSWER_LEADS_AWAY | (is_inward ? ANSWER_LEADS_INWARD : 0);
     } else {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
@@ -145,7 +147,7 @@ void http_client_targets_follow(const struct http_client_targets *targets, const
         curl_url_get(parts, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT) == CURLUE_OK) {
         follow(targets, host, strtoul(port, NULL, 10), strncasecmp(url, "https:", 6) == 0, facts);
     } else {
-        facts->flags |= ANSWER_LEADS_AWAY;
+        facts->flags |= ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD;
     }
     curl_free(host);
     curl_free(port);

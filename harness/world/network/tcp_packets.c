@@ -15,8 +15,8 @@
 
 enum { PORT_STEPS = 4, OTHER_STEPS = 40 }; /* of the filter: for each port, and besides */
 
-/* The longest headers of IP and TCP, and the status. */
-#define STATUS_BYTES_MAX (60 + 60 + STATUS_LINE_BYTES)
+/* The longest headers of IP and TCP, and the start of an answer. */
+#define ANSWER_BYTES_MAX (60 + 60 + ANSWER_START_MAX)
 
 struct filter {
     struct sock_filter *steps;
@@ -100,7 +100,7 @@ int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena
     add_is_full(&filter);
     add_ports(&filter, offsetof(struct tcphdr, dest), ports, count, PACKET_BYTES_MAX);
     add_is_answer(&filter);
-    add_ports(&filter, offsetof(struct tcphdr, source), ports, count, STATUS_BYTES_MAX);
+    add_ports(&filter, offsetof(struct tcphdr, source), ports, count, ANSWER_BYTES_MAX);
     add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
     const struct sock_fprog program = {.len = filter.count, .filter = filter.steps};
     return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);

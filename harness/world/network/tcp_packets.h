@@ -1,4 +1,4 @@
-/* Filters and reads the TCP packets that bring requests to certain ports, and the statuses of their
+/* Filters and reads the TCP packets that bring requests to certain ports, and the starts of their
    answers, over IPv4 and IPv6. */
 #ifndef BASCULE_WORLD_NETWORK_TCP_PACKETS_H
 #define BASCULE_WORLD_NETWORK_TCP_PACKETS_H

@@ -30,7 +30,7 @@ struct proxy_event {
     uint64_t sequence;                 /* ACK */
     uint64_t hits;                     /* ACK: connections */
     const struct proxy_packet *packet; /* PASSED, REFUSED: lives for this call ... */
-    size_t size;                       /* ... and has so many bytes of the caller */
+    size_t size;                       /* ... and has so many bytes */
     const char *text;                  /* FAILED, DIED; lives as long as the link */
 };
 

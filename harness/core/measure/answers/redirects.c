@@ -158,17 +158,19 @@ static bool leads(const struct measure_state *m, const struct event *end, enum a
 {
     const struct answer_facts *answer = &end->request_end.answer;
     uint16_t status = end->request_end.status;
-    bool lacks_location = is_redirect(status) && status != 300 && status != 304 &&
-                          (answer->flags & (ANSWER_LEADS_ON | ANSWER_LEADS_BACK)) == 0 &&
-                          m->scenario->client.profile != PROFILE_EXEC;
+    bool lacks_location =
+        is_redirect(status) && status != 300 && status != 304 &&
+        (answer->flags & (ANSWER_LEADS_ON | ANSWER_LEADS_AWAY | ANSWER_LEADS_BACK)) == 0 &&
+        m->scenario->client.profile != PROFILE_EXEC;
 
-    if (where == ASTRAY_BACK) {
-        return (answer->flags & ANSWER_LEADS_BACK) != 0;
-    }
-    if (where == ASTRAY_AWAY) {
-        return (answer->flags & ANSWER_LEADS_AWAY) != 0 || lacks_location;
-    }
-    return (answer->flags & ANSWER_LEADS_ON) != 0 && answer->leads_to == end->node;
+    const bool ways[ASTRAY_WAYS] = {
+        [ASTRAY_AWAY] = (answer->flags & ANSWER_LEADS_AWAY) != 0 || lacks_location,
+        [ASTRAY_BACK] = (answer->flags & ANSWER_LEADS_BACK) != 0,
+        [ASTRAY_ASIDE] = (answer->flags & ANSWER_LEADS_ON) != 0 && answer->leads_to == end->node,
+        [ASTRAY_INWARD] = (answer->flags & ANSWER_LEADS_INWARD) != 0,
+        [ASTRAY_NOWHERE] = lacks_location,
+    };
+    return ways[where];
 }
 
 /* Nobody sees what callers find at an address that the scenario does not have, under another path,

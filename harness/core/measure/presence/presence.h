@@ -62,6 +62,8 @@ const bool *measure_presence_find_watched(const struct measure_state *m);
    With minds_answers a node does not count that gave no answer in time, or an error, or whose
    answer a fault was still holding back. */
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers);
+/* By event `replied`: did the caller get another body? */
+const bool *measure_presence_find_replaced(const struct measure_state *m);
 /* By request: was a node seen to give its answer while it still counted as down? One that comes
    back may serve callers before the harness knows of it. */
 const bool *measure_presence_find_early(const struct measure_state *m);

@@ -142,6 +142,7 @@ static void keep_replied(const struct measure_state *m, const nanos *ends, bool 
     const struct event_list *list = &m->events[EVENT_REPLIED];
     size_t mixes = m->scenario->traffic.request_count;
     bool *used_to_redirect = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+    const bool *replaced = measure_presence_find_replaced(m);
     bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     for (size_t i = 0; i < list->count; i++) {
@@ -152,7 +153,8 @@ static void keep_replied(const struct measure_state *m, const nanos *ends, bool 
         }
         bool *is_usual = &used_to_redirect[m->replies[request].mix];
         *is_usual |= event->at < m->ret->usual_until && event->arrived.status / 100 == 3;
-        was_replied[request] |= event->at <= ends[request] && may_be_passed_on(m, event, *is_usual);
+        was_replied[request] |=
+            event->at <= ends[request] && !replaced[i] && may_be_passed_on(m, event, *is_usual);
     }
     for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
         reached[i] &= was_replied[i];

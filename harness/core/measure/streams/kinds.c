@@ -142,6 +142,25 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
     return false;
 }
 
+/* Even one message of another kind cuts a silence in two. */
+static void find_padding(struct measure_state *m, uint32_t index, const struct usual_kinds *usual,
+                         size_t past, nanos lull)
+{
+    const struct event_list *all = &m->callers[index].events;
+    struct stream_oddities *ret = &m->ret->streams;
+
+    for (size_t i = 1, last = 0; i < all->count; i++) {
+        nanos at = all->events[i]->at;
+        nanos gap = at - all->events[last]->at;
+        if (i >= past && i > last + 1 && gap > 3 * lull &&
+            comes_of_a_fault(m, &m->callers[index], at - gap)) {
+            ret->padded_gap = nanos_max(ret->padded_gap, gap);
+            ret->put_off = nanos_max(ret->put_off, at - all->events[last + 1]->at);
+        }
+        last = is_usual(usual, all->events[i]) ? i : last;
+    }
+}
+
 static void find_strange(struct measure_state *m, uint32_t index, bool minds_family)
 {
     const struct event_list *all = &m->callers[index].events;
@@ -181,6 +200,7 @@ static void find_strange(struct measure_state *m, uint32_t index, bool minds_fam
                                             nanos_max(since, stretch.to - stretch.from) - 3 * lull);
         }
     }
+    find_padding(m, index, &usual, past.count, lull);
 }
 
 /* Too few events came before the fault to hold that the stream needs no heartbeats. But they were

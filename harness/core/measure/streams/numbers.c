@@ -138,6 +138,27 @@ static bool heartbeats_repeat(const struct measure_state *m, const struct event_
     return both.count - both.distinct > events.count - events.distinct;
 }
 
+/* Do heartbeats count on in a row, where none had a number before the first fault? They may be
+   errors in the place of events. */
+static bool heartbeats_stand_in(const struct measure_state *m, const struct event_list *all)
+{
+    uint64_t last = 0;
+    size_t row = 0;
+
+    for (size_t i = 0; i < all->count && row < REGULAR_EVENTS; i++) {
+        const struct event *event = all->events[i];
+        if (event->stream.number == 0) {
+            continue;
+        }
+        if (event->stream.is_heartbeat && event->at < m->ret->first_fault) {
+            return false;
+        }
+        row = event->stream.is_heartbeat && event->stream.number == last + 1 ? row + 1 : 0;
+        last = event->stream.number;
+    }
+    return row == REGULAR_EVENTS;
+}
+
 /* A heartbeat with a number of its own fills a gap. None is a duplicate. */
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
@@ -154,6 +175,9 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
     }
     find_unnumbered(m, index);
     find_lasting_damage(m, &caller->messages, do_heartbeats_count);
+    m->ret->streams.has_stand_ins |= events.span - events.distinct >= REGULAR_EVENTS &&
+                                     !m->scenario->traffic.streams[caller->entry].takes_any_kind &&
+                                     heartbeats_stand_in(m, &caller->messages);
     tally->any = true;
     tally->lost += all.span - all.distinct;
     tally->duplicated += events.count - events.distinct;

@@ -224,13 +224,13 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
                 (unsigned long long)run->measurement.cut_answers));
     }
     if (run->measurement.numberless_stream != NULL &&
-        run->measurement.metrics[METRIC_STREAM_LOST].state == FIGURE_VALUE) {
-        reason_list_add(
-            &run->notes, arena, REASONS, "stream",
-            arena_printf(arena,
-                         "the events of %s have no number, {\"event\":N}: 'stream_lost' and "
-                         "'stream_duplicated' say nothing of them",
-                         run->measurement.numberless_stream->path));
+        (run->measurement.fault_count > 0 ||
+         run->measurement.metrics[METRIC_STREAM_LOST].state == FIGURE_VALUE)) {
+        reason_list_add(&run->notes, arena, REASONS, "stream",
+                        arena_printf(arena,
+                                     "the events of %s have no number, {\"event\":N}: nobody saw "
+                                     "whether some were lost, or came twice",
+                                     run->measurement.numberless_stream->path));
     }
     if (has_tls && scenario->tls.trusts_anybody) {
         add(arena, run,

@@ -154,6 +154,9 @@ static const char *const astray_texts[ASTRAY_WAYS] = {
     [ASTRAY_AWAY] = "no address, or one that is no node's or service's, or by HTTPS to a plain "
                     "node, and nobody knows whether it answers; let the servers name the address "
                     "that the scenario has, or list that one as an 'external' service",
+    [ASTRAY_INWARD] = "an invalid address, loopback or a name without a dot, in place of another "
+                      "site; see from which setting the node makes its 'Location'",
+    [ASTRAY_NOWHERE] = "no address at all; see why the node leaves 'Location' out",
     [ASTRAY_ASIDE] = "another path of the node that they asked, perhaps a login or a circle; to "
                      "count that as a failure, take the status out of 'right'",
 };

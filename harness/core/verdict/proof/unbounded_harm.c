@@ -243,7 +243,7 @@ static const char *unreached_text(const struct review *review)
     return count == 0 ? NULL
                       : arena_printf(review->arena,
                                      "%llu callers were told of a success while no request reached "
-                                     "a node that could answer, or none said so%s; %s",
+                                     "a node that could answer, or none gave that answer%s; %s",
                                      (unsigned long long)count, other_way(review->scenario),
                                      is_program ? "the client has to tell what the nodes said"
                                                 : "if that is right, say at the request what "

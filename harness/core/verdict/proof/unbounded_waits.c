@@ -312,61 +312,6 @@ static const char *silence_text(const struct review *review)
                      verdict_nanos_text(review->arena, patience / NANOS_PER_S * NANOS_PER_S));
 }
 
-const char *verdict_lag(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-
-    if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
-        measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
-        return NULL;
-    }
-    return arena_printf(
-        review->arena,
-        "a stream fell at least %s behind its pace before the fault, which no bound "
-        "on silence or waiting shows; if it may be so slow, %s",
-        verdict_nanos_text(review->arena, measurement->streams.lag),
-        review->scenario->client.page.given ? "lengthen 'every'"
-                                            : "give it that 'interval', and 'messages: any'");
-}
-
-/* Events that come, but late or of another sort, keep every bound on silence. */
-static const char *poor_events_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-
-    if (measurement->streams.ends_unnumbered ||
-        measurement->streams.unnumbered > VERDICT_PATIENCE_NS) {
-        return "the events of a stream had numbers, and then for long they had none; if "
-               "these are no errors or signs of life, add to the stream: 'messages: any'";
-    }
-    if (measurement->streams.ends_strange || measurement->streams.strange > VERDICT_PATIENCE_NS) {
-        return arena_printf(
-            review->arena,
-            "for %s a stream brought little but messages of a kind that it had not had before; if "
-            "these are no errors or signs of life, add to the stream: 'messages: any'",
-            verdict_nanos_text(review->arena, measurement->streams.strange));
-    }
-    if (measurement->opened_other_feed) {
-        return "since the fault the client has opened a stream at another path than was ordered, "
-               "or "
-               "without its query; see how it builds the address of the next node";
-    }
-    if (measurement->streams.has_lost_a_kind) {
-        return "a kind of message that a stream had often has not come since a fault, and what "
-               "goes on may be only signs of life; if that is meant, add to the stream: 'messages: "
-               "any'";
-    }
-    if (measurement->streams.has_run_dry) {
-        return "a stream had events up to the first fault, and only heartbeats since; a longer "
-               "'warmup' tells whether that is usual";
-    }
-    if (measurement->streams.is_only_greeted) {
-        return "a stream was opened again and again, and brought events only at first; "
-               "see whether the node sends nothing but a greeting";
-    }
-    return verdict_lag(review);
-}
-
 const char *verdict_hidden_wait(const struct review *review)
 {
     const char *text = waiting_text(review);
@@ -375,5 +320,5 @@ const char *verdict_hidden_wait(const struct review *review)
     text = text != NULL ? text : outside_text(review);
     text = text != NULL ? text : unjudged_outage_text(review);
     text = text != NULL ? text : silence_text(review);
-    return text != NULL ? text : poor_events_text(review);
+    return text != NULL ? text : verdict_poor_events(review);
 }

@@ -95,7 +95,7 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
         const struct packet_flow back = {.port = tcp.dest,
                                          .node = node_at(tap, ip.source, ntohs(tcp.source))};
         if (back.node != NODE_NONE) {
-            arrivals_read_status(tap->reader, &back, status, at);
+            arrivals_read_answer(tap->reader, &back, (const char *)packet + head, size - head, at);
         }
         return;
     }

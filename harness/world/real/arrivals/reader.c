@@ -13,7 +13,9 @@
 
 #include "base/request_form.h"
 #include "base/request_id.h"
+#include "base/status_line.h"
 #include "world/http/client.h"
+#include "world/http/overheard.h"
 
 #include <string.h>
 
@@ -204,10 +206,11 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     keep_search(arrivals, &flow, &search);
 }
 
-void arrivals_read_status(struct arrival_reader *arrivals, const struct packet_flow *flow,
-                          uint16_t status, nanos at)
+void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                          const char *bytes, size_t size, nanos at)
 {
     struct open_request *open = open_request_of(arrivals, flow);
+    uint16_t status = status_line_read(bytes, size);
 
     if (open->is_open && status >= 200) {
         open->is_open = false;
@@ -216,7 +219,9 @@ void arrivals_read_status(struct arrival_reader *arrivals, const struct packet_f
             &(struct world_event){.at = at,
                                   .kind = WORLD_EVENT_ARRIVED,
                                   .node = flow->node,
-                                  .arrived = {.request = open->request, .status = status}});
+                                  .arrived = {.request = open->request,
+                                              .status = status,
+                                              .body = overheard_read_body(bytes, size)}});
     }
 }
 

@@ -1,4 +1,4 @@
-/* Finds callers' requests, and the statuses of their answers, in the bytes that go to nodes which
+/* Finds callers' requests, and the starts of their answers, in the bytes that go to nodes which
    keep no execution log. It knows no more of HTTP than that takes. The bytes come from
 
        packets.c   the kernel, where packets may be read: nothing stands before the node;
@@ -43,8 +43,8 @@ bool arrivals_tell_of(const struct arrival_reader *arrivals, uint16_t node);
 
 void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
                          const char *bytes, size_t size, nanos at);
-void arrivals_read_status(struct arrival_reader *arrivals, const struct packet_flow *flow,
-                          uint16_t status, nanos at);
+void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                          const char *bytes, size_t size, nanos at);
 /* A caller has sent bytes that TLS hides. */
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node);
 

@@ -96,7 +96,8 @@ void real_read_relayed(struct real *real, const struct proxy_event *passed)
 
     real->were_relays_used = true;
     if (report->status != 0) {
-        arrivals_read_status(real->arrivals, &flow, report->status, passed->at);
+        arrivals_read_answer(real->arrivals, &flow, passed->packet->bytes, passed->size,
+                             passed->at);
     } else {
         arrivals_read_bytes(real->arrivals, flow, passed->packet->bytes, passed->size, passed->at);
     }

@@ -1,0 +1,85 @@
+/* Did a caller get the answer that its node gave? A load balancer that cannot use an answer, since
+   its head is too long, say, may give an old one or an excuse with the same status:
+
+     the node says     A  B  C  D ┤ fault ├ E  F  G
+     the caller gets   A  B  C  D ┤ fault ├ D  D  D
+
+   Some rewrite bodies on purpose. So this is asked only of an entry whose bodies had all come
+   through as they were. */
+#include "core/measure/presence/presence.h"
+
+enum passage { PASSAGE_UNKNOWN, PASSAGE_SAME, PASSAGE_CHANGED };
+
+/* A proxy that changes a few letters keeps the length, so each sign is learned by itself. */
+enum sign { BY_LENGTH, BY_HASH, SIGNS };
+
+static enum passage compare(const struct measure_state *m, const struct event *replied,
+                            const struct event *end, enum sign sign)
+{
+    const struct overheard_body *sent = &replied->arrived.body;
+    const struct answer_facts *got = &end->request_end.answer;
+    const struct reply *reply = &m->replies[replied->arrived.request];
+
+    if (replied->at > end->at || replied->arrived.status != end->request_end.status ||
+        (got->flags & ANSWER_ENCODED) != 0) {
+        return PASSAGE_UNKNOWN;
+    }
+    if (sent->may_go_on && ((got->flags & ANSWER_TOLD) == 0 || got->length > sent->length)) {
+        return PASSAGE_UNKNOWN;
+    }
+    if (sign == BY_HASH && sent->hash != 0 && reply->has_body_hash) {
+        return sent->hash == reply->body_hash ? PASSAGE_SAME : PASSAGE_CHANGED;
+    }
+    if (sign == BY_LENGTH && sent->length != 0 && (got->flags & ANSWER_TOLD) != 0) {
+        return sent->length == got->length ? PASSAGE_SAME : PASSAGE_CHANGED;
+    }
+    return PASSAGE_UNKNOWN;
+}
+
+static void mark_replaced(const struct measure_state *m, const struct event *const *ends,
+                          enum sign sign, bool *ret)
+{
+    const struct event_list *replies = &m->events[EVENT_REPLIED];
+    size_t mixes = m->scenario->traffic.request_count;
+    size_t *same = ARENA_ARRAY(m->scratch, size_t, mixes + 1);
+    bool *is_rewritten = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+
+    for (size_t i = 0; i < replies->count; i++) {
+        const struct event *replied = replies->events[i];
+        uint32_t request = replied->arrived.request;
+        if (request >= m->request_ids || ends[request] == NULL ||
+            m->replies[request].mix >= mixes) {
+            continue;
+        }
+        uint16_t mix = m->replies[request].mix;
+        enum passage passage = compare(m, replied, ends[request], sign);
+        if (ends[request]->at < m->ret->usual_until) {
+            same[mix] += passage == PASSAGE_SAME;
+            is_rewritten[mix] |= passage == PASSAGE_CHANGED;
+        } else {
+            ret[i] |=
+                passage == PASSAGE_CHANGED && !is_rewritten[mix] && same[mix] >= QUIET_REQUESTS;
+        }
+    }
+}
+
+const bool *measure_presence_find_replaced(const struct measure_state *m)
+{
+    const struct event_list *all = &m->events[EVENT_REQUEST_END];
+    const struct event **ends = ARENA_ARRAY(m->scratch, const struct event *, m->request_ids + 1);
+    bool *replaced = ARENA_ARRAY(m->scratch, bool, m->events[EVENT_REPLIED].count + 1);
+
+    /* What `corrupt` does to bodies has a rule of its own (answers/damage.c). */
+    if (scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
+        return replaced;
+    }
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->events[i]->request_end.request < m->request_ids) {
+            ends[all->events[i]->request_end.request] = all->events[i];
+        }
+    }
+    for (enum sign sign = 0; sign < SIGNS; sign++) {
+        mark_replaced(m, ends, sign, replaced);
+    }
+    return replaced;
+}

@@ -1,0 +1,87 @@
+/* Events that come, but late or of another sort, keep every bound on silence. Did a stream have
+   such? docs/metrics.md, "Streams". */
+#include "core/verdict/parts.h"
+
+const char *verdict_lag(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
+        measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "a stream fell at least %s behind its pace before the fault, which no bound "
+        "on silence or waiting shows; if it may be so slow, %s",
+        verdict_nanos_text(review->arena, measurement->streams.lag),
+        review->scenario->client.page.given ? "lengthen 'every'"
+                                            : "give it that 'interval', and 'messages: any'");
+}
+
+/* Was a bound kept only by messages of a new kind, such as a greeting? */
+static const char *padded_text(const struct review *review)
+{
+    const struct stream_oddities *streams = &review->measurement->streams;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_gap = bound->metric == METRIC_STREAM_GAP;
+        bool is_of_all = (bound->fault == FAULT_NONE || review->scenario->fault_count == 1) &&
+                         (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX);
+        nanos wait = is_gap ? streams->padded_gap : streams->put_off;
+        if ((is_gap || bound->metric == METRIC_STREAM_SWITCHOVER) && is_of_all &&
+            verdict_is_upper_bound(bound) && wait > bound->limit &&
+            verdict_judge_in_run(review, bound).verdict == VERDICT_PASS) {
+            return arena_printf(review->arena,
+                                "a stream had none of its usual events for %s, and kept '%s' only "
+                                "by messages of another kind; if these are no greetings or signs "
+                                "of life, add to the stream: 'messages: any'",
+                                verdict_nanos_text(review->arena, wait), bound->name);
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_poor_events(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->streams.ends_unnumbered ||
+        measurement->streams.unnumbered > VERDICT_PATIENCE_NS) {
+        return "the events of a stream had numbers, and then for long they had none; if "
+               "these are no errors or signs of life, add to the stream: 'messages: any'";
+    }
+    if (measurement->streams.ends_strange || measurement->streams.strange > VERDICT_PATIENCE_NS) {
+        return arena_printf(
+            review->arena,
+            "for %s a stream brought little but messages of a kind that it had not had before; if "
+            "these are no errors or signs of life, add to the stream: 'messages: any'",
+            verdict_nanos_text(review->arena, measurement->streams.strange));
+    }
+    if (measurement->opened_other_feed) {
+        return "since the fault the client has opened a stream at another path than was ordered, "
+               "or "
+               "without its query; see how it builds the address of the next node";
+    }
+    if (measurement->streams.has_lost_a_kind) {
+        return "a kind of message that a stream had often has not come since a fault, and what "
+               "goes on may be only signs of life; if that is meant, add to the stream: 'messages: "
+               "any'";
+    }
+    if (measurement->streams.has_run_dry) {
+        return "a stream had events up to the first fault, and only heartbeats since; a longer "
+               "'warmup' tells whether that is usual";
+    }
+    if (measurement->streams.is_only_greeted) {
+        return "a stream was opened again and again, and brought events only at first; "
+               "see whether the node sends nothing but a greeting";
+    }
+    if (measurement->streams.has_stand_ins) {
+        return "since the fault, errors or heartbeats in a row have taken the numbers of a "
+               "stream's events, which may be lost; if they count as events, add to the stream: "
+               "'messages: any'";
+    }
+    const char *padded = padded_text(review);
+    return padded != NULL ? padded : verdict_lag(review);
+}

@@ -1,0 +1,62 @@
+#include "world/http/overheard.h"
+
+#include "base/status_line.h"
+#include "base/text.h"
+#include "file/sha256.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static struct overheard_body body_of(const char *bytes, size_t size, bool may_go_on)
+{
+    return size == 0 ? (struct overheard_body){.length = 0}
+                     : (struct overheard_body){.hash = sha256_head(bytes, size),
+                                               .length = (uint32_t)size,
+                                               .may_go_on = may_go_on};
+}
+
+/* A NUL stands at `end`. */
+static struct overheard_body read_first_chunk(const char *at, const char *end)
+{
+    char *line_end = NULL;
+    unsigned long long length = strtoull(at, &line_end, 16);
+
+    if (!text_has_prefix(line_end, "\r\n") || length > (size_t)(end - line_end - 2)) {
+        return (struct overheard_body){.length = 0};
+    }
+    const char *chunk = line_end + 2;
+    return body_of(chunk, length, !text_has_prefix(chunk + length, "\r\n0\r\n"));
+}
+
+struct overheard_body overheard_read_body(const char *bytes, size_t size)
+{
+    static const char name[] = "\nContent-Length:";
+    char head[ANSWER_START_MAX + 1];
+
+    size = size < ANSWER_START_MAX ? size : ANSWER_START_MAX;
+    memcpy(head, bytes, size);
+    head[size] = '\0';
+
+    char *head_end = strstr(head, "\r\n\r\n");
+    if (head_end == NULL) {
+        return (struct overheard_body){.length = 0};
+    }
+    *head_end = '\0';
+    const char *body = head_end + 4;
+    size_t seen = size - (size_t)(body - head);
+    const char *told = strcasestr(head, name);
+
+    if (strcasestr(head, "\nContent-Encoding:") != NULL) {
+        return (struct overheard_body){.length = 0};
+    }
+    if (strcasestr(head, "\nTransfer-Encoding:") != NULL) {
+        return read_first_chunk(body, body + seen);
+    }
+    if (told == NULL) {
+        return body_of(body, seen, true);
+    }
+    unsigned long long length = strtoull(told + sizeof name - 1, NULL, 10);
+    return length <= seen
+               ? body_of(body, length, false)
+               : (struct overheard_body){.length = length < UINT32_MAX ? (uint32_t)length : 0};
+}

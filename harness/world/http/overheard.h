@@ -1,0 +1,12 @@
+/* What the first bytes of an answer tell somebody who only sees them pass. */
+#ifndef BASCULE_WORLD_HTTP_OVERHEARD_H
+#define BASCULE_WORLD_HTTP_OVERHEARD_H
+
+#include "core/journal/journal.h"
+
+#include <stddef.h>
+
+/* Nothing is known of a body that is compressed, nor before the whole head. */
+struct overheard_body overheard_read_body(const char *bytes, size_t size);
+
+#endif
