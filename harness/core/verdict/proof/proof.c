@@ -5,6 +5,8 @@
 #include "core/verdict/parts.h"
 #include "core/verdict/register.h"
 
+#include <string.h>
+
 static bool any_success(const struct measurement *measurement)
 {
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -224,6 +226,28 @@ static const char *unmissable_text(const struct review *review)
     return text;
 }
 
+/* "500m" is minutes. Was a bound kept that is far longer than the run, and that would have been
+   missed with the "s" that it may lack? */
+static const char *minutes_text(const struct review *review)
+{
+    enum { FAR_LONGER = 100, MS_PER_MINUTE = 60000 };
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        const char *unit = strchr(bound->limit_text, 'm');
+        if (unit != NULL && unit[1] == '\0' && verdict_is_upper_bound(bound) &&
+            !scenario_has_fault(review->scenario, FAULT_RUN) &&
+            bound->limit / FAR_LONGER > review->scenario->duration &&
+            verdict_judge_in_run(review, bound).actual.value > bound->limit / MS_PER_MINUTE) {
+            return arena_printf(review->arena,
+                                "'%s: %s' means minutes, which nothing in this run could have "
+                                "missed; write '%ss' for milliseconds, or the bound in seconds",
+                                bound->name, bound->limit_text, bound->limit_text);
+        }
+    }
+    return NULL;
+}
+
 /* Adds the reason if there is a text. */
 static bool add_if_any(const struct review *review, enum reason reason, const char *text)
 {
@@ -275,6 +299,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_kept_by_bystanders(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_passing_failback(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, minutes_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unmissable_text(review))) {
         return true;
     }
