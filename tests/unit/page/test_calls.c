@@ -22,6 +22,8 @@ TEST(lists_that_are_empty_since_the_fault_are_no_pass)
 {
     check_lists(400, 2, 4, VERDICT_INCONCLUSIVE);
     check_lists(400, 39, 4, VERDICT_INCONCLUSIVE);
+    check_lists(20, sizeof "null\n" - 1, 4, VERDICT_INCONCLUSIVE);
+    check_lists(6, 5, 20, VERDICT_PASS);
     check_lists(400, 2, 0, VERDICT_PASS);
     check_lists(400, 40, 20, VERDICT_PASS);
     check_lists(400, 2, 3, VERDICT_PASS); /* chance may bring so few */
@@ -183,6 +185,30 @@ TEST(a_stream_that_falls_ever_further_behind_is_no_pass)
     check_live_figure(500 * MS, false, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
     check_live_figure(120 * MS, false, VERDICT_PASS, REASONS);
     check_live_figure(500 * MS, true, VERDICT_PASS, REASONS);
+}
+
+/* The page asks twice a second, and since the fault each answer takes so much longer. */
+static void check_polls(nanos growth, enum verdict verdict, enum reason reason)
+{
+    begin();
+    builder.scenario.client.page.changes = "#figure";
+    builder.scenario.client.page.every = 500 * MS;
+    hit_primary(FAULT_SLOW, 2 * S);
+    nanos shown = 0;
+    for (nanos asked = 0, takes = 600 * MS; asked + takes < 10 * S; asked += 500 * MS) {
+        sign(shown, PAGE_BEGAN);
+        shown = asked + takes;
+        answer(asked, shown, PRIMARY, "GET /figure", 200);
+        tell(shown, PRIMARY, (struct page_facts){.sign = PAGE_DONE});
+        takes += asked < 2 * S ? 0 : growth;
+    }
+    assert_verdict(METRIC_PAGE_WAIT, 2 * S, verdict, reason);
+}
+
+TEST(nor_are_polls_that_queue_up)
+{
+    check_polls(400 * MS, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    check_polls(10 * MS, VERDICT_PASS, REASONS);
 }
 
 TEST(one_of_the_questions_to_a_path_may_be_refused_or_empty_by_itself)

@@ -10,6 +10,7 @@
 #include <string.h>
 
 enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
+enum { HOLLOW_LINE_MAX = 6 /* with the end of a line; "false" is as short */ };
 enum { ROW_BEYOND_CHANCE = 10 };
 enum { KIND_FULL, KIND_HOLLOW };
 
@@ -68,7 +69,9 @@ static bool has_emptied(struct arena *arena, const struct call_history *call, do
 
     for (size_t i = 0; i < call->count; i++) {
         bool is_hollow =
-            call->sizes[i] <= HOLLOW_BYTES_MAX || call->sizes[i] < call->shortest / HOLLOW_PART;
+            call->sizes[i] <=
+                (call->shortest > 2 * HOLLOW_LINE_MAX ? HOLLOW_LINE_MAX : HOLLOW_BYTES_MAX) ||
+            call->sizes[i] < call->shortest / HOLLOW_PART;
         kinds[i] = is_hollow ? KIND_HOLLOW : KIND_FULL;
     }
     return has_first_row(&series) || measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);

@@ -4,7 +4,8 @@
      due      1  2  3  4  5  6  7  8  9
      shown    1  2  3        4        5       at the time of 9
 
-   A page that asks anew, or opens another stream, gets what is current. */
+   A page that asks anew, or opens another stream, gets what is current, unless its polls queue up.
+ */
 #include "core/measure/page/parts.h"
 
 /* The changes of the figure in one tab. */
@@ -37,6 +38,37 @@ static void see_change(struct measure_state *m, struct figure_changes *seen, nan
     seen->was_overdue = is_overdue;
 }
 
+/* Returns by how much the last polls of a call have grown, each begun before the one before it was
+   answered and longer than that; 0 if too few did. */
+static nanos growth_of_polls(const struct measure_state *m, uint32_t tab)
+{
+    enum { GROWN_FROM = 4 };
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    const struct event *last = NULL;
+    const struct event *later = NULL;
+    size_t row = 0;
+
+    for (size_t i = list->count; i-- > 0 && list->events[i]->at >= m->ret->first_fault;) {
+        const struct event *event = list->events[i];
+        const struct page_facts *told = &event->program.page;
+        if (event->program.client != tab || told->sign != PAGE_DATA || told->bytes < 0 ||
+            event->at >= m->ret->traffic_end ||
+            (last != NULL && told->question != last->program.page.question)) {
+            continue;
+        }
+        if (later != NULL && (later->program.page.span <= told->span ||
+                              later->at - later->program.page.span >= event->at)) {
+            break;
+        }
+        /* Calls that were made at once are no polls. */
+        row += later != NULL && (later->at - later->program.page.span) - (event->at - told->span) >
+                                    m->scenario->client.page.every / 2;
+        last = last != NULL ? last : event;
+        later = event;
+    }
+    return row >= GROWN_FROM ? last->program.page.span - later->program.page.span : 0;
+}
+
 void measure_page_find_lag(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
@@ -56,6 +88,8 @@ void measure_page_find_lag(struct measure_state *m)
                     nanos_max(0, seen.lag - told->length); /* It draws fewer, and new ones. */
             }
         }
+        seen.lag = nanos_max(seen.lag, growth_of_polls(m, tab));
+        m->ret->streams.lag = nanos_max(m->ret->streams.lag, seen.lag);
         m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, seen.lag);
     }
 }
