@@ -130,7 +130,9 @@ static void request_arrived(struct engine *engine, const struct world_event *see
         seen->arrived.request == REQUEST_NONE && seen->arrived.form != REQUEST_FORM_UNKNOWN;
     enum event_kind kind = is_unnumbered ? EVENT_UNNUMBERED : EVENT_ARRIVED;
 
-    if (seen->arrived.status != 0) {
+    if (seen->arrived.is_abandoned) {
+        kind = EVENT_ABANDONED;
+    } else if (seen->arrived.status != 0) {
         kind = EVENT_REPLIED;
     } else if (seen->arrived.request != REQUEST_NONE) {
         engine->serving = seen->node;

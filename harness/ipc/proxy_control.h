@@ -40,11 +40,16 @@ enum proxy_order_kind {
     PROXY_AWAIT, /* it does so as soon as the node does; not answered */
 };
 
+enum {
+    PROXY_TELLS_PASSED = 1 << 0,
+    PROXY_TELLS_ABANDONED = 1 << 1,
+};
+
 struct proxy_relay {
     uint16_t node;             /* index: the relay's name in all orders */
     uint16_t public_port;      /* where clients connect */
     uint16_t upstream_port;    /* where the node listens; if it does not, the client is reset */
-    uint16_t is_tapped;        /* 1: what passes is told */
+    uint16_t tells;            /* PROXY_TELLS_... */
     uint32_t upstream_address; /* IPv4, host byte order; 0: 127.0.0.1 */
     uint32_t public_address;   /* of loopback, as upstream_address */
 };
@@ -81,10 +86,11 @@ struct proxy_order {
 /* Proxy to harness. Times are CLOCK_MONOTONIC nanoseconds. */
 enum proxy_report_kind {
     PROXY_READY,
-    PROXY_FAILED,  /* node and os_errno; the proxy then exits with status 1 */
-    PROXY_ACK,     /* the order is in force for every byte that is relayed from now on */
-    PROXY_PASSED,  /* the bytes that follow went to `node`, or began its answer with `status` */
-    PROXY_REFUSED, /* `node` refused a connection that its relay had accepted */
+    PROXY_FAILED,    /* node and os_errno; the proxy then exits with status 1 */
+    PROXY_ACK,       /* the order is in force for every byte that is relayed from now on */
+    PROXY_PASSED,    /* the bytes that follow went to `node`, or began its answer with `status` */
+    PROXY_REFUSED,   /* `node` refused a connection that its relay had accepted */
+    PROXY_ABANDONED, /* a caller hung up before all of the answer to `request` had passed */
 };
 
 /* Where bytes passed. */
@@ -104,6 +110,7 @@ struct proxy_report {
     uint16_t status;
     int32_t os_errno;
     struct proxy_passage passage;
+    uint32_t run, request; /* of X-Request-Id */
 };
 
 #define PROXY_COPY_MAX ((size_t)64 << 10)

@@ -25,6 +25,7 @@
 #include <netinet/in.h>
 #include <poll.h>
 #include <stdlib.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 
 enum upstream {
@@ -151,7 +152,7 @@ static bool node_refused(struct relay_pair *pair)
     end_close(&pair->node, pair->owner->loop);
     pair->upstream = UPSTREAM_REFUSED;
     if (pair->tapped.tap != NULL) {
-        tap_tell_refusal(&pair->tapped);
+        tap_tell(&pair->tapped, PROXY_REFUSED);
     }
     flow_done(&pair->in);
     return act_on(pair, &pair->out, flow_sender_reset(&pair->out, loop_clock()));
@@ -228,10 +229,31 @@ static void end_ready(struct relay_pair *pair, struct end *end, struct flow *rea
     watch_ends(pair);
 }
 
+/* Whatever a caller is told after its client has hung up, it is not the answer that waits here. */
+static void notice_abandonment(struct relay_pair *pair)
+{
+    char byte;
+    int unread = 0;
+    ssize_t got = recv(pair->client.watch.fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
+
+    if (got > 0 || (got < 0 && (errno == EAGAIN || errno == EINTR))) {
+        return;
+    }
+    pair->in.from_broken |= got < 0; /* The kernel tells of a reset only once. */
+    pair->tapped.has_request = false;
+    if (!pair->tapped.has_answer_begun || pair->out.queue.first != NULL ||
+        (ioctl(pair->node.watch.fd, FIONREAD, &unread) == 0 && unread > 0)) {
+        tap_tell(&pair->tapped, PROXY_ABANDONED);
+    }
+}
+
 static void client_ready(struct loop_watch *watch, unsigned events)
 {
     struct relay_pair *pair = PAIR_OF(watch, client.watch);
 
+    if (pair->tapped.has_request) {
+        notice_abandonment(pair);
+    }
     end_ready(pair, &pair->client, &pair->in, &pair->out, events);
 }
 
@@ -306,11 +328,10 @@ static struct relay_pair *pair_new(struct pair_owner *owner, int client_fd, int 
     pair->node.watch = (struct loop_watch){.fd = node_fd, .ready = node_ready};
     flow_init(&pair->in, owner->kit, PROXY_IN, owner->faults.seed + pair->number, in_rings);
     flow_init(&pair->out, owner->kit, PROXY_OUT, owner->faults.seed + pair->number, out_rings);
-    if (owner->tap != NULL) {
-        pair->tapped = (struct tapped_connection){
-            .tap = owner->tap,
-            .node = owner->node,
-            .next = {.connection = (uint32_t)pair->number, .slot = (uint32_t)client_fd}};
+    if (owner->tapped.tells != 0) {
+        pair->tapped = owner->tapped;
+        pair->tapped.next = (struct proxy_passage){.connection = (uint32_t)pair->number,
+                                                   .slot = (uint32_t)client_fd};
         pair->in.tapped = pair->out.tapped = &pair->tapped;
     }
     pair->in.from_fd = client_fd;

@@ -23,8 +23,7 @@ struct pair_owner {
     struct relay_faults faults;
     uint64_t opened; /* pairs so far: the number of the next one */
     uint64_t open;
-    struct tap *tap; /* NULL: nobody wants to know what passes */
-    uint16_t node;
+    struct tapped_connection tapped; /* as each connection begins */
     uint16_t node_port;
     uint32_t node_address; /* host byte order */
 };

@@ -70,8 +70,8 @@ static int add_relay(struct proxy *proxy, const struct proxy_relay *order, struc
     CHECK_MEMORY(relay != NULL);
     relay_init(relay, order, proxy->loop, &proxy->kit, proxy->pairs_max);
     relay->pairs.faults.arena = &proxy->arena;
-    relay->pairs.tap = order->is_tapped ? &proxy->tap : NULL;
-    relay->pairs.node = order->node;
+    relay->pairs.tapped =
+        (struct tapped_connection){.tap = &proxy->tap, .node = order->node, .tells = order->tells};
     proxy->relays[proxy->relay_count++] = relay;
     return 0;
 }

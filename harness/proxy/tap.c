@@ -8,6 +8,25 @@
 #include <string.h>
 #include <sys/socket.h>
 
+static void follow_request(struct tapped_connection *connection, enum proxy_direction direction,
+                           const char *bytes, size_t size)
+{
+    const char *end = bytes + size;
+
+    if (direction == PROXY_OUT) {
+        connection->has_answer_begun = true;
+        return;
+    }
+    if (connection->has_answer_begun) {
+        connection->has_answer_begun = connection->has_request = false;
+        connection->search = (struct request_id_search){.length = 0};
+    }
+    while (
+        request_id_next(&connection->search, &bytes, end, &connection->run, &connection->request)) {
+        connection->has_request = true;
+    }
+}
+
 void tap_copy(struct tapped_connection *connection, enum proxy_direction direction,
               const void *bytes, size_t size)
 {
@@ -16,7 +35,10 @@ void tap_copy(struct tapped_connection *connection, enum proxy_direction directi
     size_t copied = direction == PROXY_IN || size < ANSWER_START_MAX ? size : ANSWER_START_MAX;
 
     CHECK(size <= PROXY_COPY_MAX);
-    if (direction == PROXY_OUT && status == 0) {
+    if ((connection->tells & PROXY_TELLS_ABANDONED) != 0) {
+        follow_request(connection, direction, bytes, size);
+    }
+    if ((connection->tells & PROXY_TELLS_PASSED) == 0 || (direction == PROXY_OUT && status == 0)) {
         return;
     }
     packet->report = (struct proxy_report){.version = PROXY_CONTROL_VERSION,
@@ -30,12 +52,14 @@ void tap_copy(struct tapped_connection *connection, enum proxy_direction directi
     queue_push(&connection->tap->unsent, 0, packet, sizeof packet->report + copied);
 }
 
-void tap_tell_refusal(const struct tapped_connection *connection)
+void tap_tell(const struct tapped_connection *connection, enum proxy_report_kind kind)
 {
     const struct proxy_report report = {.version = PROXY_CONTROL_VERSION,
-                                        .kind = PROXY_REFUSED,
+                                        .kind = kind,
                                         .at = loop_clock(),
-                                        .node = connection->node};
+                                        .node = connection->node,
+                                        .run = connection->run,
+                                        .request = connection->request};
 
     queue_push(&connection->tap->unsent, 0, &report, sizeof report);
 }

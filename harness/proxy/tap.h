@@ -4,6 +4,7 @@
 #ifndef BASCULE_PROXY_TAP_H
 #define BASCULE_PROXY_TAP_H
 
+#include "base/request_id.h"
 #include "ipc/proxy_control.h"
 #include "proxy/queue.h"
 
@@ -20,14 +21,21 @@ struct tap {
 struct tapped_connection {
     struct tap *tap;
     uint16_t node;
+    uint16_t tells; /* PROXY_TELLS_... */
     struct proxy_passage next;
+    /* The latest request, if it is wanted for PROXY_TELLS_ABANDONED. */
+    struct request_id_search search;
+    uint32_t run, request;
+    bool has_request;
+    bool has_answer_begun;
 };
 
 /* Takes the next bytes of a connection, at most PROXY_COPY_MAX. */
 void tap_copy(struct tapped_connection *connection, enum proxy_direction direction,
               const void *bytes, size_t size);
 
-void tap_tell_refusal(const struct tapped_connection *connection);
+/* kind: REFUSED or ABANDONED. */
+void tap_tell(const struct tapped_connection *connection, enum proxy_report_kind kind);
 
 /* Sends what the harness has room for. */
 void tap_send(struct tap *tap);

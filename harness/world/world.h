@@ -149,6 +149,8 @@ struct world_event {
             uint32_t form;    /* if it is known without a request: a write came without a number */
             uint16_t status;  /* if not 0: it came before, and now the node answers it so */
             struct overheard_body body; /* of that answer */
+            bool is_abandoned; /* it came before, and now its client has hung up without the answer
+                                */
         } arrived;
         struct {
             nanos end; /* at: when it was asked */

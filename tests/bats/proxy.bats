@@ -528,7 +528,7 @@ PY
 
 @test "proxy: copies what callers send, tells statuses, and neither waits for the harness nor loses a copy" {
     drive <<'PY'
-with Proxy(is_tapped=True) as proxy:
+with Proxy(tells=TELLS_PASSED) as proxy:
     client, peer = proxy.pair()
     # Nobody listens yet, and what passes is not held up.
     bulk = os.urandom(3_000_000)
@@ -552,6 +552,32 @@ with Proxy(is_tapped=True) as proxy:
         exactly(client, len(answer))
     report, more = proxy.passed()
     assert (report.status, report.slot, more) == (503, first.slot, answer)
+PY
+}
+
+@test "proxy: tells of a caller who hangs up before the answer has passed, and of no other" {
+    drive <<'PY'
+def ask(number):
+    client, peer = proxy.pair()
+    request = b"GET / HTTP/1.1\r\nX-Request-Id: 7-%d\r\n\r\n" % number
+    client.sendall(request)
+    exactly(peer, len(request))
+    peer.sendall(b"well")
+    return client, peer
+with Proxy(tells=TELLS_ABANDONED) as proxy:
+    for more in (b"", b"GET /health HTTP/1.1\r\n\r\n"):
+        client, peer = ask(1)
+        exactly(client, 4)
+        client.sendall(more)
+        client.close()
+        rest(peer)
+    proxy.set("delay", by=60 * S)
+    for number, leave in ((2, socket.socket.close), (3, reset)):
+        client, peer = ask(number)
+        assert is_quiet(client)
+        leave(client)
+        report = proxy.report()
+        assert (report.kind, report.run, report.request) == (ABANDONED, 7, number)
 PY
 }
 

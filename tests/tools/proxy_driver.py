@@ -24,7 +24,8 @@ from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, o
 from helper_driver import FAILED, MS, S, until  # noqa: F401
 
 RELAY, START, SET, CLEAR = 0, 1, 2, 3
-PASSED = 3
+PASSED, ABANDONED = 3, 5
+TELLS_PASSED, TELLS_ABANDONED = 1, 2
 
 
 def fault_kinds():
@@ -41,7 +42,7 @@ class Relay(ctypes.Structure):
         ("node", ctypes.c_uint16),
         ("public_port", ctypes.c_uint16),
         ("upstream_port", ctypes.c_uint16),
-        ("is_tapped", ctypes.c_uint16),
+        ("tells", ctypes.c_uint16),
         ("upstream_address", ctypes.c_uint32),
         ("public_address", ctypes.c_uint32),
     ]
@@ -84,6 +85,8 @@ class Report(ctypes.Structure):
         ("connection", ctypes.c_uint32),
         ("slot", ctypes.c_uint32),
         ("offset", ctypes.c_uint32),
+        ("run", ctypes.c_uint32),
+        ("request", ctypes.c_uint32),
     ]
 
 
@@ -169,7 +172,7 @@ class Proxy(Helper):
     VERSION = 6
     Order, Subject, Report = order_of(Subject), Subject, Report
 
-    def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, is_tapped=False):
+    def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, tells=0):
         super().__init__(expect_exit)
         self.node = None if node_ports else Node()
         self.upstreams = list(node_ports) or [self.node.port]
@@ -178,7 +181,7 @@ class Proxy(Helper):
         self.faults = 0
         self.spawn()
         for number, (public, upstream) in enumerate(zip(self.ports, self.upstreams)):
-            self.order(RELAY, relay=Relay(number, public, upstream, is_tapped))
+            self.order(RELAY, relay=Relay(number, public, upstream, tells))
         if start:
             sequence = self.order(START, seed=seed)
             report = self.report()

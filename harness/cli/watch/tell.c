@@ -143,6 +143,9 @@ void watch_tell_result(void *context, const struct run_result *run, const struct
     print_option_for(&run->reasons, "'right", TEXT_WATCH_RIGHT);
     print_option_for(&run->reasons, "to expect", TEXT_WATCH_EXPECT);
     print_option_for(&run->reasons, "keepalive: false", TEXT_WATCH_KEEPALIVE);
+    if (run->reasons.count == 0) {
+        print_option_for(&run->notes, "keepalive: false", TEXT_WATCH_KEEPALIVE);
+    }
     (void)puts("");
     if (watch->url_count > 1) {
         print_rows(watch, &run->measurement);

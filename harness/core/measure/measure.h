@@ -290,6 +290,7 @@ struct stream_oddities {
     nanos lag_at_end;        /* ... and so far it was behind in the end */
     nanos flapped;           /* for so long it was overdue in all phases of one flap */
     uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
+    uint64_t of_the_gone;    /* events that a program told of nodes which were killed or frozen */
     nanos strange;           /* for so long nearly all its events were of unusual kinds */
     nanos padded_gap;        /* so far apart were usual events with only such between them ... */
     nanos put_off;           /* ... and so much of that followed the first of these */
@@ -297,6 +298,7 @@ struct stream_oddities {
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */
     bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */
+    bool is_crowded_out;     /* new kinds have taken the place of half of its events, or more */
     bool has_lost_a_kind;    /* one that was frequent has not come since a fault */
     bool has_run_dry;        /* it had a few events, and only heartbeats since the first fault */
     bool has_stand_ins;      /* heartbeats have begun to take the numbers of events */

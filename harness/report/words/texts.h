@@ -20,7 +20,8 @@
 #define TEXT_KNOWN_ISSUE          "known issue: %s"
 #define TEXT_FAILED_IN_RUNS       "%s (failed in %zu of %zu runs)"
 #define TEXT_MEASURED_ONLY        "%s was measured, not judged: nothing is expected of it"
-#define TEXT_MET_NO_CALLER        "no fault met a caller; each hit a node that was serving nobody"
+#define TEXT_MET_NO_CALLER                                                                         \
+    "no fault met a caller; its node was serving nobody, or answers came without any node"
 #define TEXT_MET_NO_CALLER_IN     "in %zu of %zu runs no fault met a caller"
 #define TEXT_AT_SECOND_TRY        "that was the second try; of the first, %s"
 #define TEXT_FAILED_WHILE_SPOILED "which bascule itself had spoiled, %lld request%s failed"

@@ -105,12 +105,10 @@ static void reported(struct proxy_link *link, size_t length)
                                         .hits = report->hits});
         return;
     case PROXY_REFUSED:
-        tell(link, (struct proxy_event){
-                       .at = report->at, .kind = PROXY_EVENT_REFUSED, .packet = &link->packet});
-        return;
+    case PROXY_ABANDONED:
     case PROXY_PASSED:
         tell(link, (struct proxy_event){.at = report->at,
-                                        .kind = PROXY_EVENT_PASSED,
+                                        .kind = PROXY_EVENT_TAPPED,
                                         .packet = &link->packet,
                                         .size = length - sizeof *report});
         return;
@@ -168,7 +166,7 @@ static bool give_relays(struct proxy_link *link)
                       .public_address = places->seen[node].address,
                       .public_port = places->seen[node].port,
                       .upstream_port = places->own[node].port,
-                      .is_tapped = link->settings.tapped[node],
+                      .tells = link->settings.tells[node],
                       .upstream_address = places->own[node].address},
         };
         if (send_order(link, &order, 0) == 0) {

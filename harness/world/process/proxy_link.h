@@ -19,8 +19,7 @@ enum proxy_event_kind {
     PROXY_EVENT_FAILED, /* could not be started, or could not listen */
     PROXY_EVENT_ACK,
     PROXY_EVENT_DIED,
-    PROXY_EVENT_PASSED,  /* something passed a relay that is tapped */
-    PROXY_EVENT_REFUSED, /* its node refused a connection that it had accepted */
+    PROXY_EVENT_TAPPED, /* a relay tells what it was asked to: see the kind of its report */
 };
 
 struct proxy_event {
@@ -29,7 +28,7 @@ struct proxy_event {
     bool port_was_taken;               /* FAILED */
     uint64_t sequence;                 /* ACK */
     uint64_t hits;                     /* ACK: connections */
-    const struct proxy_packet *packet; /* PASSED, REFUSED: lives for this call ... */
+    const struct proxy_packet *packet; /* TAPPED: lives for this call ... */
     size_t size;                       /* ... and has so many bytes */
     const char *text;                  /* FAILED, DIED; lives as long as the link */
 };
@@ -42,7 +41,7 @@ struct proxy_link_settings {
     struct guardian *guardian; /* NULL: none is needed */
     const char *program;
     uint64_t seed;
-    const bool *tapped; /* by node: does the harness want to know what requests pass? */
+    const uint16_t *tells; /* by node: PROXY_TELLS_... */
     void (*report)(void *context, const struct proxy_event *event);
     void *context;
 };

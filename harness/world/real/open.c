@@ -74,7 +74,7 @@ static void open_proxy(struct real *real)
         .guardian = real->guardian,
         .program = real->programs.proxy,
         .seed = real->settings.seed,
-        .tapped = real_tap_relays(real),
+        .tells = real_tap_relays(real),
         .report = real_proxy_event,
         .context = real,
     };

@@ -83,11 +83,10 @@ void real_proxy_event(void *context, const struct proxy_event *event);
 /* Waits once, and takes what is ready; all of it where a deadline has passed. */
 void real_turn(struct real *real, nanos until);
 
-/* arrivals/relays.c: the proxy as a source of `arrivals`. The first returns by node whether it is
-   one. The last is asked at the end, while the nodes live. */
-const bool *real_tap_relays(struct real *real);
-void real_read_relayed(struct real *real, const struct proxy_event *passed);
-void real_see_refusal(struct real *real, uint16_t node);
+/* arrivals/relays.c: the proxy as a source of `arrivals`. The first returns by node what it
+   has to tell. The last is asked at the end, while the nodes live. */
+const uint16_t *real_tap_relays(struct real *real);
+void real_read_relayed(struct real *real, const struct proxy_event *tapped);
 bool real_were_relays_bypassed(const struct real *real);
 
 /* open.c: everything that the scenario needs, started or not. */

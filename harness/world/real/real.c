@@ -71,11 +71,8 @@ void real_proxy_event(void *context, const struct proxy_event *event)
         real->doubt = true;
         real_problem(real, REASON_PROXY_DIED, event->text);
         return;
-    case PROXY_EVENT_PASSED:
+    case PROXY_EVENT_TAPPED:
         real_read_relayed(real, event);
-        return;
-    case PROXY_EVENT_REFUSED:
-        real_see_refusal(real, event->packet->report.node);
         return;
     case PROXY_EVENT_ACK:
         injector_see_proxy(real->injector, event);

@@ -239,6 +239,7 @@ static void dispatch(struct invariants *invariants, const struct event *event)
     case EVENT_OPERATION:
     case EVENT_HANDSHAKE_FAILED:
     case EVENT_UNNUMBERED:
+    case EVENT_ABANDONED:
     case EVENT_REPLIED:
     case EVENT_ARRIVED: /* only real nodes are watched and asked so */
     case EVENT_ASKED:

@@ -12,7 +12,7 @@ static void silence_a_share(void)
     fixture.records[0].hits = 4;
 }
 
-TEST(stream_without_numbers_is_named_beside_one_that_has_them)
+TEST(stream_without_numbers_is_named_also_where_no_other_has_them)
 {
     static const struct traffic_stream prices = {.path = "/prices"};
 
@@ -20,9 +20,6 @@ TEST(stream_without_numbers_is_named_beside_one_that_has_them)
     fixture.run.scenario = &fixture.scenario;
     fixture.run.measurement.numberless_stream = &prices;
     fixture.run.measurement.metrics[METRIC_STREAM_LOST].state = FIGURE_ABSENT;
-    verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
-    assert_null(fixture_reason(&fixture.run.notes, "stream"));
-    fixture.run.measurement.metrics[METRIC_STREAM_LOST] = figure_of(0);
     verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
     assert_non_null(strstr(fixture_reason(&fixture.run.notes, "stream"), "/prices have no number"));
 }

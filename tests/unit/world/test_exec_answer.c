@@ -158,6 +158,7 @@ TEST(redirects)
         const char *member = arena_printf(&arena, ",\"location\":\"%s\"", redirects[i].location);
         struct answer_facts facts = told(PLAIN, redirects[i].status, member);
         int otherwise = redirects[i].status == 200 ? 0 : ANSWER_LEADS_AWAY;
+        otherwise |= strstr(member, "127.0.0.1:9999") != NULL ? ANSWER_LEADS_INWARD : 0;
         assert_int_equal(facts.flags, redirects[i].to < 0 ? otherwise : ANSWER_LEADS_ON);
         assert_int_equal(facts.leads_to, redirects[i].to < 0 ? 0 : redirects[i].to);
     }

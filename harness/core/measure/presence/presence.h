@@ -62,6 +62,10 @@ const bool *measure_presence_find_watched(const struct measure_state *m);
    With minds_answers a node does not count that gave no answer in time, or an error, or whose
    answer a fault was still holding back. */
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers);
+/* withheld.c: can the answer to that arrival not have come through in time? And the requests whose
+   every attempt was given up have not `reached` a node. */
+bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival);
+void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached);
 /* By event `replied`: did the caller get another body? */
 const bool *measure_presence_find_replaced(const struct measure_state *m);
 /* By request: was a node seen to give its answer while it still counted as down? One that comes

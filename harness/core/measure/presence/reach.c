@@ -85,30 +85,6 @@ const bool *measure_presence_find_early(const struct measure_state *m)
     return early;
 }
 
-/* Did the caller have its answer sooner than a fault let any through from that node? What is held
-   back goes out at once when the fault is undone, a little before that is confirmed. */
-static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t request)
-{
-    bool is_too_soon = false;
-
-    for (size_t i = 0; i < m->ret->fault_count && m->record_of[request] != RECORD_NONE; i++) {
-        const struct request_record *record = &m->ret->requests[m->record_of[request]];
-        const struct fault_record *held = &m->ret->faults[i];
-        const struct fault *fault = &m->scenario->faults[held->fault];
-        if (!measure_presence_targets(held, node) || held->applied > record->ended ||
-            held->cleared < record->due) {
-            continue;
-        }
-        is_too_soon = held->effective <= record->due &&
-                      held->cleared >= nanos_add(record->ended, m->scenario->traffic.slow) &&
-                      record->ended - record->due < measure_harm_least_wait(fault);
-        if (!is_too_soon) {
-            break; /* this fault may have taken the place of another one */
-        }
-    }
-    return is_too_soon;
-}
-
 /* Can the caller have had its answer from what the node was seen to say? A client may well follow
    the redirects that an entry has always had to where nobody looks, and fill a 304 from its cache.
  */
@@ -130,7 +106,7 @@ static void mark_arrivals(const struct measure_state *m, const struct event_list
         uint32_t request = measure_arrived_request(event);
         if (request < m->request_ids && event->at <= ends[request] &&
             !was_in_vain(m, event->node, event->at, ends[request]) &&
-            !(minds_answers && was_too_soon(m, event->node, request))) {
+            !(minds_answers && measure_presence_was_withheld(m, event))) {
             ret[request] = true;
         }
     }
@@ -184,6 +160,9 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
         }
     }
     mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_answers, reached);
+    if (minds_answers) {
+        measure_presence_drop_abandoned(m, reached);
+    }
     return reached;
 }
 

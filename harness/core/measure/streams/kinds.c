@@ -142,6 +142,29 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
     return false;
 }
 
+/* Late in the run, are half of the messages of a new kind, and the usual ones further
+   apart on average than they ever were? */
+static bool is_crowded_out(const struct measure_state *m, uint32_t index,
+                           const struct usual_kinds *usual, size_t past, nanos lull)
+{
+    const struct event_list *all = &m->callers[index].events;
+    size_t late = past + (all->count - past) / 2;
+    size_t first = past;
+    nanos strange = 0;
+
+    while (first < all->count && is_usual(usual, all->events[first])) {
+        first++;
+    }
+    for (size_t i = late; i < all->count; i++) {
+        strange += !is_usual(usual, all->events[i]);
+    }
+    nanos others = (nanos)(all->count - late) - strange;
+    return strange >= QUIET_REQUESTS && strange + 1 >= others &&
+           all->events[all->count - 1]->at - all->events[late]->at >
+               (others + 1) * (lull + lull / 4) &&
+           comes_of_a_fault(m, &m->callers[index], all->events[first - 1]->at);
+}
+
 /* Even one message of another kind cuts a silence in two. */
 static void find_padding(struct measure_state *m, uint32_t index, const struct usual_kinds *usual,
                          size_t past, nanos lull)
@@ -200,6 +223,7 @@ static void find_strange(struct measure_state *m, uint32_t index, bool minds_fam
                                             nanos_max(since, stretch.to - stretch.from) - 3 * lull);
         }
     }
+    m->ret->streams.is_crowded_out |= is_crowded_out(m, index, &usual, past.count, lull);
     find_padding(m, index, &usual, past.count, lull);
 }
 

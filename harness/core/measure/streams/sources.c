@@ -73,6 +73,37 @@ static bool has_source(const struct measure_state *m, const nanos *fed, nanos at
     return false;
 }
 
+/* A server of the user's logs no opening, but it sends nothing while it is killed or frozen. */
+static bool is_gone(const struct measure_state *m, uint16_t node, nanos at)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *record = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[record->fault];
+        nanos over = nanos_min(record->cleared, nanos_add(record->applied, fault->hold));
+        if (measure_is_among(record->targets, record->target_count, node) &&
+            (fault->kind == FAULT_KILL || fault->kind == FAULT_PAUSE) &&
+            at > nanos_add(record->effective, handed_on_within_ns) && at < over - thaws_within_ns) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void count_events_of_the_gone(struct measure_state *m)
+{
+    const struct event_list *told = &m->events[EVENT_STREAM_EVENT];
+
+    for (size_t i = 0; i < told->count && told->events[i]->at < m->ret->traffic_end; i++) {
+        const struct event *event = told->events[i];
+        bool are_gone = true; /* all that it may have come from */
+        for (uint16_t node = 0; are_gone && node < m->scenario->node_count; node++) {
+            are_gone =
+                (event->node != NODE_NONE && event->node != node) || is_gone(m, node, event->at);
+        }
+        m->ret->streams.of_the_gone += are_gone;
+    }
+}
+
 /* `stream_switchover` rests on the node that the client names. */
 static void find_unasked(struct measure_state *m)
 {
@@ -158,6 +189,9 @@ void measure_stream_sources_fill(struct measure_state *m)
         if (!has_source(m, fed, at) && m->ret->sourceless_events++ == 0) {
             m->ret->first_sourceless_event = at;
         }
+    }
+    if (m->scenario->process_count == m->scenario->node_count) {
+        count_events_of_the_gone(m);
     }
     find_unasked(m);
     find_other_feed(m);

@@ -10,13 +10,14 @@ const char *verdict_lag(const struct review *review)
         measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
         return NULL;
     }
-    return arena_printf(
-        review->arena,
-        "a stream fell at least %s behind its pace before the fault, which no bound "
-        "on silence or waiting shows; if it may be so slow, %s",
-        verdict_nanos_text(review->arena, measurement->streams.lag),
-        review->scenario->client.page.given ? "lengthen 'every'"
-                                            : "give it that 'interval', and 'messages: any'");
+    return arena_printf(review->arena,
+                        "%s fell at least %s behind its pace before the fault, which no bound "
+                        "on silence or waiting shows; if it may be so slow, %s",
+                        review->scenario->client.page.given ? "the figure" : "a stream",
+                        verdict_nanos_text(review->arena, measurement->streams.lag),
+                        review->scenario->client.page.given
+                            ? "lengthen 'every'"
+                            : "give it that 'interval', and 'messages: any'");
 }
 
 /* Was a bound kept only by messages of a new kind, such as a greeting? */
@@ -68,6 +69,16 @@ const char *verdict_poor_events(const struct review *review)
         return "a kind of message that a stream had often has not come since a fault, and what "
                "goes on may be only signs of life; if that is meant, add to the stream: 'messages: "
                "any'";
+    }
+    if (measurement->streams.is_crowded_out) {
+        return "since a fault, messages of a new kind stand in for half of a stream's events, or "
+               "more; if these are no errors or signs of life, add to the stream: 'messages: any'";
+    }
+    if (measurement->streams.of_the_gone > 0) {
+        return arena_printf(review->arena,
+                            "the client told %llu events of streams from nodes that were killed or "
+                            "frozen; it has to tell only what came, and in 'node' from where",
+                            (unsigned long long)measurement->streams.of_the_gone);
     }
     if (measurement->streams.has_run_dry) {
         return "a stream had events up to the first fault, and only heartbeats since; a longer "

@@ -141,11 +141,16 @@ static const char *unavoidable_text(const struct review *review)
                             METRIC_UNAVOIDABLE);
 }
 
+static bool are_all_unserved_bounded(const struct review *review)
+{
+    return verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE) ||
+           verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
+           verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE);
+}
+
 static const char *failures_text(const struct review *review)
 {
-    if (verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE) ||
-        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
-        verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)) {
+    if (are_all_unserved_bounded(review)) {
         return NULL;
     }
     const char *text = avoidable_text(review);
@@ -248,6 +253,29 @@ static const char *unreached_text(const struct review *review)
                                      is_program ? "the client has to tell what the nodes said"
                                                 : "if that is right, say at the request what "
                                                   "it holds: 'right: {has: \"TEXT\"}'");
+}
+
+/* A few 4xx may be chance, but not those that were given in place of the nodes. nginx says 404 for
+   a 502 whose error page it lacks. */
+static const char *disguised_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        count += !record->success && !record->failed && record->status / 100 == 4 &&
+                 record->disturbance != DISTURBANCE_NONE &&
+                 measurement->disturbances[record->disturbance].unreached;
+    }
+    if (count == 0 || are_all_unserved_bounded(review) ||
+        verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "%llu callers got a 4xx while no request reached a node; to count them as "
+                        "failed, say at the request: 'right: {status: 200}'",
+                        (unsigned long long)count);
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.
@@ -362,9 +390,9 @@ static const char *events_text(const struct review *review)
 const char *verdict_hidden_harm(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        verdict_hidden_damage, events_text,      unreached_text,      damage_text,
-        failures_text,         giving_up_text,   verdict_hidden_wait, unnumbered_text,
-        altered_text,          verdict_left_out, verdict_rare_entry,
+        verdict_hidden_damage, events_text,   disguised_text,   unreached_text,
+        damage_text,           failures_text, giving_up_text,   verdict_hidden_wait,
+        unnumbered_text,       altered_text,  verdict_left_out, verdict_rare_entry,
     };
     const char *text = NULL;
 

@@ -71,22 +71,27 @@ bool real_watches_by_relay(const struct scenario *scenario)
 }
 
 /* A relay cannot read TLS, nor tell our own questions under it from those of callers. */
-const bool *real_tap_relays(struct real *real)
+const uint16_t *real_tap_relays(struct real *real)
 {
     const struct scenario *scenario = real->settings.scenario;
-    bool *tapped = ARENA_ARRAY(real->settings.arena, bool, scenario->node_count);
+    uint16_t *tells = ARENA_ARRAY(real->settings.arena, uint16_t, scenario->node_count);
+    bool holds_answers =
+        scenario_may_suffer(scenario, FAULT_DELAY) || scenario_may_suffer(scenario, FAULT_THROTTLE);
 
     for (uint16_t node = 0; real->arrivals != NULL && node < scenario->node_count; node++) {
-        tapped[node] = scenario->nodes[node].kind != NODE_STUB &&
-                       !scenario->nodes[node].url.is_tls && !arrivals_tell_of(real->arrivals, node);
-        if (tapped[node]) {
+        if (scenario->nodes[node].url.is_tls) {
+            continue;
+        }
+        tells[node] = holds_answers ? PROXY_TELLS_ABANDONED : 0;
+        if (scenario->nodes[node].kind != NODE_STUB && !arrivals_tell_of(real->arrivals, node)) {
+            tells[node] |= PROXY_TELLS_PASSED;
             arrivals_watch(real->arrivals, node);
         }
     }
-    return tapped;
+    return tells;
 }
 
-void real_read_relayed(struct real *real, const struct proxy_event *passed)
+static void read_passed(struct real *real, const struct proxy_event *passed)
 {
     const struct proxy_report *report = &passed->packet->report;
     const struct packet_flow flow = {.address = report->passage.connection,
@@ -103,13 +108,30 @@ void real_read_relayed(struct real *real, const struct proxy_event *passed)
     }
 }
 
-void real_see_refusal(struct real *real, uint16_t node)
+static void see_refusal(struct real *real, uint16_t node)
 {
     if (real->relays_only_watch && real->prepared && !real->released &&
         may_drain(real->settings.scenario)) {
         real->world.has_changed_a_fault = true;
         real_mirror_port(real, node, PROXY_SHUT);
         real_mirror_port(real, node, PROXY_AWAIT);
+    }
+}
+
+void real_read_relayed(struct real *real, const struct proxy_event *tapped)
+{
+    const struct proxy_report *report = &tapped->packet->report;
+
+    if (report->kind == PROXY_PASSED) {
+        read_passed(real, tapped);
+    } else if (report->kind == PROXY_REFUSED) {
+        see_refusal(real, report->node);
+    } else if (report->run == real->settings.run) {
+        real_tell(real, &(struct world_event){
+                            .at = tapped->at,
+                            .kind = WORLD_EVENT_ARRIVED,
+                            .node = report->node,
+                            .arrived = {.request = report->request, .is_abandoned = true}});
     }
 }
 

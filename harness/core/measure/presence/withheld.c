@@ -1,0 +1,101 @@
+/* Was a fault still holding the answer back when its caller was told of a success?
+
+     node      request ├─────────── held for 2 s ───────────┤ answer
+     client            ├─ 300 ms ─┤ gives up, and tells an old answer
+
+   A fault that holds all answers tells that by its times. Of one that holds a share, a stub's log
+   tells, or the relay that saw the client hang up. */
+#include "core/measure/presence/presence.h"
+
+/* A stub notes the end of an answer a little after its caller may have it. */
+static const nanos noted_within_ns = 100 * NANOS_PER_MS;
+
+/* Did the caller have its answer sooner than a fault let any through from that node? What is held
+   back goes out at once when the fault is undone, a little before that is confirmed. */
+static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t request)
+{
+    bool is_too_soon = false;
+
+    for (size_t i = 0; i < m->ret->fault_count && m->record_of[request] != RECORD_NONE; i++) {
+        const struct request_record *record = &m->ret->requests[m->record_of[request]];
+        const struct fault_record *held = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[held->fault];
+        if (!measure_presence_targets(held, node) || held->applied > record->ended ||
+            held->cleared < record->due) {
+            continue;
+        }
+        is_too_soon = held->effective <= record->due &&
+                      held->cleared >= nanos_add(record->ended, m->scenario->traffic.slow) &&
+                      record->ended - record->due < measure_harm_least_wait(fault);
+        if (!is_too_soon) {
+            break; /* this fault may have taken the place of another one */
+        }
+    }
+    return is_too_soon;
+}
+
+static bool was_slowed(const struct measure_state *m, const struct event *executed)
+{
+    nanos end = executed->executed.end;
+
+    if (end == NANOS_NEVER ||
+        end - noted_within_ns <= m->replies[executed->executed.request].ended) {
+        return false;
+    }
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *held = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[held->fault];
+        if (fault->kind == FAULT_SLOW && measure_presence_targets(held, executed->node) &&
+            held->applied <= executed->at && executed->at < held->cleared &&
+            end - executed->at >= fault->parameters.by - fault->parameters.jitter) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival)
+{
+    return was_too_soon(m, arrival->node, measure_arrived_request(arrival)) ||
+           (arrival->kind == EVENT_EXECUTED && was_slowed(m, arrival));
+}
+
+static size_t request_of(const struct measure_state *m, const struct event *event)
+{
+    (void)m;
+    return event->kind == EVENT_EXECUTED ? event->executed.request : event->arrived.request;
+}
+
+static size_t count_at(const struct event_list *list, uint16_t node)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < list->count; i++) {
+        count += list->events[i]->node == node;
+    }
+    return count;
+}
+
+void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached)
+{
+    const struct event_list *all = &m->events[EVENT_ABANDONED];
+
+    if (all->count == 0) {
+        return;
+    }
+    const struct event_list *left = measure_group_events(m, *all, m->request_ids, request_of);
+    const struct event_list *came =
+        measure_group_events(m, measure_arrivals_of_callers(m), m->request_ids, request_of);
+    for (size_t request = 0; request < m->request_ids; request++) {
+        bool was_awaited = left[request].count == 0;
+        for (size_t i = 0; !was_awaited && i < came[request].count; i++) {
+            uint16_t node = came[request].events[i]->node;
+            was_awaited = count_at(&came[request], node) > count_at(&left[request], node);
+        }
+        if (!was_awaited && m->replies[request].ended < m->ret->first_fault &&
+            m->replies[request].service == SERVICE_RIGHT) {
+            return; /* This client ends its half of a connection behind each request. */
+        }
+        reached[request] &= was_awaited;
+    }
+}
