@@ -139,5 +139,6 @@ TEST_WITH(a_pass_after_a_try_in_which_callers_failed, fixture_setup, fixture_tea
     fixture->result.verdict = VERDICT_PASS;
     assert_null(told(fixture).remark);
     runs[0].measurement.metrics[METRIC_FAILED_REQUESTS] = figure_of(101);
-    assert_non_null(strstr(told(fixture).remark, "bascule itself had spoiled, 101 requests failed"));
+    assert_non_null(
+        strstr(told(fixture).remark, "bascule itself had spoiled, 101 requests failed"));
 }
