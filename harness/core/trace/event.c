@@ -103,6 +103,12 @@ static void tell_active(struct trace_story *story, const struct event *event)
     text_printf(&story->text, "client prefers %s", trace_node(story, event->node));
 }
 
+static void tell_leader(struct trace_story *story, const struct event *event)
+{
+    text_printf(&story->text, "%s says that it leads: %s", trace_node(story, event->node),
+                event->leader.text);
+}
+
 void trace_add_event(struct trace_story *story, const struct event *event)
 {
     struct text *text = &story->text;
@@ -140,8 +146,7 @@ void trace_add_event(struct trace_story *story, const struct event *event)
         tell_problem(story, event);
         return;
     case EVENT_LEADER:
-        text_printf(text, "%s says that it leads: %s", trace_node(story, event->node),
-                    event->leader.text);
+        tell_leader(story, event);
         return;
     case EVENT_FAULT_PLANNED:
     case EVENT_FAULT_APPLIED:

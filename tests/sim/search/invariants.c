@@ -174,6 +174,12 @@ static void stream_told(struct invariants *invariants, const struct event *event
     }
 }
 
+static void belief_changes(struct invariants *invariants, const struct event *event)
+{
+    belief_told(invariants, event);
+    alerts_hear(invariants, event);
+}
+
 static void dispatch(struct invariants *invariants, const struct event *event)
 {
     switch ((enum event_kind)event->kind) {
@@ -190,8 +196,7 @@ static void dispatch(struct invariants *invariants, const struct event *event)
         request_ends(invariants, event);
         return;
     case EVENT_BELIEF:
-        belief_told(invariants, event);
-        alerts_hear(invariants, event);
+        belief_changes(invariants, event);
         return;
     case EVENT_ALERT:
         alert_told(invariants, event);
