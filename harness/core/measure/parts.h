@@ -379,6 +379,11 @@ void measure_streams_fill(struct measure_state *m);
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
 void measure_stream_numbers_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
+void measure_stream_substance_fill(struct measure_state *m);
+/* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
+   opened anew, or a fault struck? */
+bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
+                                      nanos last_usual);
 void measure_stream_pace_fill(struct measure_state *m);
 /* What an event takes beyond the usual pace, and a quarter more, adds up; quicker ones catch up. */
 static inline nanos measure_lag_after(nanos lag, nanos silence, nanos pace)

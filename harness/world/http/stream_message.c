@@ -75,6 +75,10 @@ static uint16_t family_of(const char *type, const json_t *value)
     for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
         const char *word = json_string_value(json_object_get(value, *name));
         hash = word == NULL ? hash : fnv_add(hash, word, strlen(word) + 1);
+        /* Some protocols number their types. The number in "event" is that of the event. */
+        json_int_t code =
+            text_equal(*name, "event") ? 0 : json_integer_value(json_object_get(value, *name));
+        hash = code == 0 ? hash : fnv_add(hash, (const char *)&code, sizeof code);
     }
     return (uint16_t)(hash % UINT16_MAX + 1);
 }
@@ -103,7 +107,10 @@ static uint64_t traits_of(const char *type, json_t *value, const char *bytes, si
 
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length)
 {
-    json_t *value = foreign_json_load(bytes, length);
+    /* SignalR ends each message with a record separator, and may send several at once. */
+    const char *separator = length > 0 ? memchr(bytes, '\x1e', length) : NULL;
+    json_t *value =
+        foreign_json_load(bytes, separator != NULL ? (size_t)(separator - bytes) : length);
     struct stream_message message = {.has_resumed = json_object_get(value, "resumed") != NULL};
 
     if (!foreign_json_count(json_object_get(value, "event"), &message.number)) {

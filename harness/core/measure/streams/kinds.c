@@ -67,10 +67,8 @@ static bool learn(const struct event_list *past, struct usual_kinds *ret)
            seen.count <= ret->count + GREETINGS_MAX;
 }
 
-/* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
-   opened anew, or a fault struck? */
-static bool comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
-                             nanos last_usual)
+bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
+                                      nanos last_usual)
 {
     for (size_t i = 0; i < caller->opening_count; i++) {
         if (caller->openings[i].from > nanos_max(last_usual - QUIET_NS / 2, m->ret->usual_until)) {
@@ -135,7 +133,7 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
             at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
             measure_streams_is_too_long(m, index,
                                         all->events[all->count - 1]->at - at - 3 * lull) &&
-            comes_of_a_fault(m, &m->callers[index], at)) {
+            measure_streams_comes_of_a_fault(m, &m->callers[index], at)) {
             return true;
         }
     }
@@ -162,7 +160,7 @@ static bool is_crowded_out(const struct measure_state *m, uint32_t index,
     return strange >= QUIET_REQUESTS && strange + 1 >= others &&
            all->events[all->count - 1]->at - all->events[late]->at >
                (others + 1) * (lull + lull / 4) &&
-           comes_of_a_fault(m, &m->callers[index], all->events[first - 1]->at);
+           measure_streams_comes_of_a_fault(m, &m->callers[index], all->events[first - 1]->at);
 }
 
 /* Even one message of another kind cuts a silence in two. */
@@ -176,7 +174,7 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
         nanos at = all->events[i]->at;
         nanos gap = at - all->events[last]->at;
         if (i >= past && i > last + 1 && gap > 3 * lull &&
-            comes_of_a_fault(m, &m->callers[index], at - gap)) {
+            measure_streams_comes_of_a_fault(m, &m->callers[index], at - gap)) {
             ret->padded_gap = nanos_max(ret->padded_gap, gap);
             ret->put_off = nanos_max(ret->put_off, at - all->events[last + 1]->at);
         }
@@ -214,7 +212,7 @@ static void find_strange(struct measure_state *m, uint32_t index, bool minds_fam
         /* A usual event now and then does not end the stretch. */
         bool goes_on = stretch.to > row_began - QUIET_NS;
         if (row >= REGULAR_EVENTS && i >= past.count && since > 3 * lull &&
-            (goes_on || comes_of_a_fault(m, &m->callers[index], last))) {
+            (goes_on || measure_streams_comes_of_a_fault(m, &m->callers[index], last))) {
             stretch = (struct interval){goes_on ? stretch.from : row_began, all->events[i]->at};
             m->ret->streams.strange = nanos_max(m->ret->streams.strange, stretch.to - stretch.from);
             m->ret->streams.ends_strange |=

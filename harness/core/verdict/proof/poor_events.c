@@ -56,7 +56,7 @@ const char *verdict_poor_events(const struct review *review)
     if (measurement->streams.ends_strange || measurement->streams.strange > VERDICT_PATIENCE_NS) {
         return arena_printf(
             review->arena,
-            "for %s a stream brought little but messages of a kind that it had not had before; if "
+            "for %s a stream brought little but messages of a kind that was not usual before; if "
             "these are no errors or signs of life, add to the stream: 'messages: any'",
             verdict_nanos_text(review->arena, measurement->streams.strange));
     }
