@@ -124,14 +124,20 @@ const char *measure_presence_arrivals_twin(const struct arrival_presence *arriva
     uint16_t twin = NODE_NONE;
     size_t count = 0;
 
-    for (size_t i = arrivals->next > window ? arrivals->next - window : 0; i < arrivals->next;
-         i++) {
+    /* What is under way when the fault strikes may well be sent on to another node. So the window
+       reaches back until it holds enough that had been answered. */
+    size_t first = arrivals->next;
+    for (size_t answered = 0; first > 0 && answered < window;) {
+        answered += m->replies[measure_arrived_request(arrivals->arrivals.events[--first])].ended <
+                    fault->applied;
+    }
+    for (size_t i = first; i < arrivals->next; i++) {
         const struct event *event = arrivals->arrivals.events[i];
         uint32_t record = m->record_of[measure_arrived_request(event)];
         if (!measure_presence_targets(fault, event->node)) {
             continue;
         }
-        uint16_t other = other_place(arrivals, i, window);
+        uint16_t other = other_place(arrivals, i, window + arrivals->next - first);
         if ((record != RECORD_NONE && m->ret->requests[record].node == event->node) ||
             (other == NODE_NONE &&
              m->replies[measure_arrived_request(event)].ended < fault->applied)) {
