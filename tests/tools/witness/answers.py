@@ -134,7 +134,9 @@ def plainly_short(run: Run, requests: list[Request]) -> set[int]:
             usual[request.mix].append(request.facts["length"])
     below = {mix: 2 * min(lengths) - max(lengths) - min(lengths) // 50 - 2
              for mix, lengths in usual.items() if len(lengths) >= 10}
-    return {r.number for r in told if r.facts["length"] < below.get(r.mix, 0)}
+    announced = {event["request"]: event.get("length") for event in run.events["replied"]
+                 if "may_go_on" not in event}
+    return {r.number for r in told if announced.get(r.number) != r.facts["length"] < below.get(r.mix, 0)}
 
 
 def endings(run: Run, effects: list[Effect]) -> set[tuple[int, int, int]]:

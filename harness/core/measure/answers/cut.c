@@ -300,7 +300,7 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
 static bool is_plainly_short(const struct measure_state *m, const struct usual_lengths *all,
                              const struct event *end)
 {
-    if (all == NULL || !has_length(m, end) || measure_arrivals_testify(m)) {
+    if (!has_length(m, end) || measure_arrivals_testify(m)) {
         return false;
     }
     const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
@@ -360,16 +360,34 @@ static bool is_in_operation(const struct measure_state *m, const struct event *e
     return false;
 }
 
+/* By request: the length that the last node to answer was seen to announce; 0: none. */
+static const uint32_t *find_announced_lengths(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    uint32_t *lengths = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        if (event->arrived.request < m->request_ids && !event->arrived.body.may_go_on) {
+            lengths[event->arrived.request] = event->arrived.body.length;
+        }
+    }
+    return lengths;
+}
+
 void measure_answers_judge_cut(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     const struct usual_lengths *usual = find_usual_lengths(m);
+    const uint32_t *announced = usual != NULL ? find_announced_lengths(m) : NULL;
     struct search search;
     uint8_t *judged = NULL; /* by request, once one is in doubt */
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        bool is_short = is_plainly_short(m, usual, end);
+        bool is_short = usual != NULL && is_plainly_short(m, usual, end) &&
+                        (end->request_end.answer.length == 0 ||
+                         end->request_end.answer.length != announced[end->request_end.request]);
         bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
         if (!(is_open || (is_short && may_have_proxy(m->scenario))) ||
             !measure_answers_served(m, end)) {
