@@ -38,6 +38,11 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     witness_agrees watch
 }
 
+@test "watch: empty answers show that the operation has reached a URL whose answers always differ" {
+    watches 3 "${url%/}/clock" --expect 'downtime < 5s' -- sh -c 'echo stopped >mood; sleep 1.5; rm mood'
+    run ! says 'Nothing shows'
+}
+
 @test "watch: every third request failing is downtime, though there is hardly an outage" {
     watches 1 "$url" --expect 'downtime < 500ms' -- sh -c "echo third >mood; sleep ${THIRD_FOR:-3}; rm mood"
     logs_confirm

@@ -2,6 +2,8 @@
    deploy to the wrong cluster hurts nobody either. */
 #include "core/measure/parts.h"
 
+#include "base/text.h"
+
 /* How an entry of the mix was answered before the operation. */
 struct habit {
     const struct event *last;
@@ -39,6 +41,29 @@ static bool has_refused_newcomer(const struct measure_state *m, const struct fau
     return false;
 }
 
+/* Bodies that vary tell nothing by their hash. Did the first one of an entry that is hollow, or of
+   another type, come during the operation? */
+static bool has_changed_a_kind(const struct measure_state *m, const struct fault_record *fault,
+                               uint16_t mix)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const struct answer_facts *first = NULL;
+
+    for (size_t i = 0; i < ends->count && ends->events[i]->at < fault->cleared; i++) {
+        const struct event *end = ends->events[i];
+        const struct answer_facts *answer = &end->request_end.answer;
+        if (!measure_answers_served(m, end) || m->replies[end->request_end.request].mix != mix) {
+            continue;
+        }
+        first = first != NULL ? first : answer;
+        if (((first->flags ^ answer->flags) & ANSWER_HOLLOW) != 0 ||
+            !text_equal(first->media_type, answer->media_type)) {
+            return end->at >= fault->onset;
+        }
+    }
+    return false;
+}
+
 static bool was_reached(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *ends = &m->events[EVENT_ATTEMPT_END];
@@ -47,6 +72,11 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
 
     for (size_t i = 0; i < m->disturbed_count; i++) {
         if (m->disturbed[i].ended >= fault->onset && m->disturbed[i].due < fault->cleared) {
+            return true;
+        }
+    }
+    for (size_t mix = 0; mix < m->scenario->traffic.request_count; mix++) {
+        if (has_changed_a_kind(m, fault, (uint16_t)mix)) {
             return true;
         }
     }
