@@ -142,6 +142,7 @@ static void request_arrived(struct engine *engine, const struct world_event *see
                                          .kind = (uint8_t)kind,
                                          .arrived = {.request = seen->arrived.request,
                                                      .form = seen->arrived.form,
+                                                     .is_get = seen->arrived.is_get,
                                                      .status = seen->arrived.status,
                                                      .body = seen->arrived.body}});
 }

@@ -137,6 +137,8 @@ static void watch_ends(struct relay_pair *pair)
         node = 0;
     } else if (pair->upstream == UPSTREAM_CONNECTING) {
         node = LOOP_WRITE;
+        /* What is read counts as arrived, so it waits until the node has accepted. */
+        client = (pair->tapped.tells & PROXY_TELLS_PASSED) != 0 ? 0 : client;
     }
     if (loop_watch(loop, &pair->client.watch, client, &(struct error){0}) != 0 ||
         loop_watch(loop, &pair->node.watch, node, &(struct error){0}) != 0) {

@@ -149,6 +149,7 @@ struct world_event {
             uint32_t form;    /* if it is known without a request: a write came without a number */
             uint16_t status;  /* if not 0: it came before, and now the node answers it so */
             struct overheard_body body; /* of that answer */
+            bool is_get;
             bool is_abandoned; /* it came before, and now its client has hung up without the answer
                                 */
         } arrived;

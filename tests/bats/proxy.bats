@@ -555,6 +555,19 @@ with Proxy(tells=TELLS_PASSED) as proxy:
 PY
 }
 
+@test "proxy: what is sent to a node that refuses has not passed" {
+    drive <<'PY'
+with Proxy(free_port(), tells=TELLS_PASSED) as proxy:
+    proxy.kill(signal.SIGSTOP)  # so that the bytes are there before the connection is accepted
+    os.waitpid(proxy.pid, os.WUNTRACED)
+    client = proxy.connect()
+    client.sendall(b"POST / HTTP/1.1\r\n\r\n")
+    proxy.kill(signal.SIGCONT)
+    assert proxy.report().kind == REFUSED
+    assert rest(client) == (b"", "reset")
+PY
+}
+
 @test "proxy: tells of a caller who hangs up before the answer has passed, and of no other" {
     drive <<'PY'
 def ask(number):

@@ -11,13 +11,13 @@ setup() {
     ln -s "$root"/tests/situations/{server,balancer} .
 }
 
-# play FOLDER NAME STATUS: the situation, on free ports, ends with that status.
+# play FOLDER NAME STATUS [OPTION...]: the situation, on free ports, ends with that status.
 play() {
     local port
     port=$(free_ports 3)
     sed -E "s/\b8080\b/$port/; s/\b8081\b/$((port + 1))/; s/\b8090\b/$((port + 2))/; s|\.\./|./|" \
         "$root/tests/situations/$1/$2.yaml" >"$2.yaml"
-    start "$2" "$2.yaml"
+    start "$2" "${@:4}" "$2.yaml"
     finish "$2" "$3"
 }
 
@@ -50,4 +50,11 @@ is_doubted() { # is_doubted NAME WORDS
     play honest "$name" 0
     report "$name.reports/$name.json" 'is_busy or ([.runs[0, -1].metrics.failed_requests] == [1, 0]
         and (.notes | tostring | contains("made again without relays")))'
+}
+
+@test "relays: what they had seen is not forgotten by the run without them" {
+    local name=writes-that-fail-behind-a-good-question
+    play lying "$name" 3 --set 'faults=[{at: 1050ms, terminate: blue}]' --set duration=6s --set traffic.rate=3/s \
+        --set "nodes.0.command=[./server, \$(address), \$(port), closes=2]" --set expect.failed_requests=3
+    report "$name.reports/$name.json" 'is_busy or (.reasons | tostring | contains("in the try with relays"))'
 }

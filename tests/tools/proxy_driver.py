@@ -24,7 +24,7 @@ from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, o
 from helper_driver import FAILED, MS, S, until  # noqa: F401
 
 RELAY, START, SET, CLEAR = 0, 1, 2, 3
-PASSED, ABANDONED = 3, 5
+PASSED, REFUSED, ABANDONED = 3, 4, 5
 TELLS_PASSED, TELLS_ABANDONED = 1, 2
 
 

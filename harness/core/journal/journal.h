@@ -397,7 +397,8 @@ struct event {
             uint32_t request;           /* REQUEST_NONE: none so far, but the node is watched */
             uint32_t form;              /* see base/request_form.h */
             uint16_t status;            /* of EVENT_REPLIED */
-            struct overheard_body body; /* likewise */
+            bool is_get;                /* of EVENT_ARRIVED, as far as that was seen */
+            struct overheard_body body; /* of EVENT_REPLIED */
         } arrived;
         struct {
             nanos end;

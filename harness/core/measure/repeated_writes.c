@@ -90,6 +90,16 @@ static uint8_t *count_turned_away(const struct measure_state *m)
     return counts;
 }
 
+/* A proxy may ask under the number of a write whether its caller may come in. */
+static bool is_beside_a_write(const struct measure_state *m, const struct event *arrived)
+{
+    uint32_t request = arrived->arrived.request;
+
+    return arrived->arrived.is_get && request < m->request_ids &&
+           m->record_of[request] != RECORD_NONE &&
+           measure_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
+}
+
 /* What came to servers of the user's, and what the stubs among the nodes have executed. */
 static struct event_list collect_deliveries(const struct measure_state *m)
 {
@@ -99,7 +109,9 @@ static struct event_list collect_deliveries(const struct measure_state *m)
                                                    arrived->count + executed->count + 1)};
 
     for (size_t i = 0; i < arrived->count; i++) {
-        all.events[all.count++] = arrived->events[i];
+        if (!is_beside_a_write(m, arrived->events[i])) {
+            all.events[all.count++] = arrived->events[i];
+        }
     }
     for (size_t i = 0; i < executed->count; i++) {
         if (executed->events[i]->executed.executed) {

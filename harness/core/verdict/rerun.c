@@ -39,18 +39,30 @@ bool verdict_wants_rerun(const struct run_result *run)
     return !run->has_damage && run->verdict == VERDICT_INCONCLUSIVE && run->reasons.count > 0;
 }
 
-/* A reset in place of a refusal may hurt callers, or spare them. It brings no write to a node, and
-   explains no doubt where nobody was hurt: what the relays have seen then stands. */
+/* A reset in place of a refusal may hurt callers, or spare them. It loses no write, ends no node,
+   and explains no doubt where nobody was hurt. */
 bool verdict_may_be_due_to_relay(const struct run_result *run)
 {
     const struct measurement *measurement = &run->measurement;
     bool is_doubted_unhurt =
         run->verdict == VERDICT_INCONCLUSIVE && measurement->metrics[METRIC_DOWNTIME].value == 0;
-    bool has_damage =
-        run->verdict != VERDICT_PASS && (run->has_damage || measurement->writes_sent_twice > 0 ||
-                                         measurement->metrics[METRIC_LOST].value > 0);
+    bool has_damage = run->verdict != VERDICT_PASS &&
+                      (run->has_damage || reason_list_has(&run->reasons, REASON_NODE_DIED) ||
+                       measurement->metrics[METRIC_LOST].value > 0);
 
     return run->was_changed_by_relay && !is_doubted_unhurt && !has_damage;
+}
+
+void verdict_recall_harm(struct arena *arena, struct run_result *run, const char *seen_by_relays)
+{
+    if (seen_by_relays == NULL || run->scenario->expectation_count == 0) {
+        return;
+    }
+    reason_list_add(&run->reasons, arena, REASON_UNBOUNDED_HARM, reason_code(REASON_UNBOUNDED_HARM),
+                    arena_printf(arena, "in the try with relays %s", seen_by_relays));
+    run->verdict = run->verdict == VERDICT_FAIL ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
+    run->hollow = true;
+    run->idle = false;
 }
 
 static bool has_spoiled_a_pool(const struct review *review)
@@ -81,6 +93,7 @@ static const char *unbounded_harm_of(const struct review *review, const struct r
 
 void verdict_keep_damage(const struct review *review, struct run_result *run)
 {
+    run->seen_by_relays = run->was_changed_by_relay ? verdict_seen_by_relays(review) : NULL;
     if (review->scenario->expectation_count == 0 || !verdict_wants_rerun(run)) {
         return;
     }

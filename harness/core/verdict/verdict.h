@@ -75,6 +75,7 @@ struct run_result {
     size_t result_count;
     const struct spoiled_commits *commits; /* by fault; NULL: no bound depends on them */
     const char *harm_beside_noise;         /* that no expectation bounds; NULL */
+    const char *seen_by_relays;            /* such harm in a run that they changed; NULL */
     struct reason_list notes;              /* they change no verdict */
     struct measurement measurement;
     nanos wall_ns;            /* of the run, preparation and clean-up included; 0 in simulation */
@@ -124,6 +125,8 @@ int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int6
 bool verdict_wants_rerun(const struct run_result *run);
 /* True if only a run without relays can tell whether its verdict is right. */
 bool verdict_may_be_due_to_relay(const struct run_result *run);
+/* Keeps a run without relays from passing where they had seen that harm; accepts NULL. */
+void verdict_recall_harm(struct arena *arena, struct run_result *run, const char *seen_by_relays);
 /* Lets the run count no more, and notes the harm that it had shown. */
 void verdict_replace_run(struct arena *arena, struct run_result *run);
 

@@ -443,6 +443,9 @@ static void add_arrived(struct text *line, const struct event *event)
 {
     add_index(line, "request", event->arrived.request, REQUEST_NONE);
     add_form(line, event->arrived.form);
+    if (event->arrived.is_get) {
+        add_bool(line, "get", true);
+    }
 }
 
 static void add_replied(struct text *line, const struct event *event)

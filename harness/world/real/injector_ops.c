@@ -45,8 +45,9 @@ static void ops_choose_version(void *context, uint16_t node, uint32_t fault)
 
 static bool ops_signal(void *context, uint16_t node, int signal)
 {
-    const struct real *real = context;
+    struct real *real = context;
     if (signal == SIGKILL) {
+        real->killed_at = loop_clock();
         real_mirror_port(real, node, PROXY_SHUT);
     }
     return supervisor_signal(real->supervisor, node, signal);

@@ -53,6 +53,7 @@ struct real {
     struct packet_tap *packets;      /* NULL: likewise, or logs tell enough, or none may be read */
     bool relays_only_watch;          /* no fault needs them */
     bool were_relays_used;
+    nanos killed_at;             /* of any node, the last time */
     struct keeper_link *keepers; /* one an operation */
     nanos held_since;
     int held_signal;   /* the first that came; 0 */

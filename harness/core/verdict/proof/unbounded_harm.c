@@ -311,8 +311,7 @@ static const char *sent_twice_text(const struct review *review)
                                      "%llu writes reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
                                      "'idempotent: true'; a node that passes writes on has to drop "
-                                     "X-Request-Id and Bascule-Request-Id, and so has a client "
-                                     "that follows a redirect",
+                                     "X-Request-Id and Bascule-Request-Id",
                                      count);
 }
 
@@ -376,6 +375,18 @@ const char *verdict_hidden_damage(const struct review *review)
     text = or_count_text(text, review, METRIC_DUPLICATES,
                          "callers had their write executed more than once");
     return text != NULL ? text : sent_twice_text(review);
+}
+
+/* The few callers whom a relay has reset may have been given an excuse for that. */
+const char *verdict_seen_by_relays(const struct review *review)
+{
+    const char *text = sent_twice_text(review);
+    size_t made_up = 0;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        made_up += review->measurement->requests[i].made_up;
+    }
+    return text == NULL && made_up >= QUIET_REQUESTS ? unreached_text(review) : text;
 }
 
 static const char *events_text(const struct review *review)

@@ -101,13 +101,14 @@ static void keep_search(struct arrival_reader *arrivals, const struct packet_flo
 }
 
 static void tell(const struct arrival_reader *arrivals, uint16_t node, uint32_t request,
-                 uint32_t form, nanos at)
+                 uint32_t form, bool is_get, nanos at)
 {
-    arrivals->settings.report(arrivals->settings.context,
-                              &(struct world_event){.at = at,
-                                                    .kind = WORLD_EVENT_ARRIVED,
-                                                    .node = node,
-                                                    .arrived = {.request = request, .form = form}});
+    arrivals->settings.report(
+        arrivals->settings.context,
+        &(struct world_event){.at = at,
+                              .kind = WORLD_EVENT_ARRIVED,
+                              .node = node,
+                              .arrived = {.request = request, .form = form, .is_get = is_get}});
 }
 
 static bool is_our_question(const char *bytes, size_t size)
@@ -190,7 +191,8 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
         if (run == arrivals->settings.run) {
             arrivals->any_number = has_number = true;
             if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
-                tell(arrivals, flow.node, request, form, at);
+                tell(arrivals, flow.node, request, form, is_read && form != REQUEST_FORM_UNKNOWN,
+                     at);
             }
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
         }
@@ -200,7 +202,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     }
     if (is_nameless && !is_read && form != REQUEST_FORM_UNKNOWN &&
         arrivals->unnumbered++ < UNNUMBERED_MAX) {
-        tell(arrivals, flow.node, REQUEST_NONE, form, at);
+        tell(arrivals, flow.node, REQUEST_NONE, form, false, at);
     }
     flow.sequence += (uint32_t)size;
     keep_search(arrivals, &flow, &search);
@@ -262,7 +264,7 @@ void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answe
             (!settings->places->own[node].is_tls &&
              (are_numbered || (2 * nameless >= answers && arrivals->nameless[node] == 0)));
         if (arrivals->watched[node] && is_known) {
-            tell(arrivals, node, REQUEST_NONE, REQUEST_FORM_UNKNOWN, arrivals->began);
+            tell(arrivals, node, REQUEST_NONE, REQUEST_FORM_UNKNOWN, false, arrivals->began);
         }
     }
 }

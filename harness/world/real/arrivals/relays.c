@@ -108,10 +108,12 @@ static void read_passed(struct real *real, const struct proxy_event *passed)
     }
 }
 
-static void see_refusal(struct real *real, uint16_t node)
+/* A caller who comes just as a node is killed may be reset without a relay, too. */
+static void see_refusal(struct real *real, uint16_t node, nanos at)
 {
-    if (real->relays_only_watch && real->prepared && !real->released &&
-        may_drain(real->settings.scenario)) {
+    bool is_of_kill = at >= real->killed_at && at < real->killed_at + 100 * NANOS_PER_MS;
+
+    if (real->relays_only_watch && real->prepared && !real->released && !is_of_kill) {
         real->world.has_changed_a_fault = true;
         real_mirror_port(real, node, PROXY_SHUT);
         real_mirror_port(real, node, PROXY_AWAIT);
@@ -125,7 +127,7 @@ void real_read_relayed(struct real *real, const struct proxy_event *tapped)
     if (report->kind == PROXY_PASSED) {
         read_passed(real, tapped);
     } else if (report->kind == PROXY_REFUSED) {
-        see_refusal(real, report->node);
+        see_refusal(real, report->node, tapped->at);
     } else if (report->run == real->settings.run) {
         real_tell(real, &(struct world_event){
                             .at = tapped->at,
