@@ -8,6 +8,6 @@ nodes:
 client: {failback: sticky}
 traffic: {rate: 20/s, requests: [{path: /items}]}
 faults:
-  - {at: 200ms, upgrade: blue, to: {command: [../server, $(address), $(port), closes=0.3]}, each: 2500ms, back: true}
+  - {at: 200ms, upgrade: blue, to: {command: [../server, $(address), $(port), closes=1.2]}, each: 2500ms, back: true}
   - {at: 2s, switch_to: blue}
 expect: {failed_requests: 5}
