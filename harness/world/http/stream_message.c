@@ -12,8 +12,8 @@
 
 enum { TRAIT_BITS = 53 /* so many a number of JSON holds */ };
 
-const char *const stream_message_heartbeats[] = {"ping",       "pong",  "heartbeat", "keepalive",
-                                                 "keep-alive", "error", NULL};
+const char *const stream_message_heartbeats[] = {"ping",       "pong", "heartbeat", "keepalive",
+                                                 "keep-alive", "hb",   "error",     NULL};
 
 const char *const stream_message_type_members[] = {"type", "event", "op", "action", NULL};
 
@@ -58,12 +58,18 @@ static bool names_a_type(const char *name)
     return false;
 }
 
-static bool tells_an_error(const json_t *value)
+static bool has_error(const json_t *value)
 {
     const json_t *error = json_object_get(value, "error");
 
     return json_string_length(error) > 0 || json_object_size(error) > 0 ||
            json_array_size(json_object_get(value, "errors")) > 0;
+}
+
+/* The subscriptions of GraphQL wrap each result. */
+static bool tells_an_error(const json_t *value)
+{
+    return has_error(value) || has_error(json_object_get(value, "payload"));
 }
 
 /* A kind may lack one trait, but none of these. */
@@ -105,12 +111,31 @@ static uint64_t traits_of(const char *type, json_t *value, const char *bytes, si
     return trait_of("", type) | (types != 0 ? types : members);
 }
 
+/* An event of Socket.IO is 42["price",{...}], with a namespace and a number before the list if it
+   has such. This gives the list, or NULL for any other text. */
+static json_t *load_socket_io(const char *bytes, size_t length)
+{
+    const char *list =
+        length > 2 && memcmp(bytes, "42", 2) == 0 ? memchr(bytes, '[', length) : NULL;
+
+    return list == NULL ? NULL : foreign_json_load(list, length - (size_t)(list - bytes));
+}
+
+static bool is_heartbeat_word(const json_t *value)
+{
+    return is_heartbeat(json_string_value(value), json_string_length(value));
+}
+
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length)
 {
     /* SignalR ends each message with a record separator, and may send several at once. */
     const char *separator = length > 0 ? memchr(bytes, '\x1e', length) : NULL;
     json_t *value =
         foreign_json_load(bytes, separator != NULL ? (size_t)(separator - bytes) : length);
+    if (value == NULL && (value = load_socket_io(bytes, length)) != NULL) {
+        const char *name = json_string_value(json_array_get(value, 0));
+        type = name != NULL ? name : type;
+    }
     struct stream_message message = {.has_resumed = json_object_get(value, "resumed") != NULL};
 
     if (!foreign_json_count(json_object_get(value, "event"), &message.number)) {
@@ -119,9 +144,10 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     message.is_heartbeat =
         length == 0 || is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length);
     for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
-        const json_t *member = json_object_get(value, *name);
-        message.is_heartbeat |= is_heartbeat(json_string_value(member), json_string_length(member));
+        message.is_heartbeat |= is_heartbeat_word(json_object_get(value, *name));
     }
+    message.is_heartbeat |=
+        json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1));
     message.traits = traits_of(type, value, bytes, length);
     message.family = family_of(type, value);
     json_decref(value);
