@@ -119,8 +119,9 @@ const struct command command_compare = {
         "change is significant, larger than the threshold and than the resolution of both.\n"
         "\n"
         "Exit status 0: nothing is worse; 1: something is; 2: usage, or a file is no report;\n"
-        "3: nobody can say: too few runs (and how many would do), nothing to compare, or\n"
-        "the worst runs of HEAD may be missing, as when a node died in them.\n",
+        "3: nobody can say: too few runs (and how many would do), nothing to compare,\n"
+        "the worst runs of HEAD may be missing, as when a node died in them, or HEAD is no\n"
+        "pass for something that these figures do not show.\n",
     .example = "  bascule compare base head\n"
                "  bascule compare --format markdown base head >>\"$GITHUB_STEP_SUMMARY\"\n",
     .options = OF_COMPARE,

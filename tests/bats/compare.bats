@@ -366,3 +366,25 @@ YAML
     compared 1 base head
     [[ $output == *cancelled* ]]
 }
+
+@test "compare: equal figures say nothing for a HEAD whose callers get empty lists, or never return" {
+    scenario back <<'YAML'
+traffic: {requests: [{path: /items}]}
+nodes:
+  - {name: primary, stub: {routes: [{get: /items, body: [tea, milk]}]}}
+  - {name: b, stub: {routes: [{get: /items, body: [tea, milk]}]}}
+duration: 12s
+faults: [{at: 1s, for: 2s, kill: primary}]
+expect: {failed_requests: 0, failback: < 8s}
+YAML
+    local runs=(bascule simulate --seed 1 --repeat 8 --report back.yaml) head
+    "${runs[@]}" -o base
+    run -3 "${runs[@]}" -o hollow --set 'nodes.1.stub.routes=[{get: /items, body: []}]'
+    run -1 "${runs[@]}" -o away --set client.failback=sticky
+    for head in hollow away; do
+        compared 3 base "$head"
+        [[ $output == *"HEAD is no pass for more than these figures"* ]]
+        compared 0 "$head" base
+        compared 0 "$head" "$head"
+    done
+}

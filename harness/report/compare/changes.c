@@ -78,6 +78,16 @@ static double share_of_stuck(struct changes_span span)
     return all == 0 ? 0 : (double)stuck / (double)all;
 }
 
+static double share_of_unproved(struct changes_span span)
+{
+    size_t unproved = 0;
+
+    for (size_t i = 0; i < span.count; i++) {
+        unproved += span.items[i].unproved;
+    }
+    return unproved == 0 ? 0 : (double)unproved / (double)runs_of(span);
+}
+
 /* ---- Figures ---- */
 
 /* Leaves the values in order of runs in *ret_values, too. */
@@ -216,6 +226,7 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         changes->unusable += one_empty && !scenario->skipped ? 1 : 0;
         changes->has_death |= has_lost_client(head) && !has_lost_client(base);
         changes->lacks_worst_runs |= share_of_stuck(head) > 2 * share_of_stuck(base);
+        changes->is_unproved |= share_of_unproved(head) > 2 * share_of_unproved(base);
         for (size_t i = 0; i < head.count; i++) {
             changes->has_death |= head.items[i].hides_death;
         }
@@ -314,5 +325,5 @@ bool changes_is_open(const struct changes *changes)
 {
     return changes->total.worse == 0 &&
            (changes->total.too_few > 0 || changes->unusable > 0 || changes->compared == 0 ||
-            changes->has_death || changes->lacks_worst_runs);
+            changes->has_death || changes->lacks_worst_runs || changes->is_unproved);
 }

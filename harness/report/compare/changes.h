@@ -38,6 +38,7 @@ struct changes {
     size_t unusable; /* scenarios of both sides, one of which has no run that counts */
     bool has_death;  /* of a node, in a run of HEAD that is left out, or of HEAD's client alone */
     bool lacks_worst_runs; /* over twice as many of HEAD's are left out for what a change can do */
+    bool is_unproved;      /* or are no pass for something that no figure shows */
 };
 
 /* Sorts the archives. Error: a scenario is simulated in one of its reports and real in another. */

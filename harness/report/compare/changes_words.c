@@ -177,6 +177,9 @@ const char *changes_words_verdict(struct arena *arena, const struct changes *cha
     if (changes->lacks_worst_runs) {
         return arena_printf(arena, TEXT_STUCK_IN_HEAD, better);
     }
+    if (changes->is_unproved) {
+        return arena_printf(arena, TEXT_UNPROVED_IN_HEAD, better);
+    }
     return arena_printf(arena, TEXT_NOTHING_WORSE, better);
 }
 

@@ -75,6 +75,31 @@ static bool has_reason(const struct document_run *run, const char *code)
     return false;
 }
 
+static bool is_compared(const char *metric)
+{
+    size_t length = strcspn(metric, ".");
+
+    for (unsigned i = 0; i < ARCHIVE_METRICS; i++) {
+        const char *word = archive_metric_word((enum archive_metric)i);
+        if (strlen(word) == length && strncmp(metric, word, length) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool misses_uncompared_bound(const struct document *document, size_t run)
+{
+    for (size_t i = 0; i < document->expectation_count; i++) {
+        const struct document_expectation *bound = &document->expectations[i];
+        if ((bound->run < 0 || (size_t)bound->run == run) && text_equal(bound->verdict, "fail") &&
+            !is_compared(bound->metric)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void take_runs(struct arena *arena, const struct document *document,
                       struct archive_report *ret)
 {
@@ -98,6 +123,9 @@ static void take_runs(struct arena *arena, const struct document *document,
             run->resolution_ms.value > ret->resolution_ms) {
             ret->resolution_ms = run->resolution_ms.value;
         }
+        ret->unproved += has_reason(run, "unbounded_harm") || has_reason(run, "not_measured") ||
+                         has_reason(run, "page_invents") || has_reason(run, "page_request_loop") ||
+                         misses_uncompared_bound(document, i);
         ret->runs[ret->run_count++] = run_of(run);
     }
 }

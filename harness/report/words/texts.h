@@ -90,6 +90,8 @@
 #define TEXT_DIED_IN_HEAD       "it may be worse: the client or a node died in runs of HEAD%s"
 #define TEXT_STUCK_IN_HEAD                                                                         \
     "it may be worse: runs of HEAD that were unwell or too slow are left out%s"
+#define TEXT_UNPROVED_IN_HEAD                                                                      \
+    "it may be worse: HEAD is no pass for more than these figures; see its reports%s"
 #define TEXT_NOTHING_WORSE  "nothing is worse%s"
 #define TEXT_FIGURES_TESTED "%zu figure%s tested%s at 5%% (Mann-Whitney, one-sided, p by Holm)"
 #define TEXT_TOGETHER       " together"
