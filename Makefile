@@ -250,7 +250,7 @@ check: deps
 # ---- Rules of the house ----------------------------------------------------------------------
 
 C_FILES = $(sort $(filter %.c %.h,$(call files_below,harness backends-stub tests tools)))
-SHELL_SCRIPTS = $(shell grep -lsE '^\#!.*\b(ba)?sh$$' .ci/* clients/*/* tests/* tests/browser/* tests/sim/* tests/tools/* tests/watch/* tests/watch/bin/* tools/* docs/ci/* scenarios/*/*/*)
+SHELL_SCRIPTS = $(shell grep -lsE '^\#!.*\b(ba)?sh$$' .ci/* clients/*/* tests/* tests/browser/* tests/sim/* tests/situations/* tests/tools/* tests/watch/* tests/watch/bin/* tools/* docs/ci/* scenarios/*/*/*)
 BATS_FILES    = $(wildcard tests/bats/*.bats tests/bats/*.bash)
 
 # Programs without a suffix count by their first line.

@@ -61,6 +61,16 @@ misses() {
         '/*' /twin /kept
 }
 
+@test "page: so are writes whose answers nobody reads, and calls by XMLHttpRequest" {
+    beside kept,opaque,later,xhr
+    misses /kept-alive /opaque /later /xhr
+}
+
+@test "page: so is a call whose answer the browser refuses for its origin" {
+    beside 'xhr&follows' private=/xhr
+    misses /xhr
+}
+
 @test "page: what the other node has sent all along makes nothing good, nor does one stream make good two" {
     beside gallery,topics,half,rooms,quotes,rotating,muddled,panels
     misses '/pictures/gallery/*' /events/topics /events/half '/events/rooms/*' /quotes /events/rotating \

@@ -1,0 +1,15 @@
+# nginx sends all callers to a page of apologies.
+# Right: fail.
+name: direct-nginx-that-redirects-to-an-apology
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", status=500]}
+services:
+  - {name: lb, port: 8090,
+     command: [../nginx, "$(dir)", "$(port)", "$(address.blue):$(port.blue)", "$(address.green):$(port.green)",
+               "error_page 500 http://status.example/sorry"]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
+faults: [{at: 525ms, kill: blue}]
+expect: {failed_requests: 0}

@@ -1,0 +1,15 @@
+# The backup is too slow, and callers get an excuse in gzip.
+# Right: inconclusive.
+name: direct-nginx-with-a-compressed-excuse
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", cold=0.9]}
+services:
+  - {name: lb, port: 8090,
+     command: [../nginx, "$(dir)", "$(port)", "$(address.blue):$(port.blue)", "$(address.green):$(port.green)",
+               "error_page 404 500 502 504 =200 @excuse"]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items, headers: {Accept-Encoding: gzip}}]}
+faults: [{at: 525ms, kill: blue}]
+expect: {failed_requests: 0}
