@@ -177,27 +177,6 @@ static void mark_answers_of_nobody(struct measure_state *m)
     }
 }
 
-/* The hits of a cache reach no node either, and would hide the successes that were made of a node's
-   error. So these are also looked at by themselves. */
-static void mark_covered_errors(struct measure_state *m, const bool *reached)
-{
-    const struct event_list *replied = &m->events[EVENT_REPLIED];
-    bool *had_no_error = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-
-    for (size_t i = 0; i < m->request_ids; i++) {
-        had_no_error[i] = true;
-    }
-    for (size_t i = 0; i < replied->count; i++) {
-        const struct event *event = replied->events[i];
-        uint32_t request = event->arrived.request;
-        if (request < m->request_ids && event->arrived.status >= 400 &&
-            event->at <= m->replies[request].ended) {
-            had_no_error[request] = reached[request];
-        }
-    }
-    mark_suspects(m, had_no_error, true);
-}
-
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 {
     if (reached == NULL) {
@@ -206,7 +185,9 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     }
     mark_suspects(m, reached, false);
     mark_suspects(m, reached, true);
-    mark_covered_errors(m, reached);
+    /* What cannot be the hit of a cache is also looked at by itself (cached.c). */
+    mark_suspects(m, measure_presence_find_errorless(m, reached), true);
+    mark_suspects(m, measure_presence_find_repeated(m, reached), false);
     measure_presence_mark_bypassed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];

@@ -1,0 +1,103 @@
+/* The hits of a cache reach no node, and neither do the excuses of a load balancer. Many hits would
+   hide a few excuses, but a cache only repeats what a node has said:
+
+     a node says    A           B       ┤ fault ├
+     callers get    A  A  A  A  B  B  B ┤ fault ├ B  X  X      X is no hit
+ */
+#include "core/measure/presence/presence.h"
+
+#include "base/text.h"
+#include "core/stats.h"
+
+/* So long may a cache take to give out what it has fetched in the background. */
+#define STORING_NS (QUIET_NS / 10)
+
+const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    bool *had_no_error = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < m->request_ids; i++) {
+        had_no_error[i] = true;
+    }
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        uint32_t request = event->arrived.request;
+        if (request < m->request_ids && event->arrived.status >= 400 &&
+            event->at <= m->replies[request].ended) {
+            had_no_error[request] = reached[request];
+        }
+    }
+    return had_no_error;
+}
+
+/* By entry: the first one with its path. A HEAD fills the cache for a GET. */
+static const size_t *find_keys(const struct measure_state *m)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    size_t *keys = ARENA_ARRAY(m->scratch, size_t, traffic->request_count + 1);
+
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        while (!text_equal(traffic->requests[keys[i]].path, traffic->requests[i].path)) {
+            keys[i]++;
+        }
+    }
+    return keys;
+}
+
+/* Marks the first requests of an entry after each good answer of a node for its path. They may
+   bring a body that the cache has fetched for nobody. */
+static void mark_refreshed(const struct measure_state *m, const struct event_list *answers,
+                           bool *ret)
+{
+    size_t mixes = m->scenario->traffic.request_count;
+    nanos *stored = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
+    nanos *asked = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
+    const size_t *keys = find_keys(m);
+    size_t next = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        for (; next < answers->count && answers->events[next]->at <= record->due; next++) {
+            const struct event *event = answers->events[next];
+            bool is_logged = event->kind == EVENT_EXECUTED;
+            uint32_t request = is_logged ? event->executed.request : event->arrived.request;
+            uint16_t status = is_logged ? event->executed.status : event->arrived.status;
+            if (request < m->request_ids && m->replies[request].mix < mixes && status / 100 == 2) {
+                stored[keys[m->replies[request].mix]] =
+                    nanos_add(is_logged ? event->executed.end : event->at, STORING_NS);
+            }
+        }
+        ret[record->request] |= asked[record->mix] < stored[keys[record->mix]];
+        asked[record->mix] = record->due;
+    }
+}
+
+const bool *measure_presence_find_repeated(const struct measure_state *m, const bool *reached)
+{
+    bool *is_known = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    int64_t *bodies = ARENA_ARRAY(m->scratch, int64_t, m->request_ids + 1);
+    bool *is_asked = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
+    size_t count = 0;
+
+    mark_refreshed(m, &m->events[EVENT_REPLIED], is_known);
+    mark_refreshed(m, &m->events[EVENT_EXECUTED], is_known);
+    for (size_t i = 0; i < m->request_ids; i++) {
+        if (is_known[i] || reached[i] || m->record_of[i] == RECORD_NONE) {
+            bodies[count++] = (int64_t)m->replies[i].body_hash;
+        }
+    }
+    stats_sort(bodies, count);
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        is_asked[m->ret->requests[i].mix] |= reached[m->ret->requests[i].request];
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct reply *reply = &m->replies[record->request];
+        size_t place = stats_below(bodies, count, (int64_t)reply->body_hash);
+        /* An entry that no node gets is the load balancer's own, and may change. */
+        is_known[record->request] = !is_asked[record->mix] || !reply->has_body_hash ||
+                                    (place < count && bodies[place] == (int64_t)reply->body_hash);
+    }
+    return is_known;
+}
