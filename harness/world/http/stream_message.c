@@ -148,6 +148,8 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     }
     message.is_heartbeat |=
         json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1));
+    message.is_heartbeat |= json_object_size(value) == 1 &&
+                            is_heartbeat_word(json_object_iter_value(json_object_iter(value)));
     message.traits = traits_of(type, value, bytes, length);
     message.family = family_of(type, value);
     json_decref(value);

@@ -24,16 +24,20 @@ static int count_bits(uint64_t bits)
 }
 
 /* One member may be optional, if others are left beside the type that every event has. */
-static bool is_of_kind(const struct usual_kinds *usual, size_t index, const struct event *event)
+bool measure_streams_has_members_of(const struct event *example, const struct event *event)
 {
-    uint64_t kind = usual->examples[index]->stream.traits;
+    uint64_t kind = example->stream.traits;
     int lacking = count_bits(kind & ~event->stream.traits);
 
-    if (usual->minds_family && usual->examples[index]->stream.family != event->stream.family) {
-        return false;
-    }
     return lacking == 0 ||
            (lacking <= STREAM_BITS_A_TRAIT && count_bits(kind) - lacking > STREAM_BITS_A_TRAIT + 1);
+}
+
+static bool is_of_kind(const struct usual_kinds *usual, size_t index, const struct event *event)
+{
+    return (!usual->minds_family ||
+            usual->examples[index]->stream.family == event->stream.family) &&
+           measure_streams_has_members_of(usual->examples[index], event);
 }
 
 static bool is_usual(const struct usual_kinds *usual, const struct event *event)

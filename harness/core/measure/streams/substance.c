@@ -9,35 +9,46 @@
 /* Of events that come at random, one gap in 1,000 is so many times the longest of ten before it. */
 enum { LULLS_MAX = 4, STEADY_FROM = 4 /* gaps, if they are much alike */ };
 
-enum substance { NO_HEARTBEAT, NUMBERED, COMMONEST_TYPE, SUBSTANCES };
+enum { PARTS_MAX = 18 };
 
-static bool is_substance(enum substance what, uint16_t commonest, const struct event *event)
+/* Some of the events of a stream that are no heartbeats. With neither member, all of them. */
+struct part {
+    bool is_numbered;
+    const struct event *example; /* of their kind */
+};
+
+static bool is_in(struct part part, const struct event *event)
 {
-    return !event->stream.is_heartbeat && (what != NUMBERED || event->stream.number > 0) &&
-           (what != COMMONEST_TYPE || event->stream.family == commonest);
+    return !event->stream.is_heartbeat && (!part.is_numbered || event->stream.number > 0) &&
+           (part.example == NULL || (event->stream.family == part.example->stream.family &&
+                                     measure_streams_has_members_of(part.example, event)));
 }
 
-/* Finds the family that has a majority, if one has. Source: Boyer and Moore, MJRTY. */
-static uint16_t commonest_family(const struct event_list *all, nanos until)
+/* Nobody knows which kind is what the stream is for, so each kind of the past is a part. */
+static size_t find_parts(const struct event_list *all, nanos until, struct part ret[PARTS_MAX])
 {
-    uint16_t family = 0;
-    size_t lead = 0;
+    size_t count = 0;
 
-    for (size_t i = 0; i < all->count && all->events[i]->at < until; i++) {
-        if (!all->events[i]->stream.is_heartbeat) {
-            family = lead == 0 ? all->events[i]->stream.family : family;
-            lead = all->events[i]->stream.family == family ? lead + 1 : lead - 1;
+    ret[count++] = (struct part){.is_numbered = false};
+    ret[count++] = (struct part){.is_numbered = true};
+    for (size_t i = 0; i < all->count && all->events[i]->at < until && count < PARTS_MAX; i++) {
+        struct part own = {.example = all->events[i]};
+        bool is_known = own.example->stream.is_heartbeat;
+        for (size_t k = 0; k < count; k++) {
+            is_known |=
+                ret[k].example != NULL && is_in(ret[k], own.example) && is_in(own, ret[k].example);
+        }
+        if (!is_known) {
+            ret[count++] = own;
         }
     }
-    return family;
+    return count;
 }
 
-static void find_absence(struct measure_state *m, uint32_t index, enum substance what,
-                         bool takes_any_kind)
+static void find_absence(struct measure_state *m, uint32_t index, struct part part, nanos until)
 {
     const struct event_list *all = &m->callers[index].events;
-    nanos until = measure_streams_usual_until(m, all);
-    uint16_t commonest = commonest_family(all, until);
+    struct stream_oddities *ret = &m->ret->streams;
     nanos first = NANOS_NEVER;
     nanos last = NANOS_NEVER;
     nanos lull = 0;
@@ -45,7 +56,7 @@ static void find_absence(struct measure_state *m, uint32_t index, enum substance
     size_t i = 0;
 
     for (; i < all->count && all->events[i]->at < until; i++) {
-        if (is_substance(what, commonest, all->events[i])) {
+        if (is_in(part, all->events[i])) {
             lull = ++gaps > 0 ? nanos_max(lull, all->events[i]->at - last) : 0;
             last = all->events[i]->at;
             first = nanos_min(first, last);
@@ -61,12 +72,16 @@ static void find_absence(struct measure_state *m, uint32_t index, enum substance
     }
     for (size_t others = 0; i < all->count; i++) {
         nanos gap = all->events[i]->at - last;
-        bool has_come = is_substance(what, commonest, all->events[i]);
-        if (others >= REGULAR_EVENTS && gap > LULLS_MAX * lull &&
+        bool has_come = is_in(part, all->events[i]);
+        if (others > 0 && gap > LULLS_MAX * lull &&
             measure_streams_comes_of_a_fault(m, &m->callers[index], nanos_max(last, until))) {
-            m->ret->streams.padded_gap =
-                nanos_max(m->ret->streams.padded_gap, takes_any_kind ? 0 : gap);
-            m->ret->streams.has_run_dry |= what == NO_HEARTBEAT && !has_come && i + 1 == all->count;
+            if (!m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind) {
+                ret->padded_gap = nanos_max(ret->padded_gap, gap);
+                ret->put_off = nanos_max(ret->put_off,
+                                         all->events[i]->at - all->events[i - others]->at - lull);
+            }
+            ret->has_run_dry |= !part.is_numbered && part.example == NULL && !has_come &&
+                                others >= REGULAR_EVENTS && i + 1 == all->count;
         }
         others = has_come ? 0 : others + 1;
         last = has_come ? all->events[i]->at : last;
@@ -76,9 +91,11 @@ static void find_absence(struct measure_state *m, uint32_t index, enum substance
 void measure_stream_substance_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
-        for (enum substance what = 0; what < SUBSTANCES; what++) {
-            find_absence(m, i, what,
-                         m->scenario->traffic.streams[m->callers[i].entry].takes_any_kind);
+        nanos until = measure_streams_usual_until(m, &m->callers[i].events);
+        struct part parts[PARTS_MAX];
+        size_t count = find_parts(&m->callers[i].events, until, parts);
+        for (size_t k = 0; k < count; k++) {
+            find_absence(m, i, parts[k], until);
         }
     }
 }
