@@ -24,11 +24,6 @@ struct usual_form {
     size_t outline_count;
 };
 
-static uint32_t form_of(const struct event *arrival)
-{
-    return arrival->kind == EVENT_EXECUTED ? arrival->executed.form : arrival->arrived.form;
-}
-
 static uint16_t mix_of(const struct measure_state *m, const struct event *arrival)
 {
     return m->replies[measure_arrived_request(arrival)].mix;
@@ -36,12 +31,12 @@ static uint16_t mix_of(const struct measure_state *m, const struct event *arriva
 
 static uint32_t differing_halves(const struct usual_form *usual, const struct event *arrival)
 {
-    bool is_reworded =
-        usual->seen_as == arrival->kind && (usual->form ^ form_of(arrival)) > REQUEST_FORM_OUTLINE;
+    bool is_reworded = usual->seen_as == arrival->kind &&
+                       (usual->form ^ measure_arrived_form(arrival)) > REQUEST_FORM_OUTLINE;
     bool is_known = false;
 
     for (size_t i = 0; i < usual->outline_count; i++) {
-        is_known |= usual->outlines[i] == (form_of(arrival) & REQUEST_FORM_OUTLINE);
+        is_known |= usual->outlines[i] == (measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE);
     }
     return (is_known ? 0 : REQUEST_FORM_OUTLINE) | (is_reworded ? ~REQUEST_FORM_OUTLINE : 0);
 }
@@ -49,12 +44,12 @@ static uint32_t differing_halves(const struct usual_form *usual, const struct ev
 static void learn(struct usual_form *usual, const struct event *arrival)
 {
     if (usual->count++ == 0) {
-        usual->form = form_of(arrival);
+        usual->form = measure_arrived_form(arrival);
         usual->seen_as = arrival->kind;
     }
     uint32_t halves = differing_halves(usual, arrival);
     if ((halves & REQUEST_FORM_OUTLINE) != 0 && usual->outline_count < OUTLINES_MAX) {
-        usual->outlines[usual->outline_count++] = (uint16_t)form_of(arrival);
+        usual->outlines[usual->outline_count++] = (uint16_t)measure_arrived_form(arrival);
         halves &= ~REQUEST_FORM_OUTLINE;
     }
     usual->varying |= halves;
@@ -67,7 +62,7 @@ static const struct usual_form *find_usual(const struct measure_state *m,
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
     for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < until; i++) {
-        if (form_of(arrivals->events[i]) != REQUEST_FORM_UNKNOWN) {
+        if (measure_arrived_form(arrivals->events[i]) != REQUEST_FORM_UNKNOWN) {
             learn(&all[mix_of(m, arrivals->events[i])], arrivals->events[i]);
         }
     }
@@ -98,13 +93,20 @@ static bool is_outline_with(const struct measure_state *m, const struct traffic_
     return false;
 }
 
+bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request, uint32_t outline)
+{
+    const struct traffic_request *entry = &m->scenario->traffic.requests[m->replies[request].mix];
+
+    return is_outline_with(m, entry, entry->method, true, outline);
+}
+
 /* Too few requests came before the fault to tell what is usual. Has this one lost its method, its
    query or its body? A cache asks with GET for what it is asked with HEAD. */
 static bool has_lost_a_part(const struct measure_state *m, const struct usual_form *usual,
                             const struct event *arrival)
 {
     const struct traffic_request *entry = &m->scenario->traffic.requests[mix_of(m, arrival)];
-    uint32_t outline = form_of(arrival) & REQUEST_FORM_OUTLINE;
+    uint32_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
 
     return outline != (usual->form & REQUEST_FORM_OUTLINE) &&
            !is_outline_with(m, entry, entry->method, true, outline) &&
@@ -128,7 +130,7 @@ static void mark_altered(struct measure_state *m, const struct event_list *arriv
     for (size_t i = 0; i < arrivals->count; i++) {
         const struct event *arrival = arrivals->events[i];
         uint32_t record = m->record_of[measure_arrived_request(arrival)];
-        if (record != RECORD_NONE && form_of(arrival) != REQUEST_FORM_UNKNOWN) {
+        if (record != RECORD_NONE && measure_arrived_form(arrival) != REQUEST_FORM_UNKNOWN) {
             uint16_t mix = mix_of(m, arrival);
             m->ret->requests[record].altered =
                 calm[mix].count > 1
@@ -142,7 +144,7 @@ static bool is_form_of_single_write(const struct measure_state *m,
                                     const struct event_list *arrivals, uint32_t form)
 {
     for (size_t i = 0; i < arrivals->count; i++) {
-        if (((form_of(arrivals->events[i]) ^ form) & REQUEST_FORM_OUTLINE) == 0) {
+        if (((measure_arrived_form(arrivals->events[i]) ^ form) & REQUEST_FORM_OUTLINE) == 0) {
             return !m->scenario->traffic.requests[mix_of(m, arrivals->events[i])].idempotent;
         }
     }

@@ -66,6 +66,7 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
    every attempt was given up have not `reached` a node. */
 bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival);
 void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached);
+void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached);
 /* By request: did it get more from the nodes than an error, or nothing at all? */
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached);
 /* By request: may its body be one that a node has given, to whomever? */

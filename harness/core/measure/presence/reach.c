@@ -186,6 +186,7 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     if (minds_answers) {
         measure_presence_drop_abandoned(m, reached);
     }
+    measure_presence_drop_side_questions(m, reached);
     return reached;
 }
 

@@ -1,0 +1,77 @@
+/* A proxy may first ask the nodes something else under the caller's number, such as whether they
+   may come in. A request of which only that came has reached no node:
+
+     the nodes get   /auth /orders   /auth /orders ┤ fault ├ /auth         /auth
+ */
+#include "core/measure/presence/presence.h"
+
+#include "base/request_form.h"
+
+/* How requests of one outline have come before the fault, beside others with the same number. */
+enum { CAME_FIRST = 1, CAME_LATER = 2 };
+
+/* By request: what follows an error or a redirect is the same question once more. */
+static const bool *find_turned_away(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    bool *turned_away = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        if (replied->events[i]->arrived.request < m->request_ids) {
+            turned_away[replied->events[i]->arrived.request] |=
+                replied->events[i]->arrived.status >= 300;
+        }
+    }
+    for (size_t i = 0; i < executed->count; i++) {
+        if (executed->events[i]->executed.request < m->request_ids) {
+            turned_away[executed->events[i]->executed.request] |=
+                executed->events[i]->executed.status >= 300;
+        }
+    }
+    return turned_away;
+}
+
+/* Returns the places by outline. */
+static const uint8_t *learn_places(const struct measure_state *m, const struct event_list *arrivals)
+{
+    const bool *turned_away = find_turned_away(m);
+    uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
+    uint8_t *places = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
+
+    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->usual_until; i++) {
+        uint32_t request = measure_arrived_request(arrivals->events[i]);
+        uint32_t outline = measure_arrived_form(arrivals->events[i]) & REQUEST_FORM_OUTLINE;
+        if (firsts[request] == REQUEST_FORM_UNKNOWN) {
+            firsts[request] = outline;
+        } else if (outline != REQUEST_FORM_UNKNOWN && outline != firsts[request] &&
+                   !turned_away[request] &&
+                   !measure_forms_is_as_written(m, request, firsts[request])) {
+            places[firsts[request]] |= CAME_FIRST;
+            places[outline] |= CAME_LATER;
+        }
+    }
+    return places;
+}
+
+void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached)
+{
+    if (scenario_client_is_seen(&m->scenario->client)) {
+        return;
+    }
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    const uint8_t *places = learn_places(m, &arrivals);
+    bool *came_aside = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    bool *came_itself = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < arrivals.count; i++) {
+        uint32_t request = measure_arrived_request(arrivals.events[i]);
+        uint32_t outline = measure_arrived_form(arrivals.events[i]) & REQUEST_FORM_OUTLINE;
+        bool is_aside =
+            places[outline] == CAME_FIRST && !measure_forms_is_as_written(m, request, outline);
+        (is_aside ? came_aside : came_itself)[request] = true;
+    }
+    for (size_t i = 0; i < m->request_ids; i++) {
+        reached[i] &= came_itself[i] || !came_aside[i];
+    }
+}
