@@ -12,12 +12,12 @@ enum { LULLS_MAX = 4, STEADY_FROM = 4 /* gaps, if they are much alike */ };
 enum { PARTS_MAX = 18 };
 
 /* Some of the events of a stream that are no heartbeats. With neither member, all of them. */
-struct part {
+struct stream_part {
     bool is_numbered;
     const struct event *example; /* of their kind */
 };
 
-static bool is_in(struct part part, const struct event *event)
+static bool is_in(struct stream_part part, const struct event *event)
 {
     return !event->stream.is_heartbeat && (!part.is_numbered || event->stream.number > 0) &&
            (part.example == NULL || (event->stream.family == part.example->stream.family &&
@@ -25,14 +25,15 @@ static bool is_in(struct part part, const struct event *event)
 }
 
 /* Nobody knows which kind is what the stream is for, so each kind of the past is a part. */
-static size_t find_parts(const struct event_list *all, nanos until, struct part ret[PARTS_MAX])
+static size_t find_parts(const struct event_list *all, nanos until,
+                         struct stream_part ret[PARTS_MAX])
 {
     size_t count = 0;
 
-    ret[count++] = (struct part){.is_numbered = false};
-    ret[count++] = (struct part){.is_numbered = true};
+    ret[count++] = (struct stream_part){.is_numbered = false};
+    ret[count++] = (struct stream_part){.is_numbered = true};
     for (size_t i = 0; i < all->count && all->events[i]->at < until && count < PARTS_MAX; i++) {
-        struct part own = {.example = all->events[i]};
+        struct stream_part own = {.example = all->events[i]};
         bool is_known = own.example->stream.is_heartbeat;
         for (size_t k = 0; k < count; k++) {
             is_known |=
@@ -45,7 +46,8 @@ static size_t find_parts(const struct event_list *all, nanos until, struct part 
     return count;
 }
 
-static void find_absence(struct measure_state *m, uint32_t index, struct part part, nanos until)
+static void find_absence(struct measure_state *m, uint32_t index, struct stream_part part,
+                         nanos until)
 {
     const struct event_list *all = &m->callers[index].events;
     struct stream_oddities *ret = &m->ret->streams;
@@ -92,7 +94,7 @@ void measure_stream_substance_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
         nanos until = measure_streams_usual_until(m, &m->callers[i].events);
-        struct part parts[PARTS_MAX];
+        struct stream_part parts[PARTS_MAX];
         size_t count = find_parts(&m->callers[i].events, until, parts);
         for (size_t k = 0; k < count; k++) {
             find_absence(m, i, parts[k], until);
