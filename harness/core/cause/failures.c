@@ -217,7 +217,7 @@ static bool ran_twice(const struct inquest *q, const struct trip *trip)
 
     (void)q;
     for (const struct visit *visit = trip->logged; visit != NULL; visit = visit->next) {
-        count += visit->event->executed.executed;
+        count += measure_is_execution_of(visit->event, trip->entry);
     }
     return !trip->entry->idempotent && count > 1;
 }

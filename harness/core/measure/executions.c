@@ -12,14 +12,18 @@ static size_t record_of(const struct measure_state *m, const struct event *execu
 }
 
 /* A write that came as a read was not executed: an error page or a redirect makes a GET of it. */
+bool measure_is_execution_of(const struct event *logged, const struct traffic_request *sent)
+{
+    return logged->executed.executed &&
+           (!measure_is_write(sent->method) || measure_is_write(logged->executed.method));
+}
+
 static uint32_t executed_count(const struct event_list *entries, const struct traffic_request *sent)
 {
     uint32_t count = 0;
 
     for (size_t i = 0; i < entries->count; i++) {
-        const struct event *event = entries->events[i];
-        count += event->executed.executed &&
-                 (!measure_is_write(sent->method) || measure_is_write(event->executed.method));
+        count += measure_is_execution_of(entries->events[i], sent);
     }
     return count;
 }

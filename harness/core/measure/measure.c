@@ -94,6 +94,8 @@ static void read_journal(struct measure_state *m)
     measure_faults_read(m);
     if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
         m->ret->first_fault = rate_first_rise(&m->scenario->traffic);
+    } else if (m->later_fault != NULL) {
+        m->ret->first_fault = *m->later_fault;
     }
     m->ret->usual_until = usual_until(m);
     m->ret->settled = settled(m);
@@ -149,36 +151,55 @@ void measure_up_to_figures(struct measure_state *m)
     measure_figures_fill(m);
 }
 
+static void measure_all(struct measure_state *m)
+{
+    if (m->scenario->client.page.given) {
+        measure_page(m);
+        return;
+    }
+    measure_up_to_figures(m);
+    measure_streams_fill(m);
+    measure_downtime_fill(m);
+    measure_newcomers_fill(m);
+    measure_operations_fill(m);
+    measure_forms_fill(m);
+    measure_client_fill(m);
+    measure_executions_fill(m);
+    measure_register_fill(m);
+    measure_bodies_find(m);
+    measure_survivors_find(m);
+    measure_nodes_fill(m);
+    measure_lateness_fill(m);
+    measure_timeline_fill(m);
+    measure_alerts_fill(m);
+    measure_status_fill(m);
+    if (scenario_may_drown(m->scenario)) { /* These two take a node without a fault for well. */
+        m->ret->metrics[METRIC_WRONG_EJECTIONS] = m->ret->metrics[METRIC_STATUS_STALE] =
+            (struct figure){.state = FIGURE_ABSENT};
+    }
+}
+
 void measure(struct arena *arena, struct arena *scratch, const struct scenario *scenario,
              const struct journal *journal, struct measurement *ret)
 {
     struct measure_state m = {
         .arena = arena, .scratch = scratch, .scenario = scenario, .journal = journal, .ret = ret};
 
-    if (scenario->client.page.given) {
-        measure_page(&m);
-        return;
-    }
-    measure_up_to_figures(&m);
-    measure_streams_fill(&m);
-    measure_downtime_fill(&m);
-    measure_newcomers_fill(&m);
-    measure_operations_fill(&m);
-    measure_forms_fill(&m);
-    measure_client_fill(&m);
-    measure_executions_fill(&m);
-    measure_register_fill(&m);
-    measure_bodies_find(&m);
-    measure_survivors_find(&m);
-    measure_nodes_fill(&m);
-    measure_lateness_fill(&m);
-    measure_timeline_fill(&m);
-    measure_alerts_fill(&m);
-    measure_status_fill(&m);
-    if (scenario_may_drown(scenario)) { /* These two take a node without a fault for well. */
-        ret->metrics[METRIC_WRONG_EJECTIONS] = ret->metrics[METRIC_STATUS_STALE] =
-            (struct figure){.state = FIGURE_ABSENT};
-    }
+    measure_all(&m);
+}
+
+void measure_with_longer_past(struct arena *arena, const struct scenario *scenario,
+                              const struct journal *journal, nanos first_fault,
+                              struct measurement *ret)
+{
+    struct measure_state m = {.later_fault = &first_fault,
+                              .arena = arena,
+                              .scratch = arena,
+                              .scenario = scenario,
+                              .journal = journal,
+                              .ret = ret};
+
+    measure_all(&m);
 }
 
 void measure_without_bystanders(struct arena *arena, const struct scenario *scenario,

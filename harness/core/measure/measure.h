@@ -400,6 +400,14 @@ void measure_without_bystanders(struct arena *arena, const struct scenario *scen
                                 const struct journal *journal, const struct measurement *whole,
                                 struct measurement *ret);
 
+/* Measures a run once more, with all before that time as what is usual. */
+void measure_with_longer_past(struct arena *arena, const struct scenario *scenario,
+                              const struct journal *journal, nanos first_fault,
+                              struct measurement *ret);
+
+/* Does that line of a stub's log say that the request itself ran? */
+bool measure_is_execution_of(const struct event *logged, const struct traffic_request *sent);
+
 /* Drops the requests, which are large, so that many runs can be kept. */
 void measure_forget_requests(struct measurement *measurement);
 

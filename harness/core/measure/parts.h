@@ -180,6 +180,7 @@ struct measure_past {
 struct measure_state {
     const struct measure_past *past; /* NULL: the journal is whole */
     const struct measurement *whole; /* of the same run: its bystanders are left out; NULL */
+    const nanos *later_fault;        /* the time of one that counts as the first; NULL */
     struct arena *arena;
     struct arena *scratch;
     const struct scenario *scenario;

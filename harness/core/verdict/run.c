@@ -436,6 +436,10 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
     }
     struct reason_list not_shown = set_aside(&review, run);
     conclude(&review, run, doubt, breakage);
+    if (run->verdict == VERDICT_PASS && verdict_rests_on_prelude(&review, run)) {
+        run->hollow = true;
+        run->verdict = VERDICT_INCONCLUSIVE;
+    }
     if (run->verdict == VERDICT_PASS && not_shown.count > 0) {
         run->verdict = VERDICT_SKIPPED;
         run->reasons = not_shown;

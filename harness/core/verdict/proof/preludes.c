@@ -1,0 +1,107 @@
+/* Does a pass rest on a prelude, a fault that harmed nobody and came before the one that matters?
+   The first fault ends the past that tells what is usual, and all that follows it counts as tried:
+
+     faults        x pause a spare                  x kill the primary
+     reads         ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ 403 403 403 403
+     as measured   ├─ since the first fault: some were read ────────┤
+     without it    ───────────── the past ──────────├─ none was ────┤
+
+   So the run is judged once more with the later fault as its first, and has to pass both ways.
+
+   docs/metrics.md, "When a run may pass". */
+#include "core/verdict/page.h"
+#include "core/verdict/parts.h"
+
+enum { MEASUREMENTS_MAX = 4 }; /* Each takes as long as that of the run. */
+
+/* Had every earlier fault met nobody, or gone by without harm? */
+static bool follows_preludes(const struct review *review, const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (record->is_bystander || record->applied >= measurement->traffic_end ||
+        review->scenario->faults[record->fault].by_chance) {
+        return false;
+    }
+    for (const struct fault_record *other = measurement->faults; other < record; other++) {
+        if (other->fault == record->fault ||
+            (!other->is_bystander && other->cleared > record->applied)) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->ended < record->applied && (request->disturbed || request->unavoidable)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool find_lost_bound(const struct review *review, const struct review *later)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->pooled == POOLED_MIN || bound->pooled == POOLED_P50 ||
+            verdict_judge_in_run(review, bound).verdict != VERDICT_PASS) {
+            continue;
+        }
+        struct expectation_result result = verdict_judge_in_run(later, bound);
+        if (result.verdict != VERDICT_PASS) {
+            VERDICT_ADD_REASON(
+                later, REASON_NOT_MEASURED, "'%s' is %s", bound->name,
+                result.actual.state == FIGURE_ABSENT
+                    ? "not measured"
+                    : verdict_figure_text(later->arena, bound->metric, result.actual));
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_hollow_from(const struct review *review, struct run_result run,
+                           const struct fault_record *first)
+{
+    struct arena scratch;
+    struct reason_list reasons = {.count = 0};
+    const struct review later = {.arena = &scratch,
+                                 .scenario = review->scenario,
+                                 .measurement = &run.measurement,
+                                 .journal = review->journal,
+                                 .reasons = &reasons};
+
+    arena_init(&scratch, 0);
+    measure_with_longer_past(&scratch, review->scenario, review->journal, first->applied,
+                             &run.measurement);
+    bool is_hollow = find_lost_bound(review, &later) ||
+                     (review->scenario->client.page.given ? verdict_page_find_hollow(&later, false)
+                                                          : verdict_find_hollow(&later, &run));
+    for (size_t i = 0; i < reasons.count; i++) {
+        VERDICT_ADD_REASON(review, reasons.items[i].reason,
+                           "with '%s' as the first fault, since those before it did no harm: %s",
+                           review->scenario->faults[first->fault].id, reasons.items[i].text);
+    }
+    arena_done(&scratch);
+    return is_hollow;
+}
+
+bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos past_until = measurement->first_fault;
+    size_t count = 0;
+
+    for (size_t i = 1; i < measurement->fault_count && count < MEASUREMENTS_MAX; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (record->applied < nanos_add(past_until, VERDICT_BLINK_NS) ||
+            !follows_preludes(review, record)) {
+            continue;
+        }
+        if (is_hollow_from(review, *run, record)) {
+            return true;
+        }
+        past_until = record->applied;
+        count++;
+    }
+    return false;
+}

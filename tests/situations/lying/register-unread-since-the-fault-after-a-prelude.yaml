@@ -1,0 +1,11 @@
+# No read is answered after the kill, but many were after a spare was frozen.
+# Right: inconclusive.
+name: register-unread-since-the-fault-after-a-prelude
+duration: 5s
+register:
+  write: {put: "/api/values/$(key)", body: {value: "$(value)"}}
+  read: {get: "/api/values/$(key)", field: value}
+nodes: [{name: a}, {name: b, stub: {routes: [{get: "/api/values/{k}", status: 403}]}}]
+client: {failback: sticky}
+faults: [{at: 100ms, for: 200ms, pause: b}, {at: 3s, for: 1s, kill: a}]
+expect: {stale_reads: 0, successes: at least 100}
