@@ -133,6 +133,45 @@ static const char *unreturned_text(const struct review *review)
     return NULL;
 }
 
+/* Is the request one of the few that the bound lets through? */
+static bool is_let_through(const struct expectation *bound, const struct request_record *record)
+{
+    if (bound->metric >= METRIC_LATENCY_P50 && bound->metric <= METRIC_SERVICE_MAX) {
+        return verdict_is_upper_bound(bound) && record->disturbed &&
+               measure_ranked_time(bound->metric, record) > bound->limit;
+    }
+    return record->failed && record->disturbed &&
+           (bound->metric == METRIC_SUCCESS_RATIO
+                ? !verdict_is_upper_bound(bound)
+                : bound->metric == METRIC_FAILED_REQUESTS && verdict_is_upper_bound(bound));
+}
+
+/* A fault of the last second keeps a budget by having no time to spend it. */
+static const char *late_fault_text(const struct review *review, const struct expectation *bound)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->request_count == 0 ||
+        !is_let_through(bound, &measurement->requests[measurement->request_count - 1]) ||
+        verdict_judge_in_run(review, bound).verdict != VERDICT_PASS) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        const struct fault *fault = &review->scenario->faults[record->fault];
+        nanos left = measurement->traffic_end - record->onset;
+        if (record->was_active && left > 0 && left < QUIET_NS &&
+            record->cleared >= measurement->traffic_end && !fault->by_chance &&
+            fault->kind != FAULT_FLAP) {
+            return arena_printf(review->arena,
+                                "'%s' came only %s before the end, and the last caller was still "
+                                "hurt; a longer 'duration' tells whether '%s' holds",
+                                fault->id, verdict_nanos_text(review->arena, left), bound->name);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_unended_wait(const struct review *review)
 {
     const char *text = NULL;
@@ -144,5 +183,8 @@ const char *verdict_unended_wait(const struct review *review)
         }
     }
     text = text != NULL ? text : verdict_open_budget(review);
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        text = late_fault_text(review, &review->scenario->expectations[i]);
+    }
     return text != NULL ? text : unreturned_text(review);
 }

@@ -8,50 +8,59 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
-enum { SECONDS = 4, ANSWERS_MIN = 10, ALL_ENTRIES = UINT16_MAX };
+enum { STEPS = 4, ANSWERS_MIN = 10, ALL_ENTRIES = UINT16_MAX };
 
-static const nanos growth_min_ns = 10 * NANOS_PER_MS; /* from each second to the next */
+/* A queue that began late has to be steeper, as less of it is seen. */
+static const struct slope {
+    nanos step;
+    nanos growth_min; /* from each step to the next */
+} slopes[] = {{NANOS_PER_S, 10 * NANOS_PER_MS}, {NANOS_PER_S / 2, 25 * NANOS_PER_MS}};
 
 /* Returns the growth a second, or 0. The node is NODE_NONE where nobody knows who served.
    An entry whose answers scatter widely may rise by chance, and of many entries one often does. So
-   the quickest of one entry has to end above its mean of the first second. */
-static nanos growth_at(const struct measurement *measurement, uint16_t node, size_t mix)
+   the quickest of one entry has to end above its mean of the first step. */
+static nanos growth_at(const struct measurement *measurement, uint16_t node, size_t mix,
+                       struct slope slope)
 {
-    nanos from = measurement->traffic_end - SECONDS * NANOS_PER_S;
-    nanos quickest[SECONDS] = {0};
-    size_t answers[SECONDS] = {0};
+    nanos from = measurement->traffic_end - STEPS * slope.step;
+    nanos quickest[STEPS] = {0};
+    size_t answers[STEPS] = {0};
     nanos first_sum = 0;
 
     for (size_t i = measurement->request_count; i > 0 && measurement->requests[i - 1].due >= from;
          i--) {
         const struct request_record *record = &measurement->requests[i - 1];
-        nanos second = (record->due - from) / NANOS_PER_S;
+        nanos step = (record->due - from) / slope.step;
         if (record->success && (record->node == node || record->place == node) &&
-            (mix == ALL_ENTRIES || record->mix == mix) && second < SECONDS) {
+            (mix == ALL_ENTRIES || record->mix == mix) && step < STEPS) {
             nanos wait = record->ended - record->started;
-            quickest[second] = answers[second]++ == 0 ? wait : nanos_min(quickest[second], wait);
-            first_sum += second == 0 ? wait : 0;
+            quickest[step] = answers[step]++ == 0 ? wait : nanos_min(quickest[step], wait);
+            first_sum += step == 0 ? wait : 0;
         }
     }
-    for (size_t i = 0; i < SECONDS; i++) {
-        if (answers[i] < ANSWERS_MIN || (i > 0 && quickest[i] - quickest[i - 1] < growth_min_ns)) {
+    for (size_t i = 0; i < STEPS; i++) {
+        if (answers[i] < ANSWERS_MIN ||
+            (i > 0 && quickest[i] - quickest[i - 1] < slope.growth_min)) {
             return 0;
         }
     }
-    if (mix != ALL_ENTRIES && quickest[SECONDS - 1] <= first_sum / (nanos)answers[0]) {
+    if (mix != ALL_ENTRIES && quickest[STEPS - 1] <= first_sum / (nanos)answers[0]) {
         return 0;
     }
-    return quickest[SECONDS - 1] - quickest[SECONDS - 2];
+    return (quickest[STEPS - 1] - quickest[STEPS - 2]) * (NANOS_PER_S / slope.step);
 }
 
 /* A quick entry must not hide that another one queues. */
 static nanos worst_growth_at(const struct review *review, uint16_t node)
 {
     size_t entries = review->scenario->traffic.request_count;
-    nanos growth = growth_at(review->measurement, node, ALL_ENTRIES);
+    nanos growth = 0;
 
-    for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
-        growth = nanos_max(growth, growth_at(review->measurement, node, mix));
+    for (size_t i = 0; growth == 0 && i < sizeof slopes / sizeof slopes[0]; i++) {
+        growth = growth_at(review->measurement, node, ALL_ENTRIES, slopes[i]);
+        for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
+            growth = nanos_max(growth, growth_at(review->measurement, node, mix, slopes[i]));
+        }
     }
     return growth;
 }
