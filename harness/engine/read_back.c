@@ -223,7 +223,9 @@ void engine_read_back(struct engine *engine)
     }
     engine->ops->release(engine->world);
     engine_wait_once(engine, engine->now);
-    engine_wait_until(engine, run->written_at + settings->settle);
+    engine_leader_await_one(engine);
+    engine_wait_until(engine,
+                      (engine->leaders != NULL ? engine->now : run->written_at) + settings->settle);
     run->read_back = ARENA_NEW(engine->arena, struct read_back);
     run->read_back->states = await_nodes(engine);
     run->read_back->values =

@@ -78,6 +78,18 @@ static const char *why_disk_is_unfelt(const struct review *review,
                            : "no write was taken while it held; see why the nodes refuse them";
 }
 
+/* Nodes need not talk to each other, and stubs never do. But then no failover was called for. */
+static bool has_parted_nobody(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    return fault->kind == FAULT_PARTITION && record->hits == 0 &&
+           !scenario_has_node(review->scenario, NODE_STUB) &&
+           (fault->target == TARGET_LEADER ||
+            (record->was_active &&
+             verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)));
+}
+
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record)
 {
@@ -86,6 +98,10 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     if (fault->parameters.between == BETWEEN_NODES && record->hits == 0) {
         return "no packet between nodes was lost; nodes reach each other at $(address.NODE), and "
                "built-in stubs never do";
+    }
+    if (has_parted_nobody(review, record)) {
+        return "it stopped no packet; let the nodes reach each other at $(address.NODE), not by a "
+               "file or a service, or hold it longer";
     }
     if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
         return "health checks failed too, as it spares only /api/health; let them ask for that";
