@@ -25,14 +25,22 @@ function keep(list, item) {
 /** As for the streams of other clients (docs/metrics.md, "Streams").
  * @param {import('./tell.mjs').Options} options @param {string} text @param {string} [type] */
 function isHeartbeat({ heartbeats, typeMembers }, text, type) {
+    const ofSocketIo = /^42[^[]*(\[.*)/s.exec(text)?.[1];
     let message;
     try {
-        message = JSON.parse(text);
+        message = JSON.parse(ofSocketIo ?? text.split('\x1e')[0]);
     } catch {
         message = undefined;
     }
     const words = [text, type, ...typeMembers.map((name) => message?.[name])];
-    return text === '' || words.some((word) => heartbeats.includes(String(word).toLowerCase()));
+    const members = Object.values(message ?? {});
+    if (members.length === (Array.isArray(message) ? 2 : 1)) {
+        words.push(members.at(-1));
+    }
+    if (ofSocketIo) {
+        words.push(members[0]);
+    }
+    return text === '' || words.some((word) => typeof word === 'string' && heartbeats.includes(word.toLowerCase()));
 }
 
 export class Network {

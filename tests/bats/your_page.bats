@@ -247,6 +247,12 @@ YAML
     fails_for page_invents
 }
 
+@test "page: nor does a heartbeat that has no type" {
+    page "open: /ticker.html, changes: '#figure', every: 200ms" \
+        < <(fed named=ping | sed 's/"named=ping"/'\''event={"msg":"ka"}'\''/')
+    fails_for page_invents
+}
+
 @test "page: an alert() is an error" {
     sly alert kill
     report "$result" '.runs[-1].metrics.page_well < 0.9'

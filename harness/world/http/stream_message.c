@@ -12,8 +12,8 @@
 
 enum { TRAIT_BITS = 53 /* so many a number of JSON holds */ };
 
-const char *const stream_message_heartbeats[] = {"ping",       "pong", "heartbeat", "keepalive",
-                                                 "keep-alive", "hb",   "error",     NULL};
+const char *const stream_message_heartbeats[] = {
+    "ping", "pong", "heartbeat", "keepalive", "keep-alive", "hb", "ka", "error", NULL};
 
 const char *const stream_message_type_members[] = {"type", "event", "op", "action", NULL};
 

@@ -24,30 +24,41 @@ static bool is_in(struct stream_part part, const struct event *event)
                                      measure_streams_has_members_of(part.example, event)));
 }
 
-/* Nobody knows which kind is what the stream is for, so each kind of the past is a part. */
-static size_t find_parts(const struct event_list *all, nanos until,
-                         struct stream_part ret[PARTS_MAX])
-{
-    size_t count = 0;
+struct stream_parts {
+    struct stream_part items[PARTS_MAX];
+    size_t count;
+};
 
-    ret[count++] = (struct stream_part){.is_numbered = false};
-    ret[count++] = (struct stream_part){.is_numbered = true};
-    for (size_t i = 0; i < all->count && all->events[i]->at < until && count < PARTS_MAX; i++) {
-        struct stream_part own = {.example = all->events[i]};
-        bool is_known = own.example->stream.is_heartbeat;
-        for (size_t k = 0; k < count; k++) {
-            is_known |=
-                ret[k].example != NULL && is_in(ret[k], own.example) && is_in(own, ret[k].example);
-        }
-        if (!is_known) {
-            ret[count++] = own;
+static bool is_known(const struct stream_parts *parts, const struct event *event)
+{
+    const struct stream_part own = {.example = event};
+
+    for (size_t i = 0; i < parts->count; i++) {
+        struct stream_part part = parts->items[i];
+        if (part.example != NULL && is_in(part, event) && is_in(own, part.example)) {
+            return true;
         }
     }
-    return count;
+    return event->stream.is_heartbeat;
 }
 
-static void find_absence(struct measure_state *m, uint32_t index, struct stream_part part,
-                         nanos until)
+/* Nobody knows which kind is what the stream is for, so each kind of the past is a part. */
+static struct stream_parts find_parts(const struct event_list *all, nanos until)
+{
+    struct stream_parts parts = {.items = {{.is_numbered = false}, {.is_numbered = true}},
+                                 .count = 2};
+
+    for (size_t i = 0; i < all->count && all->events[i]->at < until && parts.count < PARTS_MAX;
+         i++) {
+        if (!is_known(&parts, all->events[i])) {
+            parts.items[parts.count++].example = all->events[i];
+        }
+    }
+    return parts;
+}
+
+static void find_absence(struct measure_state *m, uint32_t index, const struct stream_parts *parts,
+                         struct stream_part part, nanos until)
 {
     const struct event_list *all = &m->callers[index].events;
     struct stream_oddities *ret = &m->ret->streams;
@@ -64,7 +75,8 @@ static void find_absence(struct measure_state *m, uint32_t index, struct stream_
             first = nanos_min(first, last);
         }
     }
-    if (gaps < STEADY_FROM || i == all->count) {
+    bool is_all = !part.is_numbered && part.example == NULL;
+    if (gaps < (is_all ? REGULAR_EVENTS - 1 : STEADY_FROM) || i == all->count) {
         return;
     }
     lull = nanos_max(lull, until - last);
@@ -72,19 +84,24 @@ static void find_absence(struct measure_state *m, uint32_t index, struct stream_
     if (last - first < (gaps >= QUIET_REQUESTS ? 2 * lull : gaps * lull * 3 / 4)) {
         return;
     }
+    /* Long after a fault, a new kind in its place is the next stage of a job. */
+    bool has_moved_on = false;
     for (size_t others = 0; i < all->count; i++) {
         nanos gap = all->events[i]->at - last;
         bool has_come = is_in(part, all->events[i]);
-        if (others > 0 && gap > LULLS_MAX * lull &&
-            measure_streams_comes_of_a_fault(m, &m->callers[index], nanos_max(last, until))) {
-            if (!m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind) {
+        if (others > 0 && gap > LULLS_MAX * lull) {
+            bool is_prompt =
+                measure_streams_comes_of_a_fault(m, &m->callers[index], nanos_max(last, until));
+            if ((is_prompt || (gaps >= QUIET_REQUESTS && !has_moved_on)) &&
+                !m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind) {
                 ret->padded_gap = nanos_max(ret->padded_gap, gap);
                 ret->put_off = nanos_max(ret->put_off,
                                          all->events[i]->at - all->events[i - others]->at - lull);
             }
-            ret->has_run_dry |= !part.is_numbered && part.example == NULL && !has_come &&
+            ret->has_run_dry |= is_prompt && is_all && gaps >= STEADY_FROM && !has_come &&
                                 others >= REGULAR_EVENTS && i + 1 == all->count;
         }
+        has_moved_on = !has_come && (has_moved_on || !is_known(parts, all->events[i]));
         others = has_come ? 0 : others + 1;
         last = has_come ? all->events[i]->at : last;
     }
@@ -94,10 +111,9 @@ void measure_stream_substance_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
         nanos until = measure_streams_usual_until(m, &m->callers[i].events);
-        struct stream_part parts[PARTS_MAX];
-        size_t count = find_parts(&m->callers[i].events, until, parts);
-        for (size_t k = 0; k < count; k++) {
-            find_absence(m, i, parts[k], until);
+        const struct stream_parts parts = find_parts(&m->callers[i].events, until);
+        for (size_t k = 0; k < parts.count; k++) {
+            find_absence(m, i, &parts, parts.items[k], until);
         }
     }
 }
