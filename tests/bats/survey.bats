@@ -60,6 +60,23 @@ YAML
     says 'callers did not recover while the fault held'
 }
 
+@test "survey: a third server that the first one needs is taken away too" {
+    local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
+    scenario copies <<YAML
+warmup: 300ms
+nodes:
+  - {name: blue, command: [$server, 'copies=\$(address.red):\$(port.red)']}
+  - {name: green, command: [$server]}
+  - {name: red, command: [$server]}
+traffic: {rate: 20/s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
+expect: {switchover: < 1s, failed_requests: 0}
+YAML
+    run bascule survey --quick -j 3 --only kill -o out copies.yaml
+    if are_busy out; then skip 'the machine is too busy'; fi
+    report out/survey-kill-spare.json '.verdict == "pass"'
+    report out/survey-kill-red.json '.verdict == "fail"'
+}
+
 @test "survey: the bounds on a disturbance hold for a spare that callers feel" {
     local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
     scenario waits <<YAML

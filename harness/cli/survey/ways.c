@@ -52,8 +52,15 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
     if (frame->node_count > 1 && !spreads && !frame->client.page.given) {
         roles[count++] = (struct role){"spare", frame->nodes[1].name, .is_spare = true};
     }
-    /* Where all nodes serve, the others may do without the first and not without the second. */
-    for (size_t i = spreads ? 1 : frame->node_count; i < frame->process_count; i++) {
+    /* Where all nodes serve, the others may do without the first and not without the second. Of
+       the user's servers any may have a job of its own. */
+    size_t first = frame->node_count;
+    if (spreads) {
+        first = 1;
+    } else if (first > 2 && !frame->client.page.given && !scenario_has_node(frame, NODE_STUB)) {
+        first = 2;
+    }
+    for (size_t i = first; i < frame->process_count; i++) {
         const char *name = frame->nodes[i].name;
         const char *numbered =
             i < frame->node_count
@@ -63,7 +70,9 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
                       name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0' &&
                       !text_equal(name, "serving") && !text_equal(name, "spare") &&
                       !(frame->leader.enabled && text_equal(name, "leader"));
-        roles[count++] = (struct role){is_fit ? name : numbered, name, .is_minor = true};
+        roles[count++] =
+            (struct role){is_fit ? name : numbered, name,
+                          .is_spare = !spreads && i < frame->node_count, .is_minor = true};
     }
     return count;
 }
