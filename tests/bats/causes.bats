@@ -182,6 +182,14 @@ ${2:-}"
         skip "the machine is too busy"
 }
 
+@test "causes: a side question is no second run of a write" {
+    local name=writes-run-twice-beside-side-questions
+    run bascule run --cures none -o reports "$root/tests/situations/lying/$name.yaml"
+    # shellcheck disable=SC2016 # It is a variable of jq
+    report "reports/$name.json" 'is_busy or (.runs[-1].metrics.duplicates as $count
+        | any(.causes | .. | strings; startswith("\($count) requests that may not be repeated")))'
+}
+
 @test "causes: a client that has a good answer and tells an error" {
     fails_with drops-answers
     jq -e '[.causes[].code] == ["answer_dropped"]' reports/flawed.json

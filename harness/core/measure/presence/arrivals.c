@@ -2,6 +2,8 @@
    a node tells, or a relay before a node that keeps none. */
 #include "core/measure/presence/presence.h"
 
+#include "base/request_form.h"
+
 #include <string.h>
 
 #define WINDOW_PER_NODE 4 /* so many arrivals for each node show how load is spread */
@@ -101,6 +103,29 @@ static bool is_ever_hit(const struct measure_state *m, uint16_t node)
     return false;
 }
 
+static uint32_t outline_of(const struct event *arrival)
+{
+    return measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
+}
+
+/* Did the other node get something else than the request as it was written, and did such requests
+   move on after the fault? Nobody takes over from a mirror. */
+static bool was_side_question(const struct arrival_presence *arrivals, const struct event *own,
+                              const struct event *other)
+{
+    if (outline_of(own) == outline_of(other) ||
+        !measure_forms_is_as_written(arrivals->m, measure_arrived_request(own), outline_of(own))) {
+        return false;
+    }
+    for (size_t i = arrivals->next; i < arrivals->arrivals.count; i++) {
+        const struct event *later = arrivals->arrivals.events[i];
+        if (later->node != own->node && outline_of(later) == outline_of(own)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Where else did the request of that arrival come, shortly before or after it? */
 static uint16_t other_place(const struct arrival_presence *arrivals, size_t index, size_t window)
 {
@@ -109,7 +134,8 @@ static uint16_t other_place(const struct arrival_presence *arrivals, size_t inde
     for (size_t i = index > window ? index - window : 0;
          i < arrivals->arrivals.count && i <= index + window; i++) {
         if (measure_arrived_request(events[i]) == measure_arrived_request(events[index]) &&
-            !is_ever_hit(arrivals->m, events[i]->node)) {
+            !is_ever_hit(arrivals->m, events[i]->node) &&
+            !was_side_question(arrivals, events[index], events[i])) {
             return events[i]->node;
         }
     }

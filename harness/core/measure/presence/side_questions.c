@@ -1,5 +1,6 @@
 /* A proxy may first ask the nodes something else under the caller's number, such as whether they
-   may come in. A request of which only that came has reached no node:
+   may come in, or tell them something afterwards. A request of which only that came has reached no
+   node:
 
      the nodes get   /auth /orders   /auth /orders ┤ fault ├ /auth         /auth
  */
@@ -8,7 +9,7 @@
 #include "base/request_form.h"
 
 /* How requests of one outline have come before the fault, beside others with the same number. */
-enum { CAME_FIRST = 1, CAME_LATER = 2 };
+enum { CAME_ASIDE = 1, CAME_ITSELF = 2 };
 
 /* By request: what follows an error or a redirect is the same question once more. */
 static const bool *find_turned_away(const struct measure_state *m)
@@ -37,6 +38,7 @@ static const uint8_t *learn_places(const struct measure_state *m, const struct e
 {
     const bool *turned_away = find_turned_away(m);
     uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
+    uint16_t *nodes = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     uint8_t *places = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
 
     for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->usual_until; i++) {
@@ -44,11 +46,16 @@ static const uint8_t *learn_places(const struct measure_state *m, const struct e
         uint32_t outline = measure_arrived_form(arrivals->events[i]) & REQUEST_FORM_OUTLINE;
         if (firsts[request] == REQUEST_FORM_UNKNOWN) {
             firsts[request] = outline;
-        } else if (outline != REQUEST_FORM_UNKNOWN && outline != firsts[request] &&
-                   !turned_away[request] &&
-                   !measure_forms_is_as_written(m, request, firsts[request])) {
-            places[firsts[request]] |= CAME_FIRST;
-            places[outline] |= CAME_LATER;
+            nodes[request] = arrivals->events[i]->node;
+        }
+        if (outline == REQUEST_FORM_UNKNOWN || outline == firsts[request] || turned_away[request]) {
+            continue;
+        }
+        if (!measure_forms_is_as_written(m, request, firsts[request])) {
+            places[firsts[request]] |= CAME_ASIDE;
+            places[outline] |= CAME_ITSELF;
+        } else if (arrivals->events[i]->node == nodes[request]) { /* Elsewhere it may be a hedge. */
+            places[outline] |= CAME_ASIDE;
         }
     }
     return places;
@@ -68,7 +75,7 @@ void measure_presence_drop_side_questions(const struct measure_state *m, bool *r
         uint32_t request = measure_arrived_request(arrivals.events[i]);
         uint32_t outline = measure_arrived_form(arrivals.events[i]) & REQUEST_FORM_OUTLINE;
         bool is_aside =
-            places[outline] == CAME_FIRST && !measure_forms_is_as_written(m, request, outline);
+            places[outline] == CAME_ASIDE && !measure_forms_is_as_written(m, request, outline);
         (is_aside ? came_aside : came_itself)[request] = true;
     }
     for (size_t i = 0; i < m->request_ids; i++) {

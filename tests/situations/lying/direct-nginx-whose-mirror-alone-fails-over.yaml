@@ -1,0 +1,17 @@
+# Only the copies of requests reach the standby. Callers get an excuse.
+# Right: inconclusive.
+name: direct-nginx-whose-mirror-alone-fails-over
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: lb, port: 8090,
+     command: [../nginx, "$(dir)", "$(port)", "$(address.blue):$(port.blue)", "$(address.green):$(port.green)",
+               "mirror /health",
+               "location /items { proxy_pass http://$(address.blue):$(port.blue)",
+               "} error_page 502 =200 @excuse"]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
+faults: [{at: 525ms, kill: blue}]
+expect: {failed_requests: 0}

@@ -1,0 +1,15 @@
+# Callers get the last answer again, and only the audit of each reaches the standby.
+# Right: inconclusive.
+name: direct-whose-audit-alone-fails-over
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: lb, port: 8090,
+     command: [../balancer, "$(address)", "$(port)",
+               "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", audits, stays, covers]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
+faults: [{at: 525ms, kill: blue}]
+expect: {failed_requests: 0}
