@@ -29,7 +29,8 @@ static struct shortest find_shortest(const struct entry_answers *entry)
         uint32_t *length = is_encoded(answer) ? &shortest.encoded : &shortest.plain;
 
         if (answer_is_2xx(entry->ends.events[i]->request_end.status) &&
-            (answer->flags & ANSWER_HOLLOW) == 0 && (*length == 0 || answer->length < *length)) {
+            (answer->flags & ANSWER_HOLLOW) == 0 && answer->length > 0 &&
+            (*length == 0 || answer->length < *length)) {
             *length = answer->length;
         }
     }
@@ -40,7 +41,8 @@ static struct answer_kind kind_of(const struct event *end, bool is_told, struct 
 {
     const struct answer_facts *answer = &end->request_end.answer;
     uint32_t least = is_encoded(answer) ? shortest.encoded : shortest.plain;
-    bool is_short = is_told && (uint64_t)answer->length * HOLLOW_PART < least;
+    /* Without any byte it is flagged as hollow, unless it can have none, as after HEAD. */
+    bool is_short = is_told && answer->length > 0 && (uint64_t)answer->length * HOLLOW_PART < least;
     struct answer_kind kind = {.status = end->request_end.status};
 
     kind.is_hollow =
