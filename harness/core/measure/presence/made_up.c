@@ -35,12 +35,13 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);
 }
 
-/* By request: is it certain that no node answered it? It came to a program that was seen to answer
- * others, or to none at all. Only a stub may die before it has logged a request. */
+/* By request: is it certain that no node gave its answer? It came to a program that was seen to
+ * answer others, or to none at all. Only a stub may die before it has logged a request. */
 static const bool *find_unanswered(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *replied = &m->events[EVENT_REPLIED];
+    const bool *replaced = measure_presence_find_replaced(m);
     bool *is_heard = ARENA_ARRAY(m->scratch, bool, m->scenario->process_count + 1);
     bool *unanswered = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     bool are_all_seen = replied->count > 0 && !scenario_has_node(m->scenario, NODE_STUB);
@@ -57,7 +58,7 @@ static const bool *find_unanswered(const struct measure_state *m)
         }
     }
     for (size_t i = 0; i < replied->count; i++) {
-        if (replied->events[i]->arrived.request < m->request_ids) {
+        if (replied->events[i]->arrived.request < m->request_ids && !replaced[i]) {
             unanswered[replied->events[i]->arrived.request] = false;
         }
     }

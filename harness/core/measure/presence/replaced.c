@@ -11,7 +11,7 @@
 enum passage { PASSAGE_UNKNOWN, PASSAGE_SAME, PASSAGE_CHANGED };
 
 /* A proxy that changes a few letters keeps the length, so each sign is learned by itself. */
-enum sign { BY_LENGTH, BY_HASH, SIGNS };
+enum sign { BY_STATUS, BY_LENGTH, BY_HASH, SIGNS };
 
 static enum passage compare(const struct measure_state *m, const struct event *replied,
                             const struct event *end, enum sign sign)
@@ -20,6 +20,10 @@ static enum passage compare(const struct measure_state *m, const struct event *r
     const struct answer_facts *got = &end->request_end.answer;
     const struct reply *reply = &m->replies[replied->arrived.request];
 
+    if (sign == BY_STATUS && replied->at <= end->at && replied->arrived.status / 100 == 2 &&
+        end->request_end.status / 100 == 2) {
+        return replied->arrived.status == end->request_end.status ? PASSAGE_SAME : PASSAGE_CHANGED;
+    }
     if (replied->at > end->at || replied->arrived.status != end->request_end.status ||
         (got->flags & ANSWER_ENCODED) != 0) {
         return PASSAGE_UNKNOWN;
