@@ -86,8 +86,8 @@ class Client:
 class Arrivals:
     """Of any other client: which requests of callers had come to which node."""
 
-    def __init__(self, run: Run) -> None:
-        self.run = run
+    def __init__(self, run: Run, faults: tuple[Fault, ...] = ()) -> None:
+        self.run, self.faults = run, faults
         self.ends = {event["request"]: moment_of(event) for event in run.events["request_end"]}
         came = [event for event in run.events["executed"] + run.events["arrived"]
                 if event["request"] is not None
@@ -114,8 +114,15 @@ class Arrivals:
             return True
         if not before:
             return 0 in targets
-        there = [node in targets for _, node in before[-WINDOW_PER_NODE * len(nodes):]]
-        return there[-1] or self.is_among(there)
+        since = self.last_return(targets, moment[0])
+        there = [node in targets and at[0] >= since for at, _, node in self.came if at < moment]
+        return before[-1][1] in targets or self.is_among(there[-WINDOW_PER_NODE * len(nodes):])
+
+    def last_return(self, targets: set[int], now: int) -> int:
+        """Turns from before a fault of the same node say nothing."""
+        same = [fault for fault in self.faults if targets & set(fault.targets)]
+        times = [f.cleared for f in same] + [f.effective for f in same if f.confirmed_by == "exit"]
+        return max((at for at in times if at < now), default=-NEVER)
 
     @staticmethod
     def is_among(there: list[bool]) -> bool:
@@ -160,7 +167,7 @@ def was_asked_meanwhile(run: Run, fault: Fault) -> bool:
 
 def find_active(run: Run, requests: list[Request], faults: list[Fault]) -> None:
     """requests: those of the warm-up, too. Fills was_active of each fault."""
-    who: Client | Arrivals = Client(run) if run.looked_into else Arrivals(run)
+    who: Client | Arrivals = Client(run) if run.looked_into else Arrivals(run, tuple(faults))
     callers = streams.read_callers(run)
     for fault in faults:
         if not fault.opens:

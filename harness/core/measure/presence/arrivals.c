@@ -68,6 +68,27 @@ struct presence *measure_presence_arrivals_at(struct arrival_presence *arrivals,
     return presence;
 }
 
+/* When was a fault last over on one of the targets? Their turns before that say nothing, since a
+   load balancer may shun them ever since. */
+static nanos last_return(const struct measure_state *m, const struct fault_record *fault)
+{
+    nanos last = INT64_MIN;
+
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *other = &m->ret->faults[i];
+        bool is_over = other->cleared <= fault->applied;
+        /* A program that is hit again as soon as it is back has not been seen to answer yet. */
+        bool has_ended =
+            other->confirmed_by == CONFIRMED_BY_EXIT && other->effective < fault->applied;
+        for (size_t k = 0; (is_over || has_ended) && k < other->target_count; k++) {
+            if (measure_presence_targets(fault, other->targets[k])) {
+                last = nanos_max(last, is_over ? other->cleared : other->effective);
+            }
+        }
+    }
+    return last;
+}
+
 bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
                                     const struct fault_record *fault)
 {
@@ -82,8 +103,10 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
     if (measure_presence_targets(fault, arrivals->arrivals.events[arrivals->next - 1]->node)) {
         return true;
     }
+    nanos returned = last_return(arrivals->m, fault);
     for (size_t i = first; i < arrivals->next; i++) {
-        bool is_there = measure_presence_targets(fault, arrivals->arrivals.events[i]->node);
+        const struct event *event = arrivals->arrivals.events[i];
+        bool is_there = measure_presence_targets(fault, event->node) && event->at >= returned;
         if (was_there && !is_there) {
             return true;
         }
