@@ -112,7 +112,7 @@ static void take_faults(struct draft *draft)
     const struct monitor *monitor = draft->monitor;
     struct scenario *scenario = &draft->scenario;
     nanos first = monitor->now;
-    nanos end = 0;
+    nanos end = monitor->running.silent_until;
 
     scenario->faults = ARENA_ARRAY(&draft->arena, struct fault, monitor->live.fault_count + 1);
     scenario->fault_count = 0;

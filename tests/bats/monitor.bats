@@ -100,6 +100,15 @@ ask_primary() {
     [ "$(sed -n 's/^duration: \([0-9]*\)s$/\1/p' doubted.yaml)" -ge 8 ]
 }
 
+@test "monitor: and for as long as a stream was seen to be silent" {
+    monitor --set 'traffic.streams=[{kind: websocket, path: /ws, interval: 50ms}]' --set traffic.rate=100/s \
+        --set client.profile=apiservice --target 1s
+    order 'do' kill primary
+    shows '.disturbances[0].counts.requests > 500'
+    order save silent
+    [ "$(sed -n 's/^duration: \([0-9]*\)s$/\1/p' silent.yaml)" -ge 9 ]
+}
+
 @test "monitor: a short fault that hurt for longer than the target fails, and the scenario's bounds stay" {
     monitor --set client.profile=none --set 'expect={downtime: < 1m}' --target 2100ms
     order 'do' slow primary

@@ -244,6 +244,12 @@ static void measure_window(struct running_look *look, struct arena *scratch)
                               .ret = &look->measured};
     measure_up_to_figures(&m);
     measure_lateness_fill(&m);
+    for (size_t i = 0; i < m.disturbed_count; i++) {
+        if (m.disturbed[i].record == RECORD_NONE) {
+            look->running->silent_until =
+                nanos_max(running->silent_until, nanos_min(m.disturbed[i].ended, look->now));
+        }
+    }
 }
 
 void running_update(struct running_figures *running, nanos now)

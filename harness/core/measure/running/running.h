@@ -54,6 +54,7 @@ struct running_figures {
     size_t disturbance_count;
     struct running_counts counts;
     struct running_bucket buckets[RUNNING_BUCKETS]; /* by number, round and round */
+    nanos silent_until;                             /* when a stream was last silent for too long */
 
     nanos dropped_until; /* the journal holds no request that was due before */
     size_t past_count;   /* so many disturbances began before that */
