@@ -264,6 +264,10 @@ static void print_beginning(const struct replaying *replay)
                  utf8_printable(command->arena, replay->path), count, count == 1 ? "" : "s",
                  command->seed, utf8_printable(command->arena, replay->report.verdict),
                  replay->report.version);
+    if (replay->report.was_interrupted && !replay->has_run) {
+        (void)puts(
+            "it was interrupted, so runs may be missing; for all of them run the scenario again");
+    }
 }
 
 static int run_it(struct replaying *replay)

@@ -147,6 +147,28 @@ YAML
     journal '[.[] | select(.event == "arrived").node] | unique == ["b"]'
 }
 
+@test "https: a pass tells that a standby under TLS hides what reaches it" {
+    identity good localhost
+    local standby port
+    port=$(free_ports 1)
+    standby=$(server b good.pem)
+    scenario mixed <<YAML
+warmup: 300ms
+duration: 700ms
+nodes: [{name: a, port: $(free_ports 1)}, {$standby}]
+tls: {ca: good.crt}
+services:
+  - {name: lb, port: $port, command: [$root/tests/situations/haproxy, "\$(dir)", "\$(port)",
+     "127.0.0.1:\$(port.a)", "127.0.0.1:\$(port.b) ssl verify none"]}
+client: {direct: "http://127.0.0.1:$port"}
+traffic: {rate: 20/s, slow: 5s}
+faults: [{at: 225ms, kill: a}]
+expect: {failed_requests: at most 3}
+YAML
+    passes out run mixed.yaml
+    report out/mixed.json 'is_busy or (.notes | tostring | test("nobody saw what reached .b. under TLS"))'
+}
+
 @test "https: requests that wait long for their handshakes are doubt about bascule" {
     scenario crowd <<'YAML'
 warmup: 0s

@@ -340,3 +340,13 @@ YAML
     done
     [ ! -e reports ]
 }
+
+@test "replay: a report that was interrupted is said to lack runs" {
+    recorded
+    run bascule replay --simulate old/drawn.json
+    [[ $output != *"runs may be missing"* ]]
+    jq '.reasons += [{code: "interrupted", text: "interrupted before all runs were made"}]' old/drawn.json |
+        sealed >cut.json
+    run bascule replay --simulate cut.json
+    [[ $output == *"it was interrupted, so runs may be missing"* ]]
+}

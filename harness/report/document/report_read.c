@@ -122,6 +122,20 @@ static const char *version_of(struct arena *arena, const json_t *report)
     return version == NULL ? "unknown" : utf8_printable(arena, version);
 }
 
+static bool was_interrupted(const struct place *top)
+{
+    size_t count = 0;
+    struct place reasons = take_list(top, "reasons", &count);
+
+    for (size_t i = 0; i < count; i++) {
+        struct place reason = take_item(&reasons, i);
+        if (text_equal(take_text(&reason, "code"), "interrupted")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int report_read(struct recorded_report *ret, struct arena *arena, const char *path,
                 struct error *reterr)
 {
@@ -134,6 +148,7 @@ int report_read(struct recorded_report *ret, struct arena *arena, const char *pa
     }
     *ret = (struct recorded_report){.version = version_of(arena, json)};
     ret->verdict = take_text(&top, "verdict");
+    ret->was_interrupted = was_interrupted(&top);
     take_scenario(&top, ret);
     take_runs(&top, ret);
     json_decref(json);

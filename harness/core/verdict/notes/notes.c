@@ -54,8 +54,18 @@ static void note_blind_spots(struct arena *arena, const struct journal *journal,
         }
     }
     for (size_t node = 0; node < scenario->node_count; node++) {
-        if (hit[node] && !watched[node] && scenario->nodes[node].kind != NODE_STUB) {
+        if (watched[node] || scenario->nodes[node].kind == NODE_STUB) {
+            continue;
+        }
+        if (hit[node]) {
             add(arena, run, blind_text(arena, &scenario->nodes[node]));
+        } else if (any_arrival && run->verdict == VERDICT_PASS) {
+            add(arena, run,
+                arena_printf(arena,
+                             "nobody saw what reached '%s'%s, so a write that came twice or a "
+                             "success that no node gave may not show",
+                             scenario->nodes[node].name,
+                             scenario->nodes[node].url.is_tls ? " under TLS" : ""));
         }
     }
     if (!any_arrival && run->verdict == VERDICT_PASS &&
