@@ -57,49 +57,68 @@ static struct stream_parts find_parts(const struct event_list *all, nanos until)
     return parts;
 }
 
+/* How the events of a part came in the past. */
+struct part_pace {
+    nanos gaps;
+    nanos lull; /* the longest of them */
+    nanos last;
+    bool is_steady;
+};
+
+static bool is_all(struct stream_part part)
+{
+    return !part.is_numbered && part.example == NULL;
+}
+
+static struct part_pace pace_of(const struct event_list *all, struct stream_part part, nanos until)
+{
+    struct part_pace pace = {.gaps = -1};
+    nanos first = NANOS_NEVER;
+
+    for (size_t i = 0; i < all->count && all->events[i]->at < until; i++) {
+        if (is_in(part, all->events[i])) {
+            pace.lull = ++pace.gaps > 0 ? nanos_max(pace.lull, all->events[i]->at - pace.last) : 0;
+            pace.last = all->events[i]->at;
+            first = nanos_min(first, pace.last);
+        }
+    }
+    if (pace.gaps >= (is_all(part) ? REGULAR_EVENTS - 1 : STEADY_FROM) &&
+        all->events[all->count - 1]->at >= until) {
+        pace.lull = nanos_max(pace.lull, until - pace.last);
+        /* A snapshot that comes at once has no pace. */
+        pace.is_steady =
+            pace.last - first >=
+            (pace.gaps >= QUIET_REQUESTS ? 2 * pace.lull : pace.gaps * pace.lull * 3 / 4);
+    }
+    return pace;
+}
+
 static void find_absence(struct measure_state *m, uint32_t index, const struct stream_parts *parts,
                          struct stream_part part, nanos until)
 {
     const struct event_list *all = &m->callers[index].events;
+    const struct part_pace pace = pace_of(all, part, until);
     struct stream_oddities *ret = &m->ret->streams;
-    nanos first = NANOS_NEVER;
-    nanos last = NANOS_NEVER;
-    nanos lull = 0;
-    nanos gaps = -1;
-    size_t i = 0;
-
-    for (; i < all->count && all->events[i]->at < until; i++) {
-        if (is_in(part, all->events[i])) {
-            lull = ++gaps > 0 ? nanos_max(lull, all->events[i]->at - last) : 0;
-            last = all->events[i]->at;
-            first = nanos_min(first, last);
-        }
-    }
-    bool is_all = !part.is_numbered && part.example == NULL;
-    if (gaps < (is_all ? REGULAR_EVENTS - 1 : STEADY_FROM) || i == all->count) {
-        return;
-    }
-    lull = nanos_max(lull, until - last);
-    /* A snapshot that comes at once has no pace. */
-    if (last - first < (gaps >= QUIET_REQUESTS ? 2 * lull : gaps * lull * 3 / 4)) {
-        return;
-    }
+    nanos last = pace.last;
+    size_t others = 0;
     /* Long after a fault, a new kind in its place is the next stage of a job. */
     bool has_moved_on = false;
-    for (size_t others = 0; i < all->count; i++) {
+
+    for (size_t i = measure_events_before(all, (struct moment){.at = until});
+         pace.is_steady && i < all->count; i++) {
         nanos gap = all->events[i]->at - last;
         bool has_come = is_in(part, all->events[i]);
-        if (others > 0 && gap > LULLS_MAX * lull) {
+        if (others > 0 && gap > LULLS_MAX * pace.lull) {
             bool is_prompt =
                 measure_streams_comes_of_a_fault(m, &m->callers[index], nanos_max(last, until));
-            if ((is_prompt || (gaps >= QUIET_REQUESTS && !has_moved_on)) &&
+            if ((is_prompt || (pace.gaps >= QUIET_REQUESTS && !has_moved_on)) &&
                 !m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind) {
                 ret->padded_gap = nanos_max(ret->padded_gap, gap);
-                ret->put_off = nanos_max(ret->put_off,
-                                         all->events[i]->at - all->events[i - others]->at - lull);
+                ret->put_off = nanos_max(ret->put_off, all->events[i]->at -
+                                                           all->events[i - others]->at - pace.lull);
             }
-            ret->has_run_dry |= is_prompt && is_all && gaps >= STEADY_FROM && !has_come &&
-                                others >= REGULAR_EVENTS && i + 1 == all->count;
+            ret->has_run_dry |= is_prompt && is_all(part) && pace.gaps >= STEADY_FROM &&
+                                !has_come && others >= REGULAR_EVENTS && i + 1 == all->count;
         }
         has_moved_on = !has_come && (has_moved_on || !is_known(parts, all->events[i]));
         others = has_come ? 0 : others + 1;
