@@ -134,7 +134,8 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
 struct homecoming {
     nanos left; /* when its fault came */
     nanos able;
-    nanos back; /* its first success that was no trial */
+    nanos back;        /* its first success that was no trial */
+    nanos stuck_since; /* when the first was due of those who were hurt up to then */
     uint16_t node;
 };
 
@@ -161,9 +162,24 @@ static bool drives_back(const struct measure_state *m, struct homecoming home, u
     if (is_home && has_served(m, hit, home.able, time.from)) {
         return true;
     }
-    return (is_home || scenario_client_spreads(&m->scenario->client)) && time.to >= home.back &&
-           time.from > nanos_add(home.left, SAME_BLOW_NS) &&
+    return (is_home || scenario_client_spreads(&m->scenario->client)) &&
+           time.to >= home.stuck_since && time.from > nanos_add(home.left, SAME_BLOW_NS) &&
            has_served(m, hit, home.left, time.from) && !has_third_served(m, home, hit, time.from);
+}
+
+/* A fault that is over still drives callers away when the requests that it held time out. */
+static nanos stuck_since(const struct measure_state *m, struct homecoming home)
+{
+    nanos lately =
+        nanos_max(home.able + SAME_BLOW_NS, home.back - SAME_BLOW_NS - m->ret->resolution);
+    nanos since = home.back;
+
+    for (size_t i = 0; i < m->disturbed_count; i++) {
+        if (m->disturbed[i].ended >= lately) {
+            since = nanos_min(since, m->disturbed[i].due);
+        }
+    }
+    return since;
 }
 
 /* Did a node that served callers suffer before anything but trials had come to this one? */
@@ -181,6 +197,7 @@ static bool is_driven_back(const struct measure_state *m, struct homecoming home
         return false;
     }
     home.back = own[next].ended;
+    home.stuck_since = stuck_since(m, home);
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
         is_driven |=

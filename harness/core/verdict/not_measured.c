@@ -35,7 +35,8 @@ static const char *need_text(enum metric metric)
                "trial";
     }
     if (metric == METRIC_STREAM_SWITCHOVER) {
-        return "; it needs a stream that was on a node of that fault, and left it or fell silent";
+        return "; it needs a stream that was on a node of that fault, and left it or fell silent; "
+               "for a service behind the node, bound 'stream_gap'";
     }
     if (metric == METRIC_DETECTION) {
         return "; it needs a client that gives the node up, and tells so";

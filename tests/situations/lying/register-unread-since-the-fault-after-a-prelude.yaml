@@ -6,6 +6,5 @@ register:
   write: {put: "/api/values/$(key)", body: {value: "$(value)"}}
   read: {get: "/api/values/$(key)", field: value}
 nodes: [{name: a}, {name: b, stub: {routes: [{get: "/api/values/{k}", status: 403}]}}]
-client: {failback: sticky}
-faults: [{at: 100ms, for: 200ms, pause: b}, {at: 3s, for: 1s, kill: a}]
+faults: [{at: 100ms, for: 200ms, pause: b}, {at: 3s, pause: a}]
 expect: {stale_reads: 0, successes: at least 100}

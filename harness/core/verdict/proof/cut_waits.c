@@ -152,6 +152,7 @@ static const char *late_fault_text(const struct review *review, const struct exp
     const struct measurement *measurement = review->measurement;
 
     if (measurement->request_count == 0 ||
+        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
         !is_let_through(bound, &measurement->requests[measurement->request_count - 1]) ||
         verdict_judge_in_run(review, bound).verdict != VERDICT_PASS) {
         return NULL;

@@ -1,0 +1,97 @@
+/* Did a figure of a disturbance keep its bound by something that the client did not do?
+
+     delay a         x───────────────────────────────
+     pause b                             x──┤
+     served by           a   a   a   b b    b b b
+     first_success   ├───┤ by the slow node, which counts only because b was hit later
+
+   docs/metrics.md, "When a run may pass". */
+#include "core/verdict/parts.h"
+
+static const char *first_success_text(const struct review *review,
+                                      const struct disturbance *disturbance)
+{
+    const struct fault_record *faults = review->measurement->faults;
+    nanos success = disturbance->onset + disturbance->figures[METRIC_FIRST_SUCCESS].value;
+    const char *later = NULL;
+    bool is_of_target = false;
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct fault_record *record = &faults[disturbance->faults[i]];
+        if (record->onset > success) {
+            later = review->scenario->faults[record->fault].id;
+        }
+        for (size_t k = 0; record->onset <= success && k < record->target_count; k++) {
+            is_of_target |= disturbance->takeovers[record->targets[k]] == success;
+        }
+    }
+    return later == NULL || !is_of_target
+               ? NULL
+               : arena_printf(review->arena,
+                              "'first_success' is an answer of a node that was hit, and counts "
+                              "only since '%s' followed; give that fault a scenario of its own",
+                              later);
+}
+
+static const char *detection_text(const struct review *review,
+                                  const struct disturbance *disturbance)
+{
+    nanos detected = disturbance->onset + disturbance->figures[METRIC_DETECTION].value;
+
+    for (size_t i = 0; i < review->measurement->fault_count; i++) {
+        const struct fault_record *order = &review->measurement->faults[i];
+        const struct fault *fault = &review->scenario->faults[order->fault];
+        if (fault->kind == FAULT_ISOLATE && order->refusal == NULL && order->planned <= detected &&
+            order->cleared > detected &&
+            verdict_share_a_node(order->targets, order->target_count, disturbance->targets,
+                                 disturbance->target_count)) {
+            return arena_printf(review->arena,
+                                "'detection' is that of the operator, as '%s' took the node out "
+                                "before the client did; let it come later",
+                                fault->id);
+        }
+    }
+    return NULL;
+}
+
+static const char *relapses_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    int64_t disturbed = disturbance->figures[METRIC_FAILED_REQUESTS].value +
+                        disturbance->figures[METRIC_SLOW_REQUESTS].value;
+
+    return !disturbance->recovered && disturbed >= QUIET_REQUESTS &&
+                   disturbance->end >= review->measurement->traffic_end &&
+                   !verdict_is_bounded(review, METRIC_SWITCHOVER, index)
+               ? "callers never recovered, so that there could be no 'relapses'; add to expect: "
+                 "'switchover: < 5s'"
+               : NULL;
+}
+
+static bool is_judged(const struct review *review, enum metric metric, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+
+    return disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
+           disturbance->figures[metric].state == FIGURE_VALUE &&
+           verdict_is_bounded(review, metric, index);
+}
+
+const char *verdict_unearned_figure(const struct review *review)
+{
+    const char *text = NULL;
+
+    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+        const struct disturbance *disturbance = &review->measurement->disturbances[i];
+        if (disturbance->fault_count > 1 && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
+            text = first_success_text(review, disturbance);
+        }
+        if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
+            text = detection_text(review, disturbance);
+        }
+        if (text == NULL && is_judged(review, METRIC_RELAPSES, i)) {
+            text = relapses_text(review, i);
+        }
+    }
+    return text;
+}

@@ -1,0 +1,11 @@
+# Callers return only because the requests that their second node had held time out.
+# Right: inconclusive.
+name: able-again-and-driven-back-by-a-hang-that-is-over
+duration: 10s
+nodes: [{name: a}, {name: b}, {name: c}]
+traffic: {rate: 40/s}
+client: {failback: sticky}
+faults:
+  - {at: 2s, for: 4s, kill: a}
+  - {at: 5s, for: 500ms, hang: b}
+expect: {failback: < 1s, failed_requests: 0}
