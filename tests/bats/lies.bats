@@ -289,3 +289,26 @@ YAML
         --set 'faults=[{at: 1500ms, kill: blue}]' sent-on.yaml
     report out/sent-on.json '.reasons | tostring | contains("or redirects too")'
 }
+
+@test "lies: a pass names the entry of streams that no fault met" {
+    scenario two <<'YAML'
+duration: 5s
+client: {order: round-robin}
+traffic:
+  streams:
+    - {kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}
+    - {kind: websocket, path: /ws, interval: 100ms}
+faults: [{at: 1s, kill: primary}]
+expect: {stream_gap: < 2s}
+YAML
+    run -0 bascule simulate --seed 1 two.yaml
+    [[ $output == *"no fault met a stream of /ws"* && $output != *"a stream of /api"* ]]
+    run -0 bascule simulate --seed 1 --set client.order=primary-first two.yaml
+    [[ $output != *"no fault met a stream"* ]]
+}
+
+@test "lies: a pass tells that no stream tried a restarted server" {
+    local name=streams-of-errors-that-stay-rare
+    bascule run -o out --set 'faults=[{at: 500ms, restart: blue}]' "$situations/honest/$name.yaml" || true
+    report "out/$name.json" 'is_busy or (.notes | tostring | contains("from a node that was restarted"))'
+}

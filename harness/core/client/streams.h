@@ -66,6 +66,7 @@ struct stream_input {
     uint16_t status;       /* ENDED: 0 without an HTTP answer */
     enum outcome outcome;  /* ENDED */
     bool is_heartbeat;     /* EVENT */
+    bool is_error;         /* EVENT */
 };
 
 enum stream_output_kind {

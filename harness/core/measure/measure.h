@@ -291,6 +291,7 @@ struct stream_oddities {
     nanos flapped;           /* for so long it was overdue in all phases of one flap */
     uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
     uint64_t of_the_gone;    /* events that a program told of nodes which were killed or frozen */
+    uint64_t lost_to_errors; /* numbers that came only on errors, of which it had had far fewer */
     nanos strange;           /* for so long nearly all its events were of unusual kinds */
     nanos padded_gap;        /* so far apart were usual events with only such between them ... */
     nanos put_off;           /* ... and so much of that followed the first of these */
@@ -302,6 +303,7 @@ struct stream_oddities {
     bool has_lost_a_kind;    /* one that was frequent has not come since a fault */
     bool has_run_dry;        /* it had a few events, and only heartbeats since the first fault */
     bool has_stand_ins;      /* heartbeats have begun to take the numbers of events */
+    bool keeps_erring;       /* errors are new to it since a fault, and go on */
     bool is_blind;           /* its events went on, but their numbers had stopped */
     bool is_only_greeted;    /* again and again an opening brought events only at first */
 };
@@ -361,6 +363,7 @@ struct measurement {
     size_t excused_silence_count;
     nanos closed_to_newcomers; /* for so long only kept connections were served */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
+    bool *was_stream_met;                           /* by a fault, for each entry of `streams` */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */
     nanos first_sourceless_event;                   /* ... from then on */
     bool opened_other_feed;     /* since the first fault, a stream that was not ordered */

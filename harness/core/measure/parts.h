@@ -385,6 +385,7 @@ void measure_streams_fill(struct measure_state *m);
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
 void measure_stream_numbers_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
+void measure_stream_errors_fill(struct measure_state *m);
 void measure_stream_substance_fill(struct measure_state *m);
 bool measure_streams_has_members_of(const struct event *example, const struct event *event);
 /* A feed may move on to other events by itself, as those of a job do. Did it so just when it was

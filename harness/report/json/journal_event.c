@@ -316,6 +316,9 @@ static void add_stream(struct text *line, const struct event *event)
             add_number(line, "traits", event->stream.traits);
             add_number(line, "family", event->stream.family);
         }
+        if (event->stream.is_error) {
+            add_bool(line, "error", true);
+        }
         if (event->stream.is_heartbeat) {
             add_bool(line, "heartbeat", true);
         }

@@ -76,7 +76,8 @@ static void report(const struct channel *channel, nanos at, enum world_event_kin
                    .traits = message.traits,
                    .family = message.family,
                    .status = channel->status,
-                   .is_heartbeat = message.is_heartbeat},
+                   .is_heartbeat = message.is_heartbeat,
+                   .is_error = message.is_error},
     };
     settings->report(settings->context, &event);
 }

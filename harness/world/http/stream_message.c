@@ -143,8 +143,12 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     }
     message.is_heartbeat =
         length == 0 || is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length);
+    message.is_error = tells_an_error(value) || strcasecmp(type, "error") == 0;
     for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
-        message.is_heartbeat |= is_heartbeat_word(json_object_get(value, *name));
+        const json_t *word = json_object_get(value, *name);
+        message.is_heartbeat |= is_heartbeat_word(word);
+        message.is_error |=
+            json_is_string(word) && strcasecmp(json_string_value(word), "error") == 0;
     }
     message.is_heartbeat |=
         json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1));

@@ -12,6 +12,7 @@ struct stream_message {
     uint16_t family;   /* as in the journal */
     bool is_heartbeat; /* its type, a member that names one, or its whole text is a word like
                           "ping", or it is empty */
+    bool is_error;     /* by its type, or by a member "error" or "errors" */
     bool has_resumed;  /* it is the {"resumed":N} of a stub */
 };
 

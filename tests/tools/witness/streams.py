@@ -225,9 +225,11 @@ def switchover(run: Run, callers: list[Caller], silent: list[Silence],
         there = caller.open_at(disturbance.onset)
         if not there or node_at(caller, there[0], disturbance.onset) not in disturbance.targets:
             continue
+        until = disturbance.end
+        if all(fault.acts_as in ("restart", "upgrade") for fault in disturbance.faults):
+            until = next((time for time, _, _ in caller.events if time > until), until)
         elsewhere = [time for time, _, node in caller.events
-                     if disturbance.onset <= time <= disturbance.end
-                     and node not in disturbance.targets]
+                     if disturbance.onset <= time <= until and node not in disturbance.targets]
         if elsewhere:
             found.append(elsewhere[0] - disturbance.onset)
         elif any(s.caller is caller and s.disturbance is disturbance

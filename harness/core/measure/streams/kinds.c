@@ -7,6 +7,9 @@
 
 enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
 
+/* A kind that stays away for so many of its longest gaps has stopped. */
+enum { SNAPSHOT_LULLS = 10 };
+
 struct usual_kinds {
     const struct event *examples[KINDS_MAX];
     size_t count;
@@ -125,15 +128,20 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
         size_t before = 0;
         size_t last = 0;
         nanos lull = 0;
+        nanos last_before = 0;
         for (size_t i = 0; i < all->count; i++) {
             if (is_of_kind(usual, k, all->events[i]) && !all->events[i]->stream.is_heartbeat) {
                 bool follows = i < past && before++ > 0;
                 lull = nanos_max(lull, follows ? all->events[i]->at - all->events[last]->at : 0);
                 last = i;
+                last_before = i < past ? all->events[i]->at : last_before;
             }
         }
         nanos at = all->events[last]->at;
-        if (before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count &&
+        /* A snapshot stops by itself, and comes again with the next opening. */
+        bool is_snapshot =
+            last >= past && last_before + SNAPSHOT_LULLS * lull < all->events[past - 1]->at;
+        if (before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count && !is_snapshot &&
             at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
             measure_streams_is_too_long(m, index,
                                         all->events[all->count - 1]->at - at - 3 * lull) &&

@@ -65,12 +65,33 @@ static bool was_on_target(const struct caller *caller, const struct disturbance 
     return false;
 }
 
-static nanos first_elsewhere(const struct caller *caller, const struct disturbance *disturbance)
+static size_t count_faults(const struct measure_state *m, const struct disturbance *disturbance,
+                           enum fault_kind kind)
 {
+    size_t count = 0;
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        uint32_t fault = m->ret->faults[disturbance->faults[i]].fault;
+        count += scenario_fault_acts_as(&m->scenario->faults[fault]) == kind;
+    }
+    return count;
+}
+
+/* A restart may be over before the next event is due. So the first one after it counts too. */
+static nanos first_elsewhere(const struct measure_state *m, const struct caller *caller,
+                             const struct disturbance *disturbance)
+{
+    bool is_restart = count_faults(m, disturbance, FAULT_RESTART) == disturbance->fault_count;
+
     for (size_t i = 0; i < caller->events.count; i++) {
         const struct event *event = caller->events.events[i];
-        if (event->at >= disturbance->onset && event->at <= disturbance->end &&
-            !measure_is_among(disturbance->targets, disturbance->target_count, event->node)) {
+        bool is_elsewhere =
+            !measure_is_among(disturbance->targets, disturbance->target_count, event->node);
+        if (event->at > disturbance->end) {
+            return is_restart && is_elsewhere ? event->at : NANOS_NEVER;
+        }
+        if (event->at >= disturbance->onset && is_elsewhere) {
             return event->at;
         }
     }
@@ -101,7 +122,7 @@ static struct figure switchover_of(const struct measure_state *m, uint32_t index
         if (!was_on_target(caller, disturbance)) {
             continue;
         }
-        nanos at = first_elsewhere(caller, disturbance);
+        nanos at = first_elsewhere(m, caller, disturbance);
         if (at != NANOS_NEVER) {
             worst = measure_figures_worse(worst, figure_of(at - disturbance->onset));
         } else if (was_silent(m, i, index)) {
@@ -114,20 +135,13 @@ static struct figure switchover_of(const struct measure_state *m, uint32_t index
 /* For so long after the onset an event may still come that the node had sent before. */
 static const nanos under_way_ns = 50 * NANOS_PER_MS;
 
-/* An operation has no targets. Returns when it last ended an opening of the stream, or INT64_MIN.
- */
-static nanos ended_by_operation(const struct measure_state *m, const struct caller *caller,
-                                const struct disturbance *disturbance)
+/* Returns when an opening of the stream last ended in the disturbance, or INT64_MIN. */
+static nanos last_ended(const struct measure_state *m, const struct caller *caller,
+                        const struct disturbance *disturbance)
 {
-    bool is_operation = false;
     nanos ended = INT64_MIN;
 
-    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
-         i++) {
-        is_operation |=
-            m->scenario->faults[m->ret->faults[disturbance->faults[i]].fault].kind == FAULT_RUN;
-    }
-    for (size_t i = 0; is_operation && i < caller->opening_count; i++) {
+    for (size_t i = 0; i < caller->opening_count; i++) {
         nanos to = caller->openings[i].to;
         if (to >= disturbance->onset && to < nanos_min(disturbance->end, m->ret->traffic_end)) {
             ended = to;
@@ -138,8 +152,10 @@ static nanos ended_by_operation(const struct measure_state *m, const struct call
 
 /* A stream that said nothing since it was struck may be dead, however long its interval. Any may
  * have run through a service, and one whose node nobody tells may have been at any. */
-static void find_struck(struct measure_state *m, struct disturbance *disturbance)
+static void find_struck(struct measure_state *m, uint32_t index)
 {
+    struct disturbance *disturbance = &m->ret->disturbances[index];
+    bool is_operation = count_faults(m, disturbance, FAULT_RUN) > 0; /* It has no targets. */
     bool hits_service =
         measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
         disturbance->target_count;
@@ -148,15 +164,18 @@ static void find_struck(struct measure_state *m, struct disturbance *disturbance
         const struct caller *caller = &m->callers[i];
         size_t count = caller->events.count;
         nanos last = count == 0 ? 0 : caller->events.events[count - 1]->at;
-        nanos ended = ended_by_operation(m, caller, disturbance);
+        nanos ended = last_ended(m, caller, disturbance);
         bool was_there = was_on_target(caller, disturbance);
+        bool was_met = was_there || ((is_operation || hits_service) && ended != INT64_MIN) ||
+                       (hits_service && was_silent(m, i, index));
 
-        disturbance->met_stream |= was_there || ended != INT64_MIN;
+        disturbance->met_stream |= was_met;
+        m->ret->was_stream_met[caller->entry] |= was_met;
         bool is_mute = last < disturbance->onset + under_way_ns;
         bool is_anywhere = count > 0 && caller->events.events[count - 1]->node == NODE_NONE &&
                            disturbance->target_count > 0;
-        if (last <= ended || (is_mute && (hits_service || is_anywhere)) ||
-            (is_mute && was_there && first_elsewhere(caller, disturbance) == NANOS_NEVER)) {
+        if ((is_operation && last <= ended) || (is_mute && (hits_service || is_anywhere)) ||
+            (is_mute && was_there && first_elsewhere(m, caller, disturbance) == NANOS_NEVER)) {
             m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, m->ret->traffic_end - last);
         }
     }
@@ -166,14 +185,16 @@ void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
     measure_stream_kinds_fill(m);
+    measure_stream_errors_fill(m);
     measure_stream_substance_fill(m);
     if (scenario_client_is_external(&m->scenario->client)) {
         measure_stream_sources_fill(m);
     }
     measure_stream_pace_fill(m);
+    m->ret->was_stream_met = ARENA_ARRAY(m->arena, bool, m->scenario->traffic.stream_count + 1);
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];
-        find_struck(m, disturbance);
+        find_struck(m, i);
         if (disturbance->kind == DISTURBANCE_FAULT && !disturbance->unreached &&
             measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
                 m->scenario->node_count) {

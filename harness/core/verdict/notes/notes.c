@@ -215,6 +215,7 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
     verdict_register_notes(arena, run);
     note_alerts(arena, run);
     verdict_note_faults(arena, journal, run);
+    verdict_note_streams(arena, journal, run);
     if (run->verdict == VERDICT_PASS) {
         note_unjudged(arena, run);
     }

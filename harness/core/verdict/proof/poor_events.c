@@ -24,6 +24,10 @@ const char *verdict_lag(const struct review *review)
 static const char *padded_text(const struct review *review)
 {
     const struct stream_oddities *streams = &review->measurement->streams;
+    /* A silence of that length would have moved `switchover`. */
+    bool would_disturb = streams->padded_gap > review->scenario->traffic.slow +
+                                                   verdict_longest_interval(review->scenario) &&
+                         !verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE);
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
@@ -31,9 +35,10 @@ static const char *padded_text(const struct review *review)
         bool is_of_all = (bound->fault == FAULT_NONE || review->scenario->fault_count == 1) &&
                          (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX);
         nanos wait = is_gap ? streams->padded_gap : streams->put_off;
-        if ((is_gap || bound->metric == METRIC_STREAM_SWITCHOVER) && is_of_all &&
-            verdict_is_upper_bound(bound) && wait > bound->limit &&
-            verdict_judge_in_run(review, bound).verdict == VERDICT_PASS) {
+        bool is_switchover = bound->metric == METRIC_STREAM_SWITCHOVER ||
+                             (bound->metric == METRIC_SWITCHOVER && would_disturb);
+        if ((is_gap || is_switchover) && is_of_all && verdict_is_upper_bound(bound) &&
+            wait > bound->limit && verdict_judge_in_run(review, bound).verdict == VERDICT_PASS) {
             return arena_printf(review->arena,
                                 "a stream had none of its usual events for %s, and kept '%s' only "
                                 "by messages of another kind; if these are no greetings or signs "
@@ -42,6 +47,22 @@ static const char *padded_text(const struct review *review)
         }
     }
     return NULL;
+}
+
+static const char *errors_text(const struct review *review)
+{
+    const struct stream_oddities *streams = &review->measurement->streams;
+
+    if (streams->lost_to_errors > 0) {
+        return arena_printf(review->arena,
+                            "since the fault, errors have come under the numbers of %llu events, "
+                            "which 'stream_lost' does not count; if errors are what the stream is "
+                            "for, add to it: 'messages: any'",
+                            (unsigned long long)streams->lost_to_errors);
+    }
+    return streams->keeps_erring ? "a stream told no error before the fault, and keeps telling "
+                                   "some up to the end; if it may, add to it: 'messages: any'"
+                                 : NULL;
 }
 
 const char *verdict_poor_events(const struct review *review)
@@ -93,6 +114,7 @@ const char *verdict_poor_events(const struct review *review)
                "stream's events, which may be lost; if they count as events, add to the stream: "
                "'messages: any'";
     }
-    const char *padded = padded_text(review);
-    return padded != NULL ? padded : verdict_lag(review);
+    const char *text = padded_text(review);
+    text = text != NULL ? text : errors_text(review);
+    return text != NULL ? text : verdict_lag(review);
 }

@@ -1,0 +1,58 @@
+/* Does a stream tell errors since a fault? Between events they leave no silence, and under the
+   numbers of events no gap.
+
+     1 2 3 4 5 6 ┤ fault ├ 7 8 {"error":"db","event":9} 10 11 {"error":"db","event":12}
+
+   docs/metrics.md, "Streams". */
+#include "core/measure/parts.h"
+
+/* So many times their share of the past is no accident. */
+enum { GROWTH_MAX = 3 };
+
+/* An error may also name the last event, or the one that is still to come. */
+static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
+{
+    uint64_t highest = 0;
+    uint64_t taken = 0;
+    uint64_t row = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        uint64_t number = all->events[i]->stream.number;
+        if (all->events[i]->stream.is_error) {
+            row += i >= past && number > highest;
+        } else if (number > 0 && !all->events[i]->stream.is_heartbeat) {
+            taken += number > highest ? row : 0;
+            row = 0;
+        }
+        highest = number > highest ? number : highest;
+    }
+    return taken + row;
+}
+
+static void find_errors(struct measure_state *m, const struct event_list *all)
+{
+    size_t past = measure_events_before(all, (struct moment){.at = m->ret->first_fault});
+    struct recurrence errors = {.count = 0};
+    uint64_t usual = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->events[i]->stream.is_error) {
+            measure_recurrence_add(m, &errors, all->events[i]->at);
+            usual += i < past;
+        }
+    }
+    uint64_t taken = count_numbers_taken(all, past);
+    if (taken >= REGULAR_EVENTS && taken * past >= GROWTH_MAX * usual * (all->count - past)) {
+        m->ret->streams.lost_to_errors += taken;
+    }
+    m->ret->streams.keeps_erring |= measure_recurrence_goes_on(m, &errors);
+}
+
+void measure_stream_errors_fill(struct measure_state *m)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        if (!m->scenario->traffic.streams[m->callers[i].entry].takes_any_kind) {
+            find_errors(m, &m->callers[i].messages);
+        }
+    }
+}
