@@ -245,14 +245,16 @@ static const char *unreached_text(const struct review *review)
         count += record->success && (is_unreached || record->made_up) &&
                  (is_program || !knows_body(review, record->mix));
     }
-    return count == 0 ? NULL
-                      : arena_printf(review->arena,
-                                     "%llu callers were told of a success while no request reached "
-                                     "a node that could answer, or none gave that answer%s; %s",
-                                     (unsigned long long)count, other_way(review->scenario),
-                                     is_program ? "the client has to tell what the nodes said"
-                                                : "if that is right, say at the request what "
-                                                  "it holds: 'right: {has: \"TEXT\"}'");
+    return count == 0
+               ? NULL
+               : arena_printf(review->arena,
+                              "%llu %s told of a success while no request reached "
+                              "a node that could answer, or none gave that answer%s; %s",
+                              (unsigned long long)count, count == 1 ? "caller was" : "callers were",
+                              other_way(review->scenario),
+                              is_program ? "the client has to tell what the nodes said"
+                                         : "if that is right, say at the request what "
+                                           "it holds: 'right: {has: \"TEXT\"}'");
 }
 
 /* A few 4xx may be chance, but not those that were given in place of the nodes. nginx says 404 for
