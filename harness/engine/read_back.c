@@ -1,7 +1,8 @@
 /* After the traffic every node that is ready is asked for the register's keys: by `local` for all,
    then by `read` for those that were acknowledged, as reading may repair a copy. Copies lag, so
    what is amiss is asked for again, round after round, until a round has begun after the time of
-   grace. The last answers go into the journal. */
+   grace. Asking until the answer pleases would flatter a node that is right only now and then, so
+   all has to be right in one round. The last answers go into the journal. */
 #include "engine/register.h"
 
 #include <string.h>
@@ -22,6 +23,7 @@ struct read_back {
     uint32_t out;      /* questions */
     uint32_t silences; /* in a row, of the node that is being asked */
     nanos limit;
+    bool is_whole; /* this round asks for everything */
 };
 
 /* Waits for the nodes that are starting. Returns the state of each node. */
@@ -124,7 +126,7 @@ static void ask_node(struct engine *engine, uint16_t node)
     for (uint32_t key = 0; key < run->key_count && back->silences < AT_ONCE &&
                            engine->now < back->limit && engine->signal == 0;
          key++) {
-        if (!back->is_open[key] || (back->step == REGISTER_STEP_KEPT &&
+        if (!back->is_open[key] || (!back->is_whole && back->step == REGISTER_STEP_KEPT &&
                                     *value_at(run, node, key) == owed_write(run, node, key))) {
             continue;
         }
@@ -145,14 +147,16 @@ static void ask_node(struct engine *engine, uint16_t node)
 }
 
 /* Returns whether anything is left to ask for. */
-static bool find_open(struct engine *engine)
+static bool find_open(struct engine *engine, bool is_whole)
 {
     const struct register_run *run = engine->registers;
     bool any = false;
 
+    run->read_back->is_whole = is_whole;
     for (size_t key = 0; key < run->key_count; key++) {
         run->read_back->is_open[key] = is_wanted(engine, &run->keys[key]) &&
-                                       has_name(engine, &run->keys[key]) && is_amiss(engine, key);
+                                       has_name(engine, &run->keys[key]) &&
+                                       (is_whole || is_amiss(engine, key));
         any |= run->read_back->is_open[key];
     }
     return any;
@@ -196,16 +200,18 @@ static void ask_all(struct engine *engine, enum register_step step,
     for (size_t i = 0; i < nodes * engine->registers->key_count; i++) {
         back->values[i] = REGISTER_UNKNOWN;
     }
-    for (nanos next = engine->now, began = INT64_MIN;
-         began < grace_end && engine->signal == 0 && find_open(engine);
+    bool goes_on = find_open(engine, true);
+    for (nanos next = engine->now; goes_on && engine->signal == 0;
          next = nanos_min(engine->now + ROUND_PAUSE, grace_end)) {
         engine_wait_until(engine, next);
-        began = engine->now;
+        const bool was_whole = back->is_whole;
+        const bool has_grace = engine->now < grace_end;
         for (uint16_t node = 0; node < nodes; node++) {
             if (back->states[node] == NODE_STATE_READY) {
                 ask_node(engine, node);
             }
         }
+        goes_on = find_open(engine, false) ? has_grace : !was_whole && find_open(engine, true);
     }
     if (engine->signal == 0) { /* Otherwise the copies have not had their time. */
         record(engine);

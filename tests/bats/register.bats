@@ -18,6 +18,7 @@ setup_file() {
     use_build
     begin_early
     early forgets forgets "${own_copy[@]}" --set duration=4s --set 'faults=[{at: 1500ms, for: 1500ms, kill: blue}]'
+    early flickers flickers "${own_copy[@]}"
     early refuses refuses
     early stumbles stumbles
 }
@@ -173,4 +174,9 @@ CASES
 @test "register: a new leader that lacks a second of writes fails lost, though the busy keys were written again" {
     finish_early forgets 1
     says forgets.reports 'm.lost > 0 and m.diverged >= m.lost and tells("in the end .green. has nothing")'
+}
+
+@test "register: a node that finds each key only every other time is not asked until it does" {
+    finish_early flickers 1
+    says flickers.reports 'm.lost > 0 and m.diverged > 0'
 }
