@@ -27,6 +27,7 @@ struct http_client {
     /* By whose headers they have, with a body or not, fresh or not. */
     struct http_client_message questions[QUESTION_HEADERS][2][2];
     struct http_client_targets targets;
+    bool *had_caller; /* by pair of client and node */
     size_t process_count;
     size_t message_count;
     uint32_t in_flight;
@@ -159,6 +160,7 @@ struct http_client *http_client_new(const struct http_client_settings *settings,
                                                       client->pools.pair_count),
         .deadline = NANOS_NEVER,
     };
+    client->had_caller = ARENA_ARRAY(&client->arena, bool, client->pools.pair_count);
     id_map_init(&client->under_way, &client->arena);
     struct timespec today;
     CHECK(clock_gettime(CLOCK_REALTIME, &today) == 0);
@@ -273,10 +275,24 @@ static void await_connection(struct http_client *client, struct http_client_atte
     http_client_list_insert(&client->connecting, after, attempt);
 }
 
+/* A standby may have stopped accepting, or have loaded a wrong certificate, and still answer its
+   health checks over their old connection. Callers who come to it have to connect. */
+static void close_what_probes_opened(struct http_client *client, const struct world_attempt *what)
+{
+    size_t pair = pair_of(client, what->client, what->node);
+
+    if (what->what != NULL && what->node != NODE_NONE && !client->had_caller[pair] &&
+        client->settings.scenario->nodes[what->node].kind != NODE_STUB) {
+        client->had_caller[pair] = true;
+        http_client_pools_drop(&client->pools, pair);
+    }
+}
+
 nanos http_client_start(struct http_client *client, const struct world_attempt *what)
 {
     struct http_client_attempt *attempt = take_attempt(client);
 
+    close_what_probes_opened(client, what);
     attempt->sink = NULL;
     attempt->is_question = false;
     attempt->own_body = NULL;
