@@ -7,6 +7,7 @@
 struct followed_stream {
     const struct event *last; /* the newest event that its caller got */
     const struct event *end;  /* of its connection, if no other was opened since */
+    nanos pause;              /* the longest so far between an end and the next opening */
     uint32_t openings;        /* since the last event */
     uint32_t greetings;       /* so many of its last events each came of a new opening */
     bool went_elsewhere;      /* since the last event */
@@ -15,8 +16,9 @@ struct followed_stream {
 /* Who has tried again and again waits longer each time, and may still be waiting at the end. */
 static bool may_be_backing_off(const struct followed_stream *listener, nanos until)
 {
-    return listener->openings >= 3 &&
-           until - listener->end->at < 3 * (listener->end->at - listener->last->at);
+    nanos tried_for = listener->openings >= 3 ? listener->end->at - listener->last->at : 0;
+
+    return until - listener->end->at < nanos_max(3 * tried_for, 4 * listener->pause);
 }
 
 /* next: the event that ended the silence, NULL if none did. A client that was only greeted time and
@@ -86,6 +88,8 @@ void cause_of_streams(struct inquest *q)
         if (event->kind == EVENT_STREAM_END) {
             listener->end = event;
         } else if (event->kind == EVENT_STREAM_OPEN) {
+            listener->pause = nanos_max(listener->pause,
+                                        listener->end != NULL ? event->at - listener->end->at : 0);
             listener->end = NULL;
             listener->openings++;
             listener->went_elsewhere |=
@@ -96,7 +100,9 @@ void cause_of_streams(struct inquest *q)
                 explain_numbers(q, listener->last, event);
             }
             *listener = (struct followed_stream){
-                .last = event, .greetings = listener->openings > 0 ? listener->greetings + 1 : 0};
+                .last = event,
+                .pause = listener->pause,
+                .greetings = listener->openings > 0 ? listener->greetings + 1 : 0};
         }
     }
     for (uint32_t i = 0; i < count; i++) {
