@@ -120,9 +120,9 @@ const char *verdict_why_not_measured(const struct review *review,
     if (was_swallowed(review->measurement, expectation->fault)) {
         return arena_printf(review->arena,
                             "'%s' was not measured: no node was left that could answer; spare one, "
-                            "or bring one back ('for') before the end and bound 'outage' in the "
+                            "or bring one back ('for') before the end and bound '%s' in the "
                             "'expect' at the top",
-                            expectation->name);
+                            expectation->name, verdict_dark_metric(review->scenario));
     }
     if (expectation->fault != FAULT_NONE && has_only_started(review, expectation->fault)) {
         return arena_printf(review->arena,

@@ -17,5 +17,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed);
 void verdict_page_explain(const struct review *review);
 /* Adds the reason, unless the text is NULL or the run has one of that code. */
 void verdict_page_add_once(const struct review *review, enum reason reason, const char *text);
+/* Says which bound on that disturbance was missed after its end, or returns NULL. */
+const char *verdict_page_aftermath(const struct review *review, uint32_t index);
 
 #endif

@@ -308,6 +308,12 @@ bool verdict_is_upper_bound_on(const struct review *review, const struct expecta
 const struct expectation *verdict_tightest_bound(const struct review *review, enum metric metric,
                                                  uint32_t index);
 
+/* The figure to offer where dark time is to count. A page has no `outage`. */
+static inline const char *verdict_dark_metric(const struct scenario *scenario)
+{
+    return metric_word(scenario->client.page.given ? METRIC_PAGE_WELL : METRIC_OUTAGE);
+}
+
 /* Callers whom no figure of a disturbance counts. */
 struct uncounted {
     int64_t count;

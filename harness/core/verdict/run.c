@@ -247,9 +247,9 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
         worst.verdict == VERDICT_PASS) {
         worst = verdict_judge(expectation, absent, 0);
         worst.why = arena_printf(review->arena,
-                                 "'%s' was not measured: no node was left to switch to; 'outage' "
+                                 "'%s' was not measured: no node was left to switch to; '%s' "
                                  "tells for how long nobody was answered",
-                                 expectation->name);
+                                 expectation->name, verdict_dark_metric(review->scenario));
     }
     return worst;
 }

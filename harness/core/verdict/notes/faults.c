@@ -15,6 +15,15 @@ static bool is_swallowed_unasked(const struct run_result *run, const struct faul
            scenario_has_node(run->scenario, NODE_COMMAND);
 }
 
+static const char *swallowed_text(struct arena *arena, const struct scenario *scenario)
+{
+    return arena_printf(
+        arena,
+        "left no node that had answered right, so its switchover is not judged; if a "
+        "standby was there to take over, bound '%s'",
+        verdict_dark_metric(scenario));
+}
+
 /* Of two faults of one kind on a node only the later one acts. */
 static bool was_replaced(const struct run_result *run, const struct fault_record *record)
 {
@@ -189,8 +198,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
                !measurement->disturbances[record->disturbance].was_active) {
         what = inactive_text(&measurement->disturbances[record->disturbance]);
     } else if (is_swallowed_unasked(run, record)) {
-        what = "left no node that had answered right, so its switchover is not judged; if a "
-               "standby was there to take over, bound 'outage'";
+        what = swallowed_text(arena, run->scenario);
     } else if (was_replaced(run, record)) {
         what = "gave way to a later one of its kind on the same node: the two do not add up";
     } else if (fault->target == TARGET_LEADER && !scenario_fault_deposes(run->scenario, fault) &&

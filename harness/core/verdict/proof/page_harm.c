@@ -324,6 +324,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     }
     for (uint32_t i = 0; !has_failed && i < measurement->disturbance_count; i++) {
         verdict_page_add_once(review, REASON_NOT_MEASURED, late_try_text(review, i));
+        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_page_aftermath(review, i));
     }
     doubt_calls(review);
     doubt_answers(review);

@@ -1,0 +1,75 @@
+/* The figures of a page's disturbance end with its fault. Was a bound kept only because people were
+   harmed later, as by a node that returns before it is warm?
+
+     primary    ── serves ──┤ killed ──────────┤ back ──────────────────────
+     tab        ├─┤  ├─┤     ├─┤  ├─┤  ├─┤  ├─┤   ├────── waits ──────┤  ├─┤
+                            ├── disturbance ───┼── aftermath ───────────────
+
+   docs/metrics.md, "Pages". */
+#include "core/verdict/page.h"
+
+/* Up to the next disturbance that is judged. */
+static nanos aftermath_end(const struct measurement *measurement, uint32_t index)
+{
+    for (size_t i = index + 1; i < measurement->disturbance_count; i++) {
+        if (measurement->disturbances[i].was_active) {
+            return measurement->disturbances[i].onset;
+        }
+    }
+    return NANOS_NEVER;
+}
+
+static bool is_missed_later(const struct review *review, const struct expectation *bound,
+                            uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    nanos *of_tab = ARENA_ARRAY(review->arena, nanos, review->scenario->client.page.tabs);
+    nanos end = aftermath_end(measurement, index);
+    int64_t value = disturbance->figures[bound->metric].value;
+    int64_t long_waits = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        nanos wait =
+            measurement->page.repetitions[i].wait - measurement->page.repetitions[i].starved;
+        if (record->ended <= disturbance->end || record->due >= end || record->unavoidable ||
+            verdict_judged_in(measurement, record) != DISTURBANCE_NONE) {
+            continue;
+        }
+        if (bound->metric == METRIC_WORST_LATENCY) {
+            long_waits += wait > bound->limit;
+            value = record->disturbed || long_waits >= VERDICT_CALLERS_MIN ? nanos_max(value, wait)
+                                                                           : value;
+        } else if (bound->metric == METRIC_SWITCHOVER) {
+            of_tab[record->client] += record->disturbed ? wait : 0;
+            value = nanos_max(value, of_tab[record->client]);
+        } else {
+            value += record->disturbed && bound->metric == (record->failed ? METRIC_FAILED_REQUESTS
+                                                                           : METRIC_SLOW_REQUESTS);
+        }
+    }
+    return verdict_judge(bound, disturbance->figures[bound->metric], 0).verdict == VERDICT_PASS &&
+           verdict_judge(bound, (struct figure){.state = FIGURE_VALUE, .value = value}, 0)
+                   .verdict == VERDICT_FAIL;
+}
+
+const char *verdict_page_aftermath(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+
+    for (size_t i = 0; disturbance->was_active && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (verdict_is_per_disturbance(bound->metric, bound->fault) &&
+            verdict_is_upper_bound_on(review, bound, index) &&
+            is_missed_later(review, bound, index)) {
+            return arena_printf(review->arena,
+                                "'%s' ends with its fault at %s, and after that people were harmed "
+                                "more than it allows; "
+                                "see how the node comes back, or, if that is allowed, bound "
+                                "'page_wait' and 'page_well' in its place",
+                                bound->name, verdict_nanos_text(review->arena, disturbance->end));
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,53 @@
+/* Harm that comes when a node is back is in no figure of its disturbance. */
+#include "unit/page/page_builder.h"
+#include "unit/test.h"
+
+/* Nobody notices the fault. Then so many people wait for so long each. */
+static bool is_missed(enum metric metric, int64_t at_most, nanos count, nanos wait)
+{
+    struct expectation bound = {.metric = metric,
+                                .comparison = COMPARISON_AT_MOST,
+                                .limit = at_most,
+                                .node = NODE_NONE,
+                                .fault = FAULT_NONE,
+                                .name = metric_word(metric)};
+    struct expectation both[] = {bound, bound};
+
+    both[1].metric = METRIC_PAGE_WAIT;
+    both[1].limit = 5 * S;
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, 4 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    for (nanos i = 0; i < count; i++) {
+        repetition((5 + i) * S, (5 + i) * S + wait, PRIMARY);
+    }
+    repetition(9 * S, 9100 * MS, PRIMARY);
+    builder.scenario.expectations = both;
+    builder.scenario.expectation_count = 2;
+    struct run_result run = {.measurement = *builder_measure()};
+    verdict_run(&builder.arena, &builder.scenario, &builder.journal, &run);
+    builder.scenario.expectations = NULL;
+    assert_true(run.verdict == VERDICT_PASS ||
+                reason_list_has(&run.reasons, REASON_UNBOUNDED_HARM));
+    return run.verdict != VERDICT_PASS;
+}
+
+TEST(later_waits_add_up_against_switchover)
+{
+    assert_false(is_missed(METRIC_SWITCHOVER, S, 1, 800 * MS));
+    assert_true(is_missed(METRIC_SWITCHOVER, S, 2, 800 * MS));
+}
+
+TEST(they_count_against_slow_requests)
+{
+    assert_false(is_missed(METRIC_SLOW_REQUESTS, 1, 1, 800 * MS));
+    assert_true(is_missed(METRIC_SLOW_REQUESTS, 1, 2, 800 * MS));
+}
+
+TEST(worst_latency_is_missed_by_one_overdue_wait_or_by_three_others)
+{
+    assert_true(is_missed(METRIC_WORST_LATENCY, 300 * MS, 1, 800 * MS));
+    assert_false(is_missed(METRIC_WORST_LATENCY, 300 * MS, 2, 400 * MS));
+    assert_true(is_missed(METRIC_WORST_LATENCY, 300 * MS, 3, 400 * MS));
+}
