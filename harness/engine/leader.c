@@ -8,6 +8,7 @@
 #define ASK_BEFORE  (500 * NANOS_PER_MS)
 #define ASK_EVERY   (100 * NANOS_PER_MS)
 #define SPLIT_LIMIT (15 * NANOS_PER_S)
+#define SILENT_FROM 3 /* open questions */
 
 void engine_leader_init(struct engine *engine)
 {
@@ -211,6 +212,26 @@ static enum struck how_struck(const struct engine *engine, uint16_t node)
     return struck;
 }
 
+/* A node that no fault has hit, and that leaves the questions open, may be a busy leader. */
+static void doubt_the_silent(struct engine *engine, uint32_t fault)
+{
+    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
+         node++) {
+        const struct leader_answer *answer = &engine->leaders[node];
+        bool has_answered = answer->was_heard && answer->ended_at >= engine->now - ASK_BEFORE;
+        if (!has_answered && answer->open >= SILENT_FROM &&
+            how_struck(engine, node) == STRUCK_NEVER) {
+            engine_record_problem(
+                engine, engine->now, NODE_NONE, REASON_FAULT_UNCONFIRMED,
+                arena_printf(engine->settings->journal->arena,
+                             "'%s' did not say within 500ms whether it leads, so '%s' may have "
+                             "missed the leader; give 'leader' a path that is answered sooner",
+                             engine->scenario->nodes[node].name,
+                             engine->scenario->faults[fault].id));
+        }
+    }
+}
+
 /* An old leader may not know yet that it is none, so of several that say so it is the one that has
    been spared most. That is sure only while faults hold on all others: one whose fault is over may
    have been elected again. A claim that comes with an error is a rival, but no target. */
@@ -241,6 +262,7 @@ uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
                          "'leader' a field in which only one has that text",
                          claims, engine->scenario->faults[fault].id));
     }
+    doubt_the_silent(engine, fault);
     if (found != NODE_NONE) {
         engine_leader_record(engine, found, fault);
     }
