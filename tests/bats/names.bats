@@ -139,3 +139,12 @@ YAML
     run -2 bascule monitor host.yaml
     [[ $output == *"use 'bascule run'"* ]]
 }
+
+@test "a move that the next one cuts short is no failure, and the advice lets the run pass" {
+    local name=presence-name-that-all-follow-to-a-third-node
+    local short=(run --seed 1 -o out --set faults.0.at=2500ms "$root/tests/situations/honest/$name.yaml")
+    run -3 bascule "${short[@]}"
+    report "out/$name.json" 'is_busy or (.reasons | tostring | contains("the move was over after"))'
+    run bascule "${short[@]}" --set 'expect={failed_requests: 0}' --set 'faults.1.expect={switchover: < 1s}'
+    report "out/$name.json" 'is_busy or .verdict == "pass"'
+}

@@ -78,7 +78,8 @@ bool verdict_forbids_relapses(const struct review *review, const struct expectat
 
 /* A program of the user's that is told to end may be back before anybody could have shown to have
    recovered within the bound: that takes the time of the bound and a quiet second behind it. So may
-   one that seldom syncs. Returns what to do about it, or NULL if that was not so. */
+   one that seldom syncs, and a name may move on as soon. Returns what to do about it, or NULL if
+   that was not so. */
 static const char *early_return_advice(const struct review *review,
                                        const struct expectation *expectation,
                                        const struct disturbance *disturbance)
@@ -91,6 +92,10 @@ static const char *early_return_advice(const struct review *review,
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[disturbance->faults[i]];
         enum fault_kind kind = review->scenario->faults[fault->fault].kind;
+        if (kind == FAULT_NAME && disturbance->end - disturbance->onset < QUIET_NS &&
+            disturbance->figures[METRIC_FAILED_REQUESTS].value == 0) {
+            return "hold the move longer, or put the bound into the 'expect' of the last one";
+        }
         if (kind == FAULT_DISK && fault->onset >= fault->applied + QUIET_NS) {
             return "it met its bad disk late, so hold that longer";
         }
@@ -134,10 +139,13 @@ static struct expectation_result judge_disturbance(const struct review *review,
     result.disturbance = index;
     const char *advice = early_return_advice(review, expectation, disturbance);
     if (result.verdict == VERDICT_FAIL && advice != NULL) {
+        uint32_t first = review->measurement->faults[disturbance->faults[0]].fault;
+        bool is_move = review->scenario->faults[first].kind == FAULT_NAME;
         result.verdict = VERDICT_INCONCLUSIVE;
         result.reason = REASON_NOT_MEASURED;
         result.why = arena_printf(
-            review->arena, "the node was back after %s, too soon to show a switchover; %s",
+            review->arena, "%s after %s, too soon to show a switchover; %s",
+            is_move ? "the move was over" : "the node was back",
             verdict_nanos_text(review->arena, disturbance->end - disturbance->onset), advice);
     }
     if (result.verdict == VERDICT_FAIL && disturbance->fault_count > 1) {

@@ -151,7 +151,8 @@ static nanos nameless_from(const struct measure_state *m, uint16_t node, struct 
     return time.from;
 }
 
-/* Finds for how long callers still came to the node once all names had left it. */
+/* Finds for how long callers still came to the node once all names had left it, which may have been
+ * by an earlier move. */
 static void time_leaving(const struct measure_state *m, struct fault_record *move, uint16_t node,
                          nanos moved)
 {
@@ -159,16 +160,19 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
     const struct interval time = {moved, next_move(m, host, moved)};
     const struct event_list arrivals = measure_arrivals_of_callers(m);
 
-    if (time.from >= time.to || home_of(m, host, moved) == node) {
+    if (time.from >= time.to || home_of(m, host, moved) == node ||
+        led_there_until(m, host, node, moved) == LONG_AGO) {
         return;
     }
-    nanos from = nameless_from(m, node, time);
+    nanos from = nameless_from(m, node, (struct interval){LONG_AGO, time.to});
     move->left_a_name |=
         from == time.to && !measure_presence_came_nobody(m, node, time.to - QUIET_NS, time.to);
-    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > from; i--) {
+    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > nanos_max(from, moved);
+         i--) {
         const struct event *event = arrivals.events[i - 1];
         if (event->node == node && event->at < time.to &&
-            confounded_until(m, node, (struct interval){moved, event->at}) < event->at) {
+            confounded_until(m, node, (struct interval){nanos_min(from, moved), event->at}) <
+                event->at) {
             move->followed_after = nanos_max(move->followed_after, event->at - from);
             move->was_cut_short |= event->at >= time.to - QUIET_NS / 2;
             return;
@@ -187,12 +191,14 @@ void measure_presence_follow_move(const struct measure_state *m, struct fault_re
     }
     move->was_shunned = measure_presence_came_nobody(m, how->to, move->applied, move->cleared) ||
                         is_anybody_behind(m, how->host, move->applied);
-    if (move->target_count > 0) {
-        time_leaving(m, move, move->targets[0], move->applied);
-    }
     /* With `for` the name leads back, which is a move, too. */
     if (fault->hold != NANOS_NEVER) {
         move->was_shunned |= is_anybody_behind(m, how->host, move->cleared);
-        time_leaving(m, move, how->to, move->cleared);
+    }
+    for (uint16_t node = 0; node < m->scenario->node_count; node++) {
+        time_leaving(m, move, node, move->applied);
+        if (fault->hold != NANOS_NEVER) {
+            time_leaving(m, move, node, move->cleared);
+        }
     }
 }

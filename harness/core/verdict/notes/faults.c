@@ -131,7 +131,8 @@ static const char *what_pass_leaves_open(const struct run_result *run,
     }
     if (record->was_cut_short) {
         return "was over while callers still came to the old node, so nobody knows whether all "
-               "follow; let each move hold for 1.5 s more than the 'ttl'";
+               "follow; let each move hold for 1.5 s more than the 'ttl', with no other fault on "
+               "that node in its last 1.5 s";
     }
     if (fault->kind == FAULT_DISK && went_writes_elsewhere(run, record)) {
         return "hit a node to which no caller wrote; it was tried only if others pass writes on to "
