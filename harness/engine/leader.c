@@ -224,9 +224,10 @@ static void doubt_the_silent(struct engine *engine, uint32_t fault)
             engine_record_problem(
                 engine, engine->now, NODE_NONE, REASON_FAULT_UNCONFIRMED,
                 arena_printf(engine->settings->journal->arena,
-                             "'%s' did not say within 500ms whether it leads, so '%s' may have "
+                             "'%s' did not say within %lldms whether it leads, so '%s' may have "
                              "missed the leader; give 'leader' a path that is answered sooner",
                              engine->scenario->nodes[node].name,
+                             (long long)(ASK_BEFORE / NANOS_PER_MS),
                              engine->scenario->faults[fault].id));
         }
     }

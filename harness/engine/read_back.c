@@ -211,7 +211,11 @@ static void ask_all(struct engine *engine, enum register_step step,
                 ask_node(engine, node);
             }
         }
-        goes_on = find_open(engine, false) ? has_grace : !was_whole && find_open(engine, true);
+        if (find_open(engine, false)) {
+            goes_on = has_grace;
+        } else { /* What was found piecemeal is confirmed by a whole round. */
+            goes_on = !was_whole && find_open(engine, true);
+        }
     }
     if (engine->signal == 0) { /* Otherwise the copies have not had their time. */
         record(engine);

@@ -108,7 +108,7 @@ struct world_event {
             uint16_t family; /* EVENT: as in the journal */
             uint16_t status;
             bool is_heartbeat;    /* EVENT: it says of itself that it is no more */
-            bool is_error;        /* EVENT: it tells of one */
+            bool is_error;        /* EVENT: it is an error message */
             enum outcome outcome; /* ENDED: ANSWER with the status if the node said no or goodbye,
                                      REFUSED, CONNECT_TIMEOUT, RESET or TRUNCATED */
         } stream;

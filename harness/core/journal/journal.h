@@ -369,7 +369,7 @@ struct event {
                                 ANSWER if the node said no, or goodbye */
             bool dropped; /* STREAM_EVENT: the client knew it already and kept it from the caller */
             bool is_heartbeat; /* STREAM_EVENT: it says of itself that it is no more */
-            bool is_error;     /* STREAM_EVENT: it tells of one */
+            bool is_error;     /* STREAM_EVENT: it is an error message */
         } stream;
         struct {
             const char *text; /* never NULL */

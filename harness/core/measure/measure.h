@@ -164,7 +164,7 @@ struct disturbance {
     nanos aftermath_end; /* when the last harm was over that came only after the end; end if there
                             was none */
     bool was_active;     /* it is judged: one of its faults was active, or it is a recovery */
-    bool met_stream;     /* a stream was on one of its targets */
+    bool met_stream;     /* a stream was on a target, or was ended or silenced by it */
     bool unreached; /* callers were answered, but none of their requests reached a node: it has no
                        figures */
     bool untouched; /* no request came while it lasted: its figures tell only of the aftermath */
@@ -291,7 +291,7 @@ struct stream_oddities {
     nanos flapped;           /* for so long it was overdue in all phases of one flap */
     uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
     uint64_t of_the_gone;    /* events that a program told of nodes which were killed or frozen */
-    uint64_t lost_to_errors; /* numbers that came only on errors, of which it had had far fewer */
+    uint64_t lost_to_errors; /* events whose number came only on an error */
     nanos strange;           /* for so long nearly all its events were of unusual kinds */
     nanos padded_gap;        /* so far apart were usual events with only such between them ... */
     nanos put_off;           /* ... and so much of that followed the first of these */

@@ -164,26 +164,6 @@ static struct expectation_result judge_disturbance(const struct review *review,
     return result;
 }
 
-/* Streams that left a flapping node stay away, and no bound can be moved to one phase. */
-static bool have_streams_left(const struct review *review, uint32_t index)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct disturbance *phase = &measurement->disturbances[index];
-
-    if (phase->met_stream || phase->fault_count != 1) {
-        return false;
-    }
-    uint32_t fault = measurement->faults[phase->faults[0]].fault;
-    for (uint32_t i = 0; review->scenario->faults[fault].kind == FAULT_FLAP && i < index; i++) {
-        if (measurement->disturbances[i].was_active &&
-            verdict_disturbance_has_fault(measurement, i, fault) &&
-            measurement->disturbances[i].figures[METRIC_STREAM_SWITCHOVER].state != FIGURE_ABSENT) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Is the expectation about this disturbance? Faults that come together are one disturbance, and the
    fault that is meant may have been the one of them that met nobody. A recovery has no target, so
    figures that need one are absent there and were never to be measured. */
@@ -193,9 +173,6 @@ static bool concerns(const struct review *review, const struct expectation *expe
     const struct measurement *measurement = review->measurement;
     const struct disturbance *disturbance = &measurement->disturbances[index];
 
-    if (expectation->metric == METRIC_STREAM_SWITCHOVER && have_streams_left(review, index)) {
-        return false;
-    }
     if (!disturbance->was_active || expectation->fault == FAULT_NONE) {
         return disturbance->was_active &&
                (disturbance->kind != DISTURBANCE_RECOVERY ||

@@ -1,15 +1,14 @@
-/* Does a stream tell errors since a fault? Between events they leave no silence, and under the
-   numbers of events no gap.
+/* Finds error messages that began with a fault, which neither `stream_gap` nor `stream_lost` shows.
 
      1 2 3 4 5 6 ┤ fault ├ 7 8 {"error":"db","event":9} 10 11 {"error":"db","event":12}
 
    docs/metrics.md, "Streams". */
 #include "core/measure/parts.h"
 
-/* So many times their share of the past is no accident. */
+/* Errors are suspect once their share is so many times what it was before the fault. */
 enum { GROWTH_MAX = 3 };
 
-/* An error may also name the last event, or the one that is still to come. */
+/* Counts the errors that took a new number, less those whose event the server sent after all. */
 static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
 {
     uint64_t highest = 0;
@@ -21,7 +20,8 @@ static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
         if (all->events[i]->stream.is_error) {
             row += i >= past && number > highest;
         } else if (number > 0 && !all->events[i]->stream.is_heartbeat) {
-            taken += number > highest ? row : 0;
+            uint64_t resent = number > highest ? 0 : highest - number + 1;
+            taken += row > resent ? row - resent : 0;
             row = 0;
         }
         highest = number > highest ? number : highest;

@@ -7,9 +7,6 @@
 
 enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
 
-/* A kind that stays away for so many of its longest gaps has stopped. */
-enum { SNAPSHOT_LULLS = 10 };
-
 struct usual_kinds {
     const struct event *examples[KINDS_MAX];
     size_t count;
@@ -117,6 +114,22 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
     return strange > GREETINGS_MAX;
 }
 
+/* A snapshot comes only at the head of an opening, before any other usual kind. */
+static bool is_snapshot(const struct usual_kinds *usual, size_t kind, const struct event_list *all)
+{
+    const struct event *other = NULL;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        if (!is_of_kind(usual, kind, event)) {
+            other = is_usual(usual, event) ? event : other;
+        } else if (other != NULL && other->stream.opening == event->stream.opening) {
+            return false;
+        }
+    }
+    return other != NULL;
+}
+
 /* What goes on may be only signs of life, which had come between the events before, too. Has a kind
    that came often stopped for good with a fault? */
 static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
@@ -128,20 +141,16 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
         size_t before = 0;
         size_t last = 0;
         nanos lull = 0;
-        nanos last_before = 0;
         for (size_t i = 0; i < all->count; i++) {
             if (is_of_kind(usual, k, all->events[i]) && !all->events[i]->stream.is_heartbeat) {
                 bool follows = i < past && before++ > 0;
                 lull = nanos_max(lull, follows ? all->events[i]->at - all->events[last]->at : 0);
                 last = i;
-                last_before = i < past ? all->events[i]->at : last_before;
             }
         }
         nanos at = all->events[last]->at;
-        /* A snapshot stops by itself, and comes again with the next opening. */
-        bool is_snapshot =
-            last >= past && last_before + SNAPSHOT_LULLS * lull < all->events[past - 1]->at;
-        if (before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count && !is_snapshot &&
+        if (before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count &&
+            !(last >= past && is_snapshot(usual, k, all)) &&
             at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
             measure_streams_is_too_long(m, index,
                                         all->events[all->count - 1]->at - at - 3 * lull) &&

@@ -167,7 +167,7 @@ static void find_struck(struct measure_state *m, uint32_t index)
         nanos ended = last_ended(m, caller, disturbance);
         bool was_there = was_on_target(caller, disturbance);
         bool was_met = was_there || ((is_operation || hits_service) && ended != INT64_MIN) ||
-                       (hits_service && was_silent(m, i, index));
+                       was_silent(m, i, index);
 
         disturbance->met_stream |= was_met;
         m->ret->was_stream_met[caller->entry] |= was_met;

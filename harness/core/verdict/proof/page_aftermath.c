@@ -8,8 +8,7 @@
    docs/metrics.md, "Pages". */
 #include "core/verdict/page.h"
 
-/* Up to the next disturbance that is judged. */
-static nanos aftermath_end(const struct measurement *measurement, uint32_t index)
+static nanos next_active_onset(const struct measurement *measurement, uint32_t index)
 {
     for (size_t i = index + 1; i < measurement->disturbance_count; i++) {
         if (measurement->disturbances[i].was_active) {
@@ -25,7 +24,7 @@ static bool is_missed_later(const struct review *review, const struct expectatio
     const struct measurement *measurement = review->measurement;
     const struct disturbance *disturbance = &measurement->disturbances[index];
     nanos *of_tab = ARENA_ARRAY(review->arena, nanos, review->scenario->client.page.tabs);
-    nanos end = aftermath_end(measurement, index);
+    nanos end = next_active_onset(measurement, index);
     int64_t value = disturbance->figures[bound->metric].value;
     int64_t long_waits = 0;
 
@@ -50,8 +49,7 @@ static bool is_missed_later(const struct review *review, const struct expectatio
         }
     }
     return verdict_judge(bound, disturbance->figures[bound->metric], 0).verdict == VERDICT_PASS &&
-           verdict_judge(bound, (struct figure){.state = FIGURE_VALUE, .value = value}, 0)
-                   .verdict == VERDICT_FAIL;
+           verdict_judge(bound, figure_of(value), 0).verdict == VERDICT_FAIL;
 }
 
 const char *verdict_page_aftermath(const struct review *review, uint32_t index)
