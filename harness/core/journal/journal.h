@@ -156,7 +156,8 @@ struct answer_facts {
     uint32_t length;        /* bytes of the body as they came; UINT32_MAX: that many or more */
     uint16_t leads_to;      /* a node or service, if ANSWER_LEADS_ON */
     uint8_t flags;          /* ANSWER_... */
-    uint8_t body;           /* enum body_judgement */
+    enum body_judgement body : 2;
+    bool is_unclosed : 1; /* JSON that ends within an object or a list */
 };
 
 /* The body of an answer as it left its node. 0: that was not seen. */

@@ -337,6 +337,7 @@ struct measurement {
     size_t answer_change_count;
     struct answer_change suspected_change; /* the largest that chance can explain, or of count 0 */
     uint64_t cut_answers;       /* looked like successes, and have failed as they were cut off */
+    uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */

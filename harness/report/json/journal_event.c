@@ -181,6 +181,9 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (is_told || is_encoded) {
         add_bool(line, "encoded", is_encoded);
     }
+    if (answer->is_unclosed) {
+        add_bool(line, "unclosed", true);
+    }
     if (answer->body != BODY_UNJUDGED) {
         add_bool(line, "body_right", answer->body == BODY_RIGHT);
     }

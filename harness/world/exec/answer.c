@@ -66,7 +66,10 @@ static void add_body(struct answer_facts *facts, const struct exec_line *line,
         }
         is_hollow = answer_body_is_hollow(&body);
         length = line->has_length ? length : body.length;
-        facts->body = (uint8_t)judge(&body, line);
+        facts->body = judge(&body, line);
+        /* Only its length shows that the client has told all of the body. */
+        facts->is_unclosed = line->has_length && line->length == body.length &&
+                             answer_body_is_unclosed(&body, line->http_status, facts->media_type);
         answer_body_done(&body);
     }
     facts->length = length < UINT32_MAX ? (uint32_t)length : UINT32_MAX;

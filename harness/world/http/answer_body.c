@@ -8,15 +8,10 @@
 #include <string.h>
 
 enum {
+    HTTP_PARTIAL_CONTENT = 206,
     FIRST_BYTES = 4096,
     LASTING_BYTES = 64 * 1024, /* room that stays for the next answer */
 };
-
-/* JSON's blanks, and the bytes of a byte-order mark. */
-static bool is_blank(char byte)
-{
-    return byte != '\0' && strchr(" \t\r\n\xef\xbb\xbf", byte) != NULL;
-}
 
 void answer_body_begin(struct answer_body *body, const struct right_answer *right)
 {
@@ -25,6 +20,7 @@ void answer_body_begin(struct answer_body *body, const struct right_answer *righ
     body->right = is_asked_for ? right : NULL;
     body->length = 0;
     body->sign_count = 0;
+    body->brackets = (struct json_brackets){.open = 0};
 }
 
 static void keep(struct answer_body *body, const char *bytes, size_t length)
@@ -46,7 +42,7 @@ static void keep(struct answer_body *body, const char *bytes, size_t length)
 void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
 {
     for (size_t i = 0; i < length && body->sign_count < ANSWER_BODY_SIGNS; i++) {
-        if (!is_blank(bytes[i])) {
+        if (!json_is_blank(bytes[i])) {
             body->signs[body->sign_count++] = bytes[i];
         }
     }
@@ -54,6 +50,7 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
         body->length + length <= ANSWER_BODY_KEPT_MAX) {
         keep(body, bytes, length);
     }
+    json_brackets_add(&body->brackets, bytes, length);
     body->length += length;
 }
 
@@ -66,6 +63,13 @@ bool answer_body_is_hollow(const struct answer_body *body)
 {
     return body->sign_count == 0 || signs_are(body, "[]") || signs_are(body, "{}") ||
            signs_are(body, "null");
+}
+
+bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
+                             const char *media_type)
+{
+    return body->brackets.open > 0 && status != HTTP_PARTIAL_CONTENT && media_type != NULL &&
+           strstr(media_type, "json") != NULL;
 }
 
 static bool has_text(const struct answer_body *body, const char *text)

@@ -5,6 +5,7 @@
 
 #include "core/journal/journal.h"
 #include "scenario/scenario.h"
+#include "world/http/json_brackets.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -23,6 +24,7 @@ struct answer_body {
     uint64_t length;
     char signs[ANSWER_BODY_SIGNS]; /* its first characters, blanks apart */
     uint8_t sign_count;
+    struct json_brackets brackets;
     char *kept;
     size_t kept_max; /* bytes that there is room for */
 };
@@ -33,6 +35,9 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
 /* Returns whether the body is empty, or JSON that holds nothing: [], {} or null. Blanks do not
    count. */
 bool answer_body_is_hollow(const struct answer_body *body);
+/* Returns whether the answer calls itself JSON, and ends within an object or a list. */
+bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
+                             const char *media_type);
 /* To be called once the body is complete. BODY_UNJUDGED: nothing was asked of it, or it is too
    long. */
 enum body_judgement answer_body_judge(struct answer_body *body);

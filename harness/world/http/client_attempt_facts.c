@@ -96,8 +96,10 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
         .media_type = http_client_media_type(&attempt->ground->media_types, content_type),
         .length = body->length < UINT32_MAX ? (uint32_t)body->length : UINT32_MAX,
         .flags = flags,
-        .body = (uint8_t)judgement,
+        .body = judgement,
     };
+    facts.is_unclosed =
+        (flags & ANSWER_ENCODED) == 0 && answer_body_is_unclosed(body, status, facts.media_type);
     if (status >= 300 && status < 400) {
         add_location(attempt, &facts);
     }

@@ -44,7 +44,18 @@ def judge(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     for request in requests:
         request.service = judge_one(run.scenario["requests"][request.mix], request)
     judge_redirects(run, requests, attempts, effects)
+    judge_unclosed(run, requests)
     judge_cut(run, requests, attempts, effects)
+
+
+def judge_unclosed(run: Run, requests: list[Request]) -> None:
+    """JSON that breaks off has failed, unless all of its entry did before the first fault."""
+    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    past = {(r.mix, "unclosed" in r.facts) for r in requests if r.success and r.ended < first_fault}
+    for request in requests:
+        is_dialect = (request.mix, True) in past and (request.mix, False) not in past
+        if request.success and "unclosed" in request.facts and not is_dialect and not run.has_logs:
+            request.service = FAILED
 
 
 # ---- Redirects ---------------------------------------------------------------------------------

@@ -26,7 +26,7 @@ TEST(an_entry_says_what_is_right)
     static const struct {
         const struct right_answer *right;
         uint16_t status;
-        uint8_t body;
+        enum body_judgement body;
         enum fate fate;
     } cases[] = {
         {NULL, 200, BODY_UNJUDGED, SERVED},      {NULL, 204, BODY_UNJUDGED, SERVED},

@@ -38,6 +38,36 @@ TEST(what_is_hollow)
     assert_null(body.kept);
 }
 
+static bool is_unclosed(const char *text, size_t length, uint16_t status, const char *type)
+{
+    struct answer_body body = {.right = NULL};
+
+    for (size_t i = 0; i < length; i++) {
+        answer_body_add(&body, text + i, 1);
+    }
+    return answer_body_is_unclosed(&body, status, type);
+}
+
+TEST(json_is_unclosed_wherever_it_is_cut)
+{
+    static const char text[] = "{\"a}\": [1, {\"b\": \"\\\"]}\\\\\"}], \"c\": \"[{\"}";
+
+    for (size_t length = 1; length <= strlen(text); length++) {
+        assert_int_equal(is_unclosed(text, length, 200, "application/json"), length < strlen(text));
+    }
+    assert_true(is_unclosed("{}\n{", 4, 200, "application/x-ndjson"));
+    assert_true(is_unclosed("\xef\xbb\xbf [", 5, 201, "application/hal+json"));
+}
+
+TEST(other_texts_are_never_unclosed)
+{
+    assert_false(is_unclosed("[1", 2, 206, "application/json"));
+    assert_false(is_unclosed("[1", 2, 200, "text/plain"));
+    assert_false(is_unclosed("[1", 2, 200, NULL));
+    assert_false(is_unclosed("\"[\"", 3, 200, "application/json"));
+    assert_false(is_unclosed("[\0\"\0\"\x20\"\0]\0", 10, 200, "application/json"));
+}
+
 static void assert_judged(const struct right_answer *right, const char *text,
                           enum body_judgement judgement)
 {

@@ -1,6 +1,7 @@
 /* Was a caller served? A status alone does not say. An entry of the mix may name right statuses
    other than 2xx, and what the body has to hold; a redirect may lead nowhere (redirects.c), and
-   what looks like a whole answer may be half of one (cut.c). docs/metrics.md, "Right answers". */
+   what looks like a whole answer may be half of one (cut.c, unclosed.c). docs/metrics.md, "Right
+   answers". */
 #include "core/measure/parts.h"
 
 static const struct traffic_request *entry_of(const struct measure_state *m, uint16_t mix)
@@ -26,7 +27,7 @@ static enum service judge_answer(const struct measure_state *m, const struct eve
 {
     const struct traffic_request *entry = entry_of(m, m->replies[end->request_end.request].mix);
     bool asks_for_body = entry->right.has != NULL || entry->right.field != NULL;
-    uint8_t body = end->request_end.answer.body;
+    enum body_judgement body = end->request_end.answer.body;
 
     if (end->request_end.outcome == OUTCOME_CANCELLED) {
         return SERVICE_CANCELLED;
@@ -76,6 +77,7 @@ void measure_answers_judge(struct measure_state *m)
         }
     }
     measure_answers_judge_redirects(m);
+    measure_answers_judge_unclosed(m);
     measure_answers_judge_cut(m);
     fill_records(m);
     measure_answers_count_unproven(m);

@@ -207,18 +207,8 @@ static void note_alerts(struct arena *arena, struct run_result *run)
     }
 }
 
-void verdict_take_notes(struct arena *arena, const struct journal *journal, struct run_result *run)
+static void note_failures_that_look_right(struct arena *arena, struct run_result *run)
 {
-    const struct scenario *scenario = run->scenario;
-    bool has_tls = scenario_has_tls_stub(scenario) || scenario_has_tls_server(scenario);
-
-    verdict_register_notes(arena, run);
-    note_alerts(arena, run);
-    verdict_note_faults(arena, journal, run);
-    verdict_note_streams(arena, journal, run);
-    if (run->verdict == VERDICT_PASS) {
-        note_unjudged(arena, run);
-    }
     if (run->measurement.dead_end != NULL) {
         add(arena, run,
             arena_printf(arena,
@@ -234,6 +224,28 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
                 "too short, just when their node was hit (docs/metrics.md, \"Right answers\")",
                 (unsigned long long)run->measurement.cut_answers));
     }
+    if (run->measurement.unclosed_answers > 0) {
+        add(arena, run,
+            arena_printf(arena,
+                         "%llu answers with a good status count as failed: their JSON breaks off; "
+                         "look for a wrong 'Content-Length', or an error in the log of their node",
+                         (unsigned long long)run->measurement.unclosed_answers));
+    }
+}
+
+void verdict_take_notes(struct arena *arena, const struct journal *journal, struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+    bool has_tls = scenario_has_tls_stub(scenario) || scenario_has_tls_server(scenario);
+
+    verdict_register_notes(arena, run);
+    note_alerts(arena, run);
+    verdict_note_faults(arena, journal, run);
+    verdict_note_streams(arena, journal, run);
+    if (run->verdict == VERDICT_PASS) {
+        note_unjudged(arena, run);
+    }
+    note_failures_that_look_right(arena, run);
     if (run->measurement.numberless_stream != NULL &&
         (run->measurement.fault_count > 0 ||
          run->measurement.metrics[METRIC_STREAM_LOST].state == FIGURE_VALUE)) {

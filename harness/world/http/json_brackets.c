@@ -1,0 +1,41 @@
+#include "world/http/json_brackets.h"
+
+#include <string.h>
+
+bool json_is_blank(char byte)
+{
+    return byte != '\0' && strchr(" \t\r\n\xef\xbb\xbf", byte) != NULL;
+}
+
+static void add_outside_strings(struct json_brackets *brackets, char byte)
+{
+    if (byte == '{' || byte == '[') {
+        brackets->open++;
+    } else if (brackets->open == 0) {
+        brackets->is_other = !json_is_blank(byte);
+    } else if (byte == '}' || byte == ']') {
+        brackets->open--;
+    } else if (byte == '"') {
+        brackets->in_string = true;
+    } else if (byte == '\0') {
+        /* Half a letter of UTF-16 may look like a quote. */
+        *brackets = (struct json_brackets){.is_other = true};
+    }
+}
+
+void json_brackets_add(struct json_brackets *brackets, const char *bytes, size_t length)
+{
+    struct json_brackets now = *brackets;
+
+    for (size_t i = 0; i < length && !now.is_other; i++) {
+        if (now.is_escaped) {
+            now.is_escaped = false;
+        } else if (now.in_string) {
+            now.is_escaped = bytes[i] == '\\';
+            now.in_string = bytes[i] != '"';
+        } else {
+            add_outside_strings(&now, bytes[i]);
+        }
+    }
+    *brackets = now;
+}

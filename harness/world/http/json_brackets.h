@@ -1,0 +1,22 @@
+/* Tells whether a text that begins as an object or a list of JSON breaks off. It counts brackets
+   while the bytes come, so that no answer has to be kept for it, and it minds no other mistake. */
+#ifndef BASCULE_WORLD_HTTP_JSON_BRACKETS_H
+#define BASCULE_WORLD_HTTP_JSON_BRACKETS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* All is zero before the first byte. */
+struct json_brackets {
+    uint64_t open;
+    bool in_string;
+    bool is_escaped;
+    bool is_other; /* the text is no row of objects or lists in UTF-8, and nothing is open */
+};
+
+/* Returns whether the byte is a blank of JSON, or part of a byte-order mark. */
+bool json_is_blank(char byte);
+void json_brackets_add(struct json_brackets *brackets, const char *bytes, size_t length);
+
+#endif
