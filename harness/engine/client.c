@@ -99,6 +99,7 @@ void engine_end_request(struct engine *engine, uint32_t request, struct event ev
         engine->ok += ok;
         engine->failed += !ok && event.request_end.outcome != OUTCOME_CANCELLED;
     }
+    engine_last_newcomer_see_end(engine, &event);
     if (engine->operating > 0) {
         engine_operations_see_end(engine, &event);
     }

@@ -15,7 +15,8 @@
        2.001  the world saw the connection reset: the client sends request 400 to a backup
 
    The phases of a run: prepare (nodes start), warm-up (times below 0), traffic, drain (no new
-   requests; those under way may end), abandon (the rest is unfinished), verify, finish. */
+   requests; those under way may end), abandon (the rest is unfinished), a last newcomer, verify,
+   finish. */
 #include "engine/engine.h"
 
 #include "base/check.h"
@@ -353,6 +354,9 @@ static void run_traffic(struct engine *engine)
     end_traffic(engine);
     drain(engine);
     abandon(engine);
+    if (!is_cut_short(engine)) {
+        engine_last_newcomer(engine);
+    }
     engine_verify(engine);
     engine_read_back(engine);
 }

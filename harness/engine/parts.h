@@ -95,6 +95,7 @@ struct engine {
     uint32_t all_ended;   /* ... the requests before this one have ended ... */
     nanos disturbed_at;   /* ... and the last that was disturbed ended then */
     nanos turned_away_at; /* when the last newcomer failed */
+    nanos last_get_took;  /* the common GET; 0: it got no answer */
     struct request_slot *requests;
     struct fault_slot *faults;
     struct id_map attempts; /* that are out, by their id: each comes back exactly once */
@@ -117,8 +118,9 @@ struct engine {
     bool run_invalid;           /* somebody needed died: nothing measured from here on is of use */
     nanos fault_at;             /* the first fault or order came then; NANOS_NEVER: not yet */
     bool traffic_over;
-    uint32_t refusals;   /* of the order that the clients were given last ... */
-    const char *refusal; /* ... and why the last of them refused */
+    bool was_last_answered; /* of the requests that have ended */
+    uint32_t refusals;      /* of the order that the clients were given last ... */
+    const char *refusal;    /* ... and why the last of them refused */
     int signal;
 };
 
@@ -176,6 +178,10 @@ void engine_upgrade_turn_due(struct engine *engine, const struct plan_step *step
 void engine_upgrade_turn_over(struct engine *engine, uint32_t fault);
 /* So many clients refused the order; engine->refusal says why the last of them did. */
 void engine_record_refusal(struct engine *engine, uint32_t fault, uint16_t node, uint32_t refusals);
+
+/* last_newcomer.c: would a new caller still get in? */
+void engine_last_newcomer_see_end(struct engine *engine, const struct event *end);
+void engine_last_newcomer(struct engine *engine);
 
 /* operations.c: the faults `run`, which last until callers have settled. */
 void engine_operation_start(struct engine *engine, const struct plan_step *step);

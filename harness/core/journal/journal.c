@@ -58,6 +58,7 @@ static const char *const event_kind_words[EVENT_KINDS] = {
     [EVENT_UNNUMBERED] = "unnumbered",
     [EVENT_ABANDONED] = "abandoned",
     [EVENT_ASKED] = "asked",
+    [EVENT_NEWCOMER] = "newcomer",
 };
 
 static const char *const purpose_words[] = {

@@ -362,6 +362,8 @@ struct measurement {
     struct stream_oddities streams;
     struct excused_silence *excused_silences; /* those that were too long before the dark, too */
     size_t excused_silence_count;
+    const char *closed_entrance; /* it served callers, and not the last newcomer; NULL */
+    const char *newcomer_outcome;
     nanos closed_to_newcomers; /* for so long only kept connections were served */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     bool *was_stream_met;                           /* by a fault, for each entry of `streams` */

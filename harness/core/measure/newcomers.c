@@ -120,6 +120,37 @@ static bool are_unsettled(const struct measure_state *m)
     return false;
 }
 
+static bool was_left_alone(const struct measure_state *m, uint16_t node, nanos until)
+{
+    const struct event_list *changes = &m->events[EVENT_NODE];
+    bool has_exited = false;
+    nanos since = 0;
+
+    for (size_t i = 0; i < changes->count && changes->events[i]->at <= until; i++) {
+        if (changes->events[i]->node == node) {
+            has_exited = changes->events[i]->node_change.state == NODE_STATE_EXITED;
+        }
+    }
+    return !has_exited &&
+           measure_ability_at(m, node, m->ret->traffic_end - 1, &since) == ABILITY_ABLE;
+}
+
+/* The first try goes where callers were served, and the tries end with one that gets in. */
+static void find_closed_entrance(struct measure_state *m)
+{
+    const struct event_list *tries = &m->events[EVENT_NEWCOMER];
+
+    if (tries->count == 0) {
+        return;
+    }
+    const struct event *first = tries->events[0];
+    const struct event *last = tries->events[tries->count - 1];
+    if (!last->asked.right && was_left_alone(m, first->node, last->asked.end)) {
+        m->ret->closed_entrance = m->scenario->nodes[first->node].name;
+        m->ret->newcomer_outcome = outcome_word((enum outcome)first->asked.outcome);
+    }
+}
+
 void measure_newcomers_fill(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
@@ -143,4 +174,5 @@ void measure_newcomers_fill(struct measure_state *m)
         }
     }
     ret->is_closed_at_end |= ret->closed_to_newcomers > 0 && are_unsettled(m);
+    find_closed_entrance(m);
 }

@@ -176,6 +176,7 @@ void trace_add_event(struct trace_story *story, const struct event *event)
     case EVENT_REPLIED:
     case EVENT_ARRIVED:
     case EVENT_ASKED:
+    case EVENT_NEWCOMER:
     case EVENT_KINDS:
         break;
     }

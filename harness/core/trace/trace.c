@@ -97,6 +97,7 @@ static void tell_event(struct trace_story *story, const struct event *event)
     case EVENT_REPLIED:
     case EVENT_ARRIVED:
     case EVENT_ASKED:
+    case EVENT_NEWCOMER:
     case EVENT_KINDS:
         return;
     case EVENT_ATTEMPT_END:

@@ -515,6 +515,7 @@ static void (*const members[EVENT_KINDS])(struct text *line, const struct event 
     [EVENT_ABANDONED] = add_arrived,
     [EVENT_REPLIED] = add_replied,
     [EVENT_ASKED] = add_asked,
+    [EVENT_NEWCOMER] = add_asked,
 };
 
 static void add_destination(struct text *line, const struct scenario *scenario,

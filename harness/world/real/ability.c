@@ -49,6 +49,11 @@ static bool loses_questions(const struct fault *fault)
            (fault->kind == FAULT_LOSS && fault->parameters.between == BETWEEN_CLIENTS);
 }
 
+bool ability_loses_questions(const struct ability_asker *ability, uint16_t node)
+{
+    return ability->nodes[node].blackholes > 0;
+}
+
 static void saw_applied(struct ability_asker *ability, const struct world_event *told)
 {
     enum fault_kind kind =

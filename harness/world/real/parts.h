@@ -126,6 +126,9 @@ extern const struct injector_ops real_injector_ops;
 /* Has anybody else a connection to the process, or had one so lately? */
 bool real_is_port_used(const struct real *real, uint16_t process, nanos within);
 
+/* last_newcomer.c */
+struct event real_come_anew(struct world *world, uint16_t process, bool asks, nanos patience);
+
 /* finish.c: collect, release and finish of world_ops. */
 void real_collect(struct world *world, struct journal *journal);
 void real_release(struct world *world);

@@ -366,6 +366,7 @@ static const struct world_ops real_ops = {
     .apply_fault = real_apply_fault,
     .clear_fault = real_clear_fault,
     .tell_alert = real_tell_alert,
+    .come_anew = real_come_anew,
     .release = real_release,
     .is_restarting = real_is_restarting,
     .collect = real_collect,

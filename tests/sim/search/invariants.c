@@ -248,6 +248,7 @@ static void dispatch(struct invariants *invariants, const struct event *event)
     case EVENT_REPLIED:
     case EVENT_ARRIVED: /* only real nodes are watched and asked so */
     case EVENT_ASKED:
+    case EVENT_NEWCOMER:
     case EVENT_KINDS:
         return;
     }

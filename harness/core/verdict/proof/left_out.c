@@ -119,6 +119,20 @@ static const char *newcomers_text(const struct review *review)
                         last_newcomer_text(review), allowance);
 }
 
+static const char *closed_entrance_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->closed_entrance == NULL) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "at the end '%s' served only the connections that were open (a new one: %s); 'client: "
+        "{keepalive: false}' shows since when, and what newcomers suffer",
+        measurement->closed_entrance, measurement->newcomer_outcome);
+}
+
 /* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
 static const char *stay_text(const struct review *review, uint32_t index)
 {
@@ -226,6 +240,7 @@ const char *verdict_left_out(const struct review *review)
         text = text != NULL ? text : missed_spare_text(review, i);
     }
     text = text != NULL ? text : newcomers_text(review);
+    text = text != NULL ? text : closed_entrance_text(review);
     text = text != NULL ? text : warmup_text(review);
     text = text != NULL ? text : verdict_kept_by_impatience(review);
     return text != NULL ? text : greeting_text(review);

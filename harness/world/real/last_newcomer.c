@@ -1,0 +1,37 @@
+/* Comes to a process on a new connection, past its proxy, and waits for what comes of it. */
+#include "world/http/node_question.h"
+#include "world/real/parts.h"
+
+struct event real_come_anew(struct world *world, uint16_t process, bool asks, nanos patience)
+{
+    struct real *real = (struct real *)(void *)world;
+    struct node_question question = {.is_on = false};
+    nanos start = loop_clock();
+    const struct node_question_what what = {
+        .loop = real->loop,
+        .http = real->http,
+        .place = &real->places.own[process],
+        .path = asks ? scenario_common_get(real->settings.scenario)->path : NULL,
+        .headers = HEADERS_OF_COMMON_GET,
+        .node = process,
+        .limit = nanos_add(start, patience),
+    };
+    struct event event = {.at = start - real->t0,
+                          .node = process,
+                          .kind = EVENT_NEWCOMER,
+                          .asked = {.outcome = OUTCOME_UNSENT}};
+
+    if (!ability_loses_questions(real->ability, process)) {
+        node_question_ask(&question, &what, start);
+        while (!node_question_poll(&question, loop_clock()) && !real->interrupt_told) {
+            real_turn(real, node_question_deadline(&question));
+            real_look_for_signal(real);
+        }
+        node_question_drop(&question);
+        event.asked.outcome = (uint8_t)question.outcome;
+        event.asked.status = question.status;
+        event.asked.right = question.outcome == OUTCOME_ANSWER;
+    }
+    event.asked.end = loop_clock() - real->t0;
+    return event;
+}
