@@ -167,5 +167,6 @@ struct stream_message stream_message_read_binary(const char *bytes, size_t lengt
         json_is_object(value) || json_is_array(value) || length == 0 || is_heartbeat(bytes, length);
 
     json_decref(value);
-    return is_text ? stream_message_read("", bytes, length) : (struct stream_message){.number = 0};
+    return is_text ? stream_message_read("binary", bytes, length)
+                   : (struct stream_message){.number = 0};
 }

@@ -1,0 +1,10 @@
+# The standby sends the same JSON in binary frames, which a page gets as a Blob.
+# Right: inconclusive.
+name: streams-turn-to-binary-frames
+duration: 4s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", 'event={"price":7}']}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", 'event={"price":7}', opcode=2]}
+traffic: {rate: 0/s, slow: 1s, streams: [{kind: websocket, path: /ws, interval: 50ms}]}
+faults: [{at: 1s, kill: blue}]
+expect: {stream_gap: < 2s}
