@@ -209,3 +209,12 @@ traffic: {rate: 5/s, requests: [{path: /items}], streams: [{kind: sse, path: /ev
     run bascule run greeted.yaml
     report reports/greeted.json 'is_busy or (.verdict == "fail" and .causes == null)'
 }
+
+@test "causes: a stream that is backing off at the end was not given up" {
+    write patient '' '{at: 1s, kill: all}' 'stream_gap: < 500ms' \
+        'traffic: {streams: [{kind: websocket, path: /ws, interval: 100ms}]}'
+    run -1 bascule simulate --cures none -o reports patient.yaml
+    report reports/patient.json 'all(.causes[]?; .code != "stream_given_up")'
+    run -1 bascule simulate --cures none -o reports --set client.profile=apiservice patient.yaml
+    report reports/patient.json 'any(.causes[]; .code == "stream_given_up")'
+}

@@ -146,6 +146,24 @@ YAML
     [[ $output == *"note: fault 'respond-1' met no stream"* ]]
 }
 
+@test "lies: a fault behind the node has met the stream that it ended" {
+    scenario behind <<YAML
+duration: 2s
+services:
+  - {name: blue, port: 8081, command: ["$situations/server", 127.0.0.1, "8081"]}
+  - {name: green, port: 8082, command: ["$situations/server", 127.0.0.1, "8082"]}
+nodes:
+  - name: front
+    port: 8080
+    command: ["$situations/nginx", "\$(dir)", "8080", "127.0.0.1:8081", "127.0.0.1:8082", proxy_buffering off]
+traffic: {rate: 0/s, slow: 2s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 2s}
+YAML
+    bascule run -o out behind.yaml || true
+    report out/behind.json 'is_busy or (.verdict == "pass" and (tostring | contains("met no stream") | not))'
+}
+
 @test "lies: a pass tells that the node which was isolated was never asked" {
     scenario spare <<'YAML'
 faults: [{at: 3s, for: 2s, isolate: backup-2}]

@@ -2,25 +2,30 @@
 #include "unit/page/page_builder.h"
 #include "unit/test.h"
 
-/* Nobody notices the fault. Then so many people wait for so long each. */
+/* Nobody notices the fault. Then so many people wait for so long each, and see an error if failures
+ * are bounded. */
 static bool is_missed(enum metric metric, int64_t at_most, nanos count, nanos wait)
 {
     struct expectation bound = {.metric = metric,
                                 .comparison = COMPARISON_AT_MOST,
                                 .limit = at_most,
                                 .node = NODE_NONE,
-                                .fault = FAULT_NONE,
+                                .fault = metric == METRIC_FAILED_REQUESTS ? 0 : FAULT_NONE,
                                 .name = metric_word(metric)};
     struct expectation both[] = {bound, bound};
 
-    both[1].metric = METRIC_PAGE_WAIT;
-    both[1].limit = 5 * S;
+    both[1].metric = metric == METRIC_FAILED_REQUESTS ? metric : METRIC_PAGE_WAIT;
+    both[1].fault = FAULT_NONE;
+    both[1].limit = metric == METRIC_FAILED_REQUESTS ? count : 5 * S;
     begin();
     builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, 4 * S);
     repetition(1 * S, 1100 * MS, PRIMARY);
     repetition(2100 * MS, 2200 * MS, BACKUP_1);
     for (nanos i = 0; i < count; i++) {
         repetition((5 + i) * S, (5 + i) * S + wait, PRIMARY);
+        if (metric == METRIC_FAILED_REQUESTS) {
+            sign((5 + i) * S + wait / 2, PAGE_BROKEN);
+        }
     }
     repetition(9 * S, 9100 * MS, PRIMARY);
     builder.scenario.expectations = both;
@@ -43,6 +48,12 @@ TEST(they_count_against_slow_requests)
 {
     assert_false(is_missed(METRIC_SLOW_REQUESTS, 1, 1, 800 * MS));
     assert_true(is_missed(METRIC_SLOW_REQUESTS, 1, 2, 800 * MS));
+}
+
+TEST(later_errors_count_against_the_failures_of_the_fault)
+{
+    assert_false(is_missed(METRIC_FAILED_REQUESTS, 1, 1, 100 * MS));
+    assert_true(is_missed(METRIC_FAILED_REQUESTS, 1, 2, 100 * MS));
 }
 
 TEST(worst_latency_is_missed_by_one_overdue_wait_or_by_three_others)
