@@ -388,3 +388,32 @@ YAML
         compared 0 "$head" "$head"
     done
 }
+
+@test "compare: a downtime that misses its bound is compared, however long the switchover" {
+    scenario share <<'YAML'
+duration: 6s
+nodes: 6
+client: {order: round-robin, health_check: none}
+faults: [{at: 1s, for: 3s, pause: primary}]
+expect: {downtime: 400ms}
+YAML
+    bascule simulate --seed 1 --repeat 8 --report -o base share.yaml
+    run -1 bascule simulate --seed 1 --repeat 8 --report -o head share.yaml --set nodes=2
+    compared 1 base head
+    [[ $output == *downtime*WORSE* ]]
+}
+
+@test "compare: the bound of one fault does not hide behind a worse fault" {
+    scenario second <<'YAML'
+duration: 20s
+client: {attempt_timeout: 3s, request_deadline: 10s, connect_timeout: 200ms, health_check: none}
+traffic: {slow: 1s}
+faults:
+  - {at: 1s, for: 5s, pause: primary, expect: {switchover: 4s}}
+  - {at: 15s, for: 4s, blackhole: primary, expect: {outage: 500ms}}
+YAML
+    bascule simulate --seed 1 --repeat 8 --report -o base second.yaml
+    run -1 bascule simulate --seed 1 --repeat 8 --report -o head second.yaml --set client.connect_timeout=1500ms
+    compared 3 base head
+    compared 0 head base
+}

@@ -56,6 +56,16 @@ static bool expects_switchover(struct changes_span span)
     return false;
 }
 
+static bool has_missed(struct changes_span span, enum archive_metric metric)
+{
+    for (size_t i = 0; i < span.count; i++) {
+        if (span.items[i].has_missed[metric]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_lost_client(struct changes_span span)
 {
     for (size_t i = 0; i < span.count; i++) {
@@ -160,7 +170,8 @@ static void add_rows(struct arena *arena, struct changes_span base, struct chang
         double told =
             archive_is_time(row.metric) && !sample_is_infinite(switchover) ? switchover : 0;
         told += i == ARCHIVE_STREAM_GAP ? STREAM_PAUSE_MS : 0;
-        bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told;
+        bool unhurt = archive_is_occasional(row.metric) && largest_of(&row) <= told &&
+                      !has_missed(base, row.metric) && !has_missed(head, row.metric);
         bool of_all_runs =
             row.base.sample.count == runs_of(base) && row.head.sample.count == runs_of(head);
         switchover =

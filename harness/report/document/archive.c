@@ -75,17 +75,25 @@ static bool has_reason(const struct document_run *run, const char *code)
     return false;
 }
 
-static bool is_compared(const char *metric)
+/* Returns ARCHIVE_METRICS for one that is not compared. */
+static unsigned index_of(const char *metric)
 {
     size_t length = strcspn(metric, ".");
 
     for (unsigned i = 0; i < ARCHIVE_METRICS; i++) {
         const char *word = archive_metric_word((enum archive_metric)i);
         if (strlen(word) == length && strncmp(metric, word, length) == 0) {
-            return true;
+            return i;
         }
     }
-    return false;
+    return ARCHIVE_METRICS;
+}
+
+/* The figure of one fault may hide behind that of a worse one. */
+static bool is_compared(const struct document_expectation *bound, const struct document_run *run)
+{
+    return index_of(bound->metric) < ARCHIVE_METRICS &&
+           (bound->fault == NULL || run->disturbance_count <= 1);
 }
 
 static bool misses_uncompared_bound(const struct document *document, size_t run)
@@ -93,7 +101,7 @@ static bool misses_uncompared_bound(const struct document *document, size_t run)
     for (size_t i = 0; i < document->expectation_count; i++) {
         const struct document_expectation *bound = &document->expectations[i];
         if ((bound->run < 0 || (size_t)bound->run == run) && text_equal(bound->verdict, "fail") &&
-            !is_compared(bound->metric)) {
+            !is_compared(bound, &document->runs[run])) {
             return true;
         }
     }
@@ -167,6 +175,12 @@ static struct archive_report record_of(struct arena *arena, const struct documen
         .outage_ms = headline.outage_ms,
     };
 
+    for (size_t i = 0; i < document->expectation_count; i++) {
+        unsigned metric = index_of(document->expectations[i].metric);
+        if (metric < ARCHIVE_METRICS && text_equal(document->expectations[i].verdict, "fail")) {
+            report.has_missed[metric] = true;
+        }
+    }
     take_runs(arena, document, &report);
     return report;
 }

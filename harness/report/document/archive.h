@@ -66,11 +66,12 @@ struct archive_report {
     double resolution_ms;     /* the coarsest of its runs; 0: no traffic */
     struct archive_run *runs; /* those whose figures can be relied on */
     size_t run_count;
-    size_t doubted;   /* runs left out, because bascule doubts its own measurement */
-    size_t stuck;     /* in so many of these what is under test was unwell, or not done in time */
-    size_t unproved;  /* runs that count, but have harm or a missed bound that no figure shows */
-    bool hides_death; /* in one of these a node ended by itself */
-    bool lost_client; /* it died or broke the protocol, which cut a run short */
+    size_t doubted;  /* runs left out, because bascule doubts its own measurement */
+    size_t stuck;    /* in so many of these what is under test was unwell, or not done in time */
+    size_t unproved; /* runs that count, but have harm or a missed bound that no figure shows */
+    bool has_missed[ARCHIVE_METRICS]; /* a bound on it */
+    bool hides_death;                 /* in one of these a node ended by itself */
+    bool lost_client;                 /* it died or broke the protocol, which cut a run short */
     struct document_figure switchover_ms, outage_ms; /* the worst of all runs, as tables show it */
 };
 
