@@ -122,6 +122,12 @@ failing_over='{attempt_timeout: 700ms, request_deadline: 2s, retry: {attempts: 6
     grep -q ^ENOSPC flagged.reports/flagged.logs/a*.log
 }
 
+@test "disks: one that disturbs nobody brings no advice" {
+    leased mild a '{at: 500ms, for: 700ms, disk: a, how: slow, by: 5ms}'
+    ends mild 0 3
+    report "$json" 'is_busy or .runs[-1].metrics.downtime > 0 or (tostring | contains("synced in time") | not)'
+}
+
 @test "disks: a leader that renews its lease while its sync hangs fails, and the page says why" {
     local warmup=1s duration=5s client=$failing_over expect='switchover: < 3400ms, relapses: < 9, success_ratio: above 0%'
     leased stays 'a b' '{at: 500ms, disk: leader}'

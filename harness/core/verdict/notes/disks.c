@@ -56,6 +56,12 @@ static void note_target(struct arena *arena, const struct journal *journal, stru
     }
 }
 
+static bool has_disturbed(const struct disturbance *disturbance)
+{
+    return disturbance->figures[METRIC_FAILED_REQUESTS].value > 0 ||
+           disturbance->figures[METRIC_SLOW_REQUESTS].value > 0;
+}
+
 void verdict_note_disks(struct arena *arena, const struct journal *journal, struct run_result *run)
 {
     const struct measurement *measurement = &run->measurement;
@@ -64,7 +70,8 @@ void verdict_note_disks(struct arena *arena, const struct journal *journal, stru
         const struct fault_record *record = &measurement->faults[i];
         if (run->scenario->faults[record->fault].kind != FAULT_DISK ||
             record->disturbance == DISTURBANCE_NONE ||
-            measurement->disturbances[record->disturbance].recovered) {
+            measurement->disturbances[record->disturbance].recovered ||
+            !has_disturbed(&measurement->disturbances[record->disturbance])) {
             continue;
         }
         for (size_t k = 0; k < record->target_count; k++) {
