@@ -328,6 +328,24 @@ YAML
     report out/survey-name-1-gone.json 'is_busy or (.verdict != "inconclusive" and .runs[-1].faults[0].hits > 0)'
 }
 
+@test "survey: with verify a row lasts until callers are back at the node that missed their writes" {
+    local server="$root/tests/situations/server, 127.0.0.1, '\$(port)'"
+    scenario behind <<YAML
+nodes: [{name: a, command: [$server]}, {name: b, command: [$server]}]
+warmup: 300ms
+client: {health_check: none, eject_for: 8s}
+traffic: {rate: 20/s, requests: [{method: POST, path: /kept, idempotent: true, body: {id: "\$(request)"}}]}
+verify: {get: "/kept/\$(request)", field: id}
+expect: {switchover: < 500ms}
+YAML
+    local ports=(--port-base "$(free_ports 2)")
+    run bascule survey --quick --only kill "${ports[@]}" -o out behind.yaml
+    report out/survey-kill-serving.json 'is_busy or (.runs[-1].disturbances[0].failback_ms | type == "number")'
+    run bascule run "${ports[@]}" -o short behind.yaml --set duration=4s --set 'expect={lost: at most 99}' \
+        --set 'faults=[{at: 500ms, for: 500ms, kill: a}]'
+    report short/behind.json 'is_busy or (.notes | tostring | contains("callers had not returned"))'
+}
+
 @test "survey: an interruption leaves the table so far, and no process" {
     scenario good <<<'traffic: {rate: 10/s}'
     exec_bascule cut survey --only kill -j 1 --port-base "$(free_ports 3)" good.yaml >cut.out 2>cut.err &

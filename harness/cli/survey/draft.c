@@ -87,6 +87,12 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
         }
     }
     survey->hold = longest + nanos_max(MARGIN, survey->quick ? 0 : longest);
+    /* `verify` asks the node that serves last. Ejections double while a fault holds, so the last
+       one may last as long as all before it. */
+    if (given->verify.enabled && given->client.profile == PROFILE_RESILIENT &&
+        given->client.failback != FAILBACK_STICKY) {
+        failback += nanos_min(survey->hold + given->client.eject_for, given->client.eject_for_max);
+    }
     nanos start = 0;
     for (size_t i = 0; i < frame->node_count; i++) {
         start = nanos_max(start, frame->nodes[i].stub.start_delay);
