@@ -146,6 +146,22 @@ YAML
     [[ $output == *"note: fault 'respond-1' met no stream"* ]]
 }
 
+@test "lies: an entry without a past is said to be compared with the others" {
+    scenario late <<YAML
+warmup: 0s
+duration: 3s
+nodes:
+  - {name: a, port: 8080, command: ["$situations/server", 127.0.0.1, "8080"]}
+  - {name: b, port: 8081, command: ["$situations/server", 127.0.0.1, "8081"]}
+client: {attempt_timeout: 4s}
+traffic: {rate: 60/s, slow: 4s, requests: [{path: /pictures/a}, {path: "/long?for=2"}]}
+faults: [{at: 1500ms, kill: b}]
+expect: {failed_requests: 0}
+YAML
+    run -3 bascule run --seed 1 -o out late.yaml
+    report out/late.json 'is_busy or (.reasons[0].text | test("^([0-9]+) of \\1 .*had no answer before"))'
+}
+
 @test "lies: a fault behind the node has met the stream that it ended" {
     scenario behind <<YAML
 duration: 2s

@@ -131,6 +131,21 @@ static struct figure count_unverified(const struct measure_state *m)
                : figure_of(lost);
 }
 
+static nanos find_first_verified(const struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (measure_answers_served(m, end) && end->request_end.status <= 303 &&
+            scenario_request_is_numbered_write(
+                &m->scenario->traffic.requests[m->replies[end->request_end.request].mix])) {
+            return end->at;
+        }
+    }
+    return NANOS_NEVER;
+}
+
 struct counts {
     int64_t duplicates, lost, corrupted;
     uint64_t confirmable; /* successes that a log could confirm */
@@ -180,6 +195,7 @@ void measure_executions_fill(struct measure_state *m)
 
     if (m->scenario->verify.enabled) {
         metrics[METRIC_LOST] = count_unverified(m);
+        m->ret->first_verified = find_first_verified(m);
     }
     m->ret->writes_sent_twice = measure_repeated_writes(m);
     if (!measure_arrivals_testify(m)) {

@@ -274,6 +274,7 @@ struct answer_change {
     uint64_t count;        /* so many answers were so ... */
     uint64_t answers;      /* ... of all answers since the first fault, or of the run */
     size_t others;         /* so many other entries were looked at together with this one */
+    bool lacks_own_past;   /* what is usual is known only of other entries */
     bool has_no_past;      /* all were hollow, and none came before the fault */
     const char *only_node; /* this one alone answered so; NULL: any, since the first fault */
 };
@@ -374,6 +375,7 @@ struct measurement {
                                    stream there */
     bool goes_on[METRICS]; /* what it counts happened again and again since `settled`, to the end */
     bool is_closed_at_end; /* to newcomers */
+    nanos first_verified;  /* when the first write was acknowledged that `verify` asked for */
     bool verify_is_unanswered;  /* of some write no node could tell */
     bool verify_finds_anything; /* `verify` found even a write that never was */
     bool overload_before_fault; /* a request could not be sent before the first fault */

@@ -45,7 +45,11 @@ static void name_example(const struct answer_survey *survey, const struct entry_
         counts[mix] += kinds >> all->numbers[i] & 1;
         change->mix = counts[mix] > counts[change->mix] ? mix : change->mix;
     }
+    change->lacks_own_past = survey->entries[change->mix].before == 0;
+    change->answers = 0;
     for (size_t mix = 0; mix < mixes; mix++) {
+        const struct entry_answers *entry = &survey->entries[mix];
+        change->answers += counts[mix] > 0 ? entry->ends.count - entry->before : 0;
         change->others += counts[mix] > 0 && mix != change->mix;
     }
 }

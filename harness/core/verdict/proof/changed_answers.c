@@ -130,12 +130,16 @@ static const char *change_text(const struct review *review, const struct answer_
                             change->only_node, name, change->found, change->usual,
                             remedy_for(review, change));
     }
-    return arena_printf(review->arena,
-                        "%llu of %llu answers to '%s'%s since %s were %s instead of "
-                        "%s; %s",
-                        (unsigned long long)change->count, (unsigned long long)change->answers,
-                        name, others, since_when(review), change->found, change->usual,
-                        remedy_for(review, change));
+    return arena_printf(
+        review->arena,
+        "%llu of %llu answers to '%s'%s since %s were %s instead of "
+        "%s%s%s",
+        (unsigned long long)change->count, (unsigned long long)change->answers, name, others,
+        since_when(review), change->found, change->usual,
+        change->lacks_own_past
+            ? ", as others had got; it had no answer before, so lengthen 'warmup', or "
+            : "; ",
+        remedy_for(review, change));
 }
 
 const char *verdict_suspected_answers(const struct review *review)
