@@ -94,17 +94,6 @@ static void give_up(struct engine *engine)
     }
 }
 
-/* Stubs begin empty. */
-static bool may_keep_old_writes(const struct scenario *scenario)
-{
-    for (size_t node = 0; node < scenario->node_count; node++) {
-        if (scenario->nodes[node].kind != NODE_STUB) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A leader that is cut off drops its writes only once it hears of the new one. */
 static void reunite_nodes(struct engine *engine)
 {
@@ -134,7 +123,7 @@ static bool should_keep_faults(const struct scenario *scenario)
         }
         any_for_good |= is_for_good(fault);
     }
-    return any_for_good && may_keep_old_writes(scenario);
+    return any_for_good && !scenario_has_only_stubs(scenario);
 }
 
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
@@ -152,7 +141,8 @@ void engine_verify_init(struct engine *engine)
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         engine->verify->places[place].request = REQUEST_NONE;
     }
-    while (may_keep_old_writes(scenario) && engine->verify->out < LOOKUPS_EARLY &&
+    /* Stubs begin empty, but other servers may have the writes of an earlier run. */
+    while (!scenario_has_only_stubs(scenario) && engine->verify->out < LOOKUPS_EARLY &&
            pacer_due(&ahead) != NANOS_NEVER) {
         bool is_due =
             pacer_due(&ahead) >= scenario->duration >> (LOOKUPS_EARLY - engine->verify->out);

@@ -38,13 +38,18 @@ uint64_t scenario_request_count(const struct scenario *scenario)
                       rate_first_from(&scenario->traffic, -scenario->warmup));
 }
 
+bool scenario_request_is_plain_get(const struct traffic_request *request)
+{
+    return request->method == METHOD_GET && strstr(request->path, "$(") == NULL;
+}
+
 const struct traffic_request *scenario_common_get(const struct scenario *scenario)
 {
     const struct traffic *traffic = &scenario->traffic;
 
     for (size_t i = 0; !scenario->client.page.given && i < traffic->request_count; i++) {
         const struct traffic_request *request = &traffic->requests[i];
-        if (request->method == METHOD_GET && strstr(request->path, "$(") == NULL) {
+        if (scenario_request_is_plain_get(request)) {
             return request;
         }
     }
@@ -205,6 +210,16 @@ bool scenario_leaves_no_choice(const struct scenario *scenario)
 {
     return scenario->client.profile == PROFILE_NONE || scenario->client.profile == PROFILE_DIRECT ||
            scenario->node_count == 1;
+}
+
+bool scenario_has_only_stubs(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->node_count; i++) {
+        if (scenario->nodes[i].kind != NODE_STUB) {
+            return false;
+        }
+    }
+    return true;
 }
 
 bool scenario_has_only_operations(const struct scenario *scenario)

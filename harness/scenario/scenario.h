@@ -303,8 +303,12 @@ bool scenario_is_drill(const struct scenario *scenario);
 /* Does bascule come to it on new connections, beside the traffic? It does where callers come
    to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
+/* Is it a GET whose path is the same for all callers? */
+bool scenario_request_is_plain_get(const struct traffic_request *request);
 /* Has a newcomer who is turned away no other node to go to? */
 bool scenario_leaves_no_choice(const struct scenario *scenario);
+/* Is each node a stub, whose log tells what it has done? Services do not count. */
+bool scenario_has_only_stubs(const struct scenario *scenario);
 /* Is each fault, if there is any, a `run`? */
 bool scenario_has_only_operations(const struct scenario *scenario);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);

@@ -5,12 +5,7 @@
 
 bool measure_arrivals_testify(const struct measure_state *m)
 {
-    for (size_t node = 0; node < m->scenario->node_count; node++) {
-        if (m->scenario->nodes[node].kind != NODE_STUB) {
-            return false;
-        }
-    }
-    return m->events[EVENT_EXECUTED].count > 0;
+    return scenario_has_only_stubs(m->scenario) && m->events[EVENT_EXECUTED].count > 0;
 }
 
 bool measure_arrivals_servers_known(const struct measure_state *m)

@@ -14,6 +14,11 @@
 /* A client cuts at a character, which has up to four bytes. */
 #define IS_CUT_FROM       (EXEC_BODY_MAX - 3)
 
+/* A decoder may drop a byte-order mark, or half a character. */
+#define DECODING_LOSS_MAX 3
+/* A client that had to tell longer bodies than this each time would be slowed by that. */
+#define JSON_WANTED_MAX   16384
+
 /* ---- its body ---- */
 
 /* Returns the text of the body, or NULL if it is not known. */
@@ -68,7 +73,8 @@ static void add_body(struct answer_facts *facts, const struct exec_line *line,
         length = line->has_length ? length : body.length;
         facts->body = judge(&body, line);
         /* Only its length shows that the client has told all of the body. */
-        facts->is_unclosed = line->has_length && line->length == body.length &&
+        facts->is_unclosed = line->has_length && body.length < IS_CUT_FROM &&
+                             line->length <= body.length + DECODING_LOSS_MAX &&
                              answer_body_is_unclosed(&body, line->http_status, facts->media_type);
         answer_body_done(&body);
     }
@@ -124,6 +130,10 @@ struct answer_facts exec_answer_facts(struct exec_client *client, const struct e
     };
     add_body(&facts, line, &client->settings.scenario->traffic.requests[mix]);
     add_location(&facts, client, line, node);
+    if (line->http_status < 300 && !scenario_has_only_stubs(client->settings.scenario)) {
+        client->requests[mix].expects_json =
+            answer_is_json(facts.media_type) && line->has_length && line->length <= JSON_WANTED_MAX;
+    }
     if (line->encoding != NULL && line->encoding[0] != '\0' &&
         !text_equal_caseless(line->encoding, "identity")) {
         facts.flags |= ANSWER_ENCODED;

@@ -18,14 +18,8 @@ static void count_invention(struct invention *invention, const struct request_re
 /* True if every node keeps a log, and none ran full. */
 static bool logs_testify(const struct review *review)
 {
-    const struct scenario *scenario = review->scenario;
-
-    for (size_t node = 0; node < scenario->node_count; node++) {
-        if (scenario->nodes[node].kind != NODE_STUB) {
-            return false;
-        }
-    }
-    return !reason_list_has(review->reasons, REASON_LOG_FULL);
+    return scenario_has_only_stubs(review->scenario) &&
+           !reason_list_has(review->reasons, REASON_LOG_FULL);
 }
 
 /* The status of an answer proves nothing if a service may have answered by itself, or if a fault
