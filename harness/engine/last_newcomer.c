@@ -1,6 +1,6 @@
 /* Callers keep their connections, so they never notice a server that has stopped accepting. When
    the last of them is served, one more comes on a new connection. It tries the node that served,
-   then each other one that a client could turn to, until it gets any answer. */
+   then each other one that a client could turn to, until it gets in. */
 #include "engine/parts.h"
 
 #define PATIENCE_MIN (2 * NANOS_PER_S)
@@ -9,17 +9,19 @@ enum { TRIES = 2 };
 
 void engine_last_newcomer_see_end(struct engine *engine, const struct event *end)
 {
-    const struct scenario *scenario = engine->scenario;
     uint32_t request = end->request_end.request;
-    bool is_answered = end->request_end.outcome == OUTCOME_ANSWER;
+    const struct traffic_request *entry =
+        &engine->scenario->traffic.requests[engine->requests[request].mix];
 
     if (end->request_end.outcome == OUTCOME_CANCELLED) {
         return;
     }
-    engine->was_last_answered = is_answered;
-    if (&scenario->traffic.requests[engine->requests[request].mix] ==
-        scenario_common_get(scenario)) {
-        engine->last_get_took = is_answered ? end->at - pacer_due_of(&engine->pacer, request) : 0;
+    engine->was_last_answered = end->request_end.outcome == OUTCOME_ANSWER;
+    if (engine->was_last_answered && scenario_request_is_plain_get(entry)) {
+        engine->last_get = entry->path;
+        engine->last_get_took = end->at - pacer_due_of(&engine->pacer, request);
+    } else if (engine->last_get == entry->path) {
+        engine->last_get = NULL;
     }
 }
 
@@ -36,20 +38,49 @@ static uint16_t find_entrance(const struct engine *engine)
     return scenario_client_is_seen(&scenario->client) ? engine->serving : NODE_NONE;
 }
 
-static bool gets_in(struct engine *engine, uint16_t process)
+/* Returns the last try. An error status shows that the entrance is open, and callers' own requests
+   tell the rest. But another node that gives one is no way out. */
+static struct event try_to_get_in(struct engine *engine, uint16_t process, bool is_entrance)
 {
     const struct scenario *scenario = engine->scenario;
     /* Behind a load balancer a request might be the only hit of a fault, and so confirm it. The GET
        of a mix that names nodes may hold secrets for another one. */
-    bool asks = engine->last_get_took > 0 && scenario->client.profile != PROFILE_DIRECT &&
+    bool asks = scenario->client.profile != PROFILE_DIRECT &&
                 !scenario_names_nodes(&scenario->traffic) &&
                 scenario->nodes[process].kind != NODE_STUB;
     nanos patience = nanos_max(PATIENCE_MIN, scenario->traffic.slow) + 2 * engine->last_get_took;
+    struct event event = {.asked = {.right = false}};
 
-    for (int i = 0; i < TRIES; i++) {
-        struct event event = engine->ops->come_anew(engine->world, process, asks, patience);
+    for (int i = 0; i < TRIES && !event.asked.right; i++) {
+        event = engine->ops->come_anew(engine->world, process, asks ? engine->last_get : NULL,
+                                       patience);
+        event.asked.right =
+            event.asked.outcome == OUTCOME_ANSWER && (is_entrance || event.asked.status < 500);
         engine_record(engine, event);
-        if (event.asked.right) {
+    }
+    return event;
+}
+
+static bool would_turn_away(const struct scenario *scenario, uint8_t outcome)
+{
+    unsigned failure = outcome == OUTCOME_TIMEOUT ? FAILOVER_ON_TIMEOUT : FAILOVER_ON_RESET;
+
+    if (outcome == OUTCOME_REFUSED || outcome == OUTCOME_CONNECT_TIMEOUT) {
+        failure = FAILOVER_ON_CONNECT;
+    }
+    return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
+           (scenario->client.failover_on & failure) != 0;
+}
+
+/* The newcomer goes past relays and orders, so it must not try what these keep from callers. A
+   process that is dead or frozen shows that by itself. */
+static bool is_kept_from_callers(const struct engine *engine, uint16_t node)
+{
+    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
+        enum fault_kind kind = engine->scenario->faults[i].kind;
+        bool lasts = kind == FAULT_ISOLATE || (fault_kind_class(kind) != FAULT_CLASS_PROCESS &&
+                                               fault_kind_class(kind) != FAULT_CLASS_CLIENT);
+        if (lasts && engine_fault_has_struck(engine, i, node) && !engine->faults[i].is_undone) {
             return true;
         }
     }
@@ -67,8 +98,10 @@ void engine_last_newcomer(struct engine *engine)
         scenario->nodes[entrance].kind == NODE_EXTERNAL) {
         return;
     }
-    bool is_over = gets_in(engine, entrance) || scenario_leaves_no_choice(scenario);
+    struct event first = try_to_get_in(engine, entrance, true);
+    bool is_over = first.asked.right || !would_turn_away(scenario, first.asked.outcome);
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
-        is_over = node != entrance && gets_in(engine, node);
+        is_over = node != entrance && !is_kept_from_callers(engine, node) &&
+                  try_to_get_in(engine, node, false).asked.right;
     }
 }

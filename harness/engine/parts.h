@@ -95,7 +95,8 @@ struct engine {
     uint32_t all_ended;   /* ... the requests before this one have ended ... */
     nanos disturbed_at;   /* ... and the last that was disturbed ended then */
     nanos turned_away_at; /* when the last newcomer failed */
-    nanos last_get_took;  /* the common GET; 0: it got no answer */
+    const char *last_get; /* the path of the plain GET that was answered last; NULL */
+    nanos last_get_took;
     struct request_slot *requests;
     struct fault_slot *faults;
     struct id_map attempts; /* that are out, by their id: each comes back exactly once */

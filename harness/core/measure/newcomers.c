@@ -120,7 +120,7 @@ static bool are_unsettled(const struct measure_state *m)
     return false;
 }
 
-static bool was_left_alone(const struct measure_state *m, uint16_t node, nanos until)
+static bool could_serve(const struct measure_state *m, uint16_t node, nanos until)
 {
     const struct event_list *changes = &m->events[EVENT_NODE];
     bool has_exited = false;
@@ -132,7 +132,7 @@ static bool was_left_alone(const struct measure_state *m, uint16_t node, nanos u
         }
     }
     return !has_exited &&
-           measure_ability_at(m, node, m->ret->traffic_end - 1, &since) == ABILITY_ABLE;
+           measure_ability_at(m, node, m->ret->traffic_end - 1, &since) != ABILITY_UNABLE;
 }
 
 /* The first try goes where callers were served, and the tries end with one that gets in. */
@@ -145,7 +145,8 @@ static void find_closed_entrance(struct measure_state *m)
     }
     const struct event *first = tries->events[0];
     const struct event *last = tries->events[tries->count - 1];
-    if (!last->asked.right && was_left_alone(m, first->node, last->asked.end)) {
+    if (!last->asked.right && first->asked.outcome != OUTCOME_UNSENT &&
+        could_serve(m, first->node, last->asked.end)) {
         m->ret->closed_entrance = m->scenario->nodes[first->node].name;
         m->ret->newcomer_outcome = outcome_word((enum outcome)first->asked.outcome);
     }

@@ -2,7 +2,7 @@
 #include "world/http/node_question.h"
 #include "world/real/parts.h"
 
-struct event real_come_anew(struct world *world, uint16_t process, bool asks, nanos patience)
+struct event real_come_anew(struct world *world, uint16_t process, const char *path, nanos patience)
 {
     struct real *real = (struct real *)(void *)world;
     struct node_question question = {.is_on = false};
@@ -11,7 +11,7 @@ struct event real_come_anew(struct world *world, uint16_t process, bool asks, na
         .loop = real->loop,
         .http = real->http,
         .place = &real->places.own[process],
-        .path = asks ? scenario_common_get(real->settings.scenario)->path : NULL,
+        .path = path,
         .headers = HEADERS_OF_COMMON_GET,
         .node = process,
         .limit = nanos_add(start, patience),
@@ -30,7 +30,6 @@ struct event real_come_anew(struct world *world, uint16_t process, bool asks, na
         node_question_drop(&question);
         event.asked.outcome = (uint8_t)question.outcome;
         event.asked.status = question.status;
-        event.asked.right = question.outcome == OUTCOME_ANSWER;
     }
     event.asked.end = loop_clock() - real->t0;
     return event;
