@@ -8,6 +8,7 @@ import { reasonOf } from './reasons.mjs';
 export { reasonOf };
 
 const BODY_TOLD = 1024 * 1024; // bytes
+const JSON_TOLD = 16 * 1024; // So much is told unasked, and bascule sees whether it breaks off.
 
 /**
  * @typedef {{ name: string, url: string }} Node
@@ -54,15 +55,17 @@ export function say(what) {
  * @param {Request} order
  */
 export function tellAnswer({ status, headers, bytes }, order) {
+    const type = headers?.get('content-type') ?? '';
     return {
         status,
-        type: headers?.get('content-type') ?? '',
+        type,
         encoding: headers?.get('content-encoding') ?? undefined,
         location: headers?.get('location') ?? undefined,
         ...(bytes && {
             length: bytes.length,
             body_sha256: createHash('sha256').update(bytes).digest('hex'),
-            body: order.want === 'body' ? beginning(bytes) : undefined,
+            body: order.want === 'body' || (type.includes('json') && bytes.length <= JSON_TOLD)
+                ? beginning(bytes) : undefined,
         }),
     };
 }

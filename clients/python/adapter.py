@@ -19,6 +19,7 @@ Order = Dict[str, Any]
 
 FEATURES = ["status", "switch", "telemetry"]
 BODY_TOLD = 1024 * 1024  # bytes
+JSON_TOLD = 16 * 1024  # So much is told unasked, and bascule sees whether it breaks off.
 lock = threading.Lock()
 
 
@@ -54,7 +55,8 @@ def told(answer: urllib3.HTTPResponse, order: Order) -> Dict[str, Any]:
         "encoding": answer.headers.get("Content-Encoding"),
         "location": answer.headers.get("Location"),
     }
-    if order.get("want") == "body":
+    is_short_json = "json" in str(what["type"]) and len(data) <= JSON_TOLD
+    if order.get("want") == "body" or is_short_json:
         what["body"] = data[:BODY_TOLD].decode(errors="replace")
     return what
 
@@ -79,7 +81,7 @@ class Client:
             headers=order["headers"],
             body=None if body is None else body.encode(),
             redirect=False,
-            decode_content=False,
+            decode_content="accept-encoding" in map(str.lower, order["headers"]),
         )
 
     def tell(self, index: int, why: Optional[str] = None) -> None:

@@ -16,8 +16,6 @@
 
 /* A decoder may drop a byte-order mark, or half a character. */
 #define DECODING_LOSS_MAX 3
-/* A client that had to tell longer bodies than this each time would be slowed by that. */
-#define JSON_WANTED_MAX   16384
 
 /* ---- its body ---- */
 
@@ -130,10 +128,6 @@ struct answer_facts exec_answer_facts(struct exec_client *client, const struct e
     };
     add_body(&facts, line, &client->settings.scenario->traffic.requests[mix]);
     add_location(&facts, client, line, node);
-    if (line->http_status < 300 && !scenario_has_only_stubs(client->settings.scenario)) {
-        client->requests[mix].expects_json =
-            answer_is_json(facts.media_type) && line->has_length && line->length <= JSON_WANTED_MAX;
-    }
     if (line->encoding != NULL && line->encoding[0] != '\0' &&
         !text_equal_caseless(line->encoding, "identity")) {
         facts.flags |= ANSWER_ENCODED;

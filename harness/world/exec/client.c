@@ -64,8 +64,8 @@ struct exec_client *exec_client_new(const struct exec_client_settings *settings)
                                           scenario->client.page.given
                                               ? exec_page_options(settings->arena, scenario)
                                               : settings->options),
-        .requests =
-            ARENA_ARRAY(settings->arena, struct request_lines, scenario->traffic.request_count + 1),
+        .requests = ARENA_ARRAY(settings->arena, struct http_client_body,
+                                scenario->traffic.request_count + 1),
         .instance_count = (uint16_t)scenario->client.instances,
         .instances = ARENA_ARRAY(settings->arena, struct instance, scenario->client.instances),
         .request_count = scenario_request_count(scenario),
@@ -75,14 +75,10 @@ struct exec_client *exec_client_new(const struct exec_client_settings *settings)
     /* If this fails, no redirect is known to lead to a node. */
     (void)http_client_targets_init(&client->targets, scenario, NULL, settings->arena, &error);
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
-        const struct traffic_request *entry = &scenario->traffic.requests[i];
-        client->requests[i] = (struct request_lines){
-            .plain = exec_protocol_request(settings->arena, entry, settings->run, false),
-            .for_json = exec_protocol_request(settings->arena, entry, settings->run, true),
-            .expects_json = !scenario_has_only_stubs(scenario),
-        };
-        size_t length = client->requests[i].for_json.length_max;
-        length_max = length > length_max ? length : length_max;
+        client->requests[i] =
+            exec_protocol_request(settings->arena, &scenario->traffic.requests[i], settings->run);
+        length_max = client->requests[i].length_max > length_max ? client->requests[i].length_max
+                                                                 : length_max;
     }
     client->line = arena_alloc(settings->arena, length_max + 1);
     client->callers = ARENA_ARRAY(settings->arena, struct exec_caller, client->caller_count + 1);
@@ -171,8 +167,7 @@ bool exec_client_is_broken(const struct exec_client *client)
 /* ---- requests ---- */
 
 /* The line of a register's request is made anew each time. */
-static void say_filled(struct exec_client *client, const struct world_request *request,
-                       bool expects_json)
+static void say_filled(struct exec_client *client, const struct world_request *request)
 {
     struct traffic_request filled = *request->what;
     struct arena scratch;
@@ -180,7 +175,7 @@ static void say_filled(struct exec_client *client, const struct world_request *r
     filled.path = request->filled.path;
     filled.body = request->filled.body;
     const struct http_client_body cut =
-        exec_protocol_request(&scratch, &filled, client->settings.run, expects_json);
+        exec_protocol_request(&scratch, &filled, client->settings.run);
     char *line = arena_alloc(&scratch, cut.length_max + 1);
     instance_say(&client->instances[request->client], line,
                  http_client_body_write(&cut, request->request, line));
@@ -194,13 +189,11 @@ nanos exec_client_give(struct exec_client *client, const struct world_request *r
     CHECK(mix < scenario->traffic.request_count && request->client < client->instance_count);
     CHECK(request->request < client->request_count &&
           client->request_states[request->request] == REQUEST_UNKNOWN);
-    const struct request_lines *lines = &client->requests[mix];
-    size_t length = http_client_body_write(lines->expects_json ? &lines->for_json : &lines->plain,
-                                           request->request, client->line);
+    size_t length = http_client_body_write(&client->requests[mix], request->request, client->line);
     client->request_states[request->request] = REQUEST_OUT;
     client->request_mixes[request->request] = (uint16_t)mix;
     if (request->filled.path != NULL) {
-        say_filled(client, request, lines->expects_json);
+        say_filled(client, request);
     } else {
         instance_say(&client->instances[request->client], client->line, length);
     }

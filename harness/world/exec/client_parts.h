@@ -70,18 +70,11 @@ struct exec_caller {
     enum caller_state state;
 };
 
-/* How an entry of the mix is ordered. The body of JSON is wanted, to see whether it breaks off. */
-struct request_lines {
-    struct http_client_body plain;
-    struct http_client_body for_json;
-    bool expects_json;
-};
-
 struct exec_client {
     struct exec_client_settings settings;
     const char *start_line;
-    struct request_lines *requests; /* by entry of the mix */
-    char *line;                     /* room for the longest of them */
+    struct http_client_body *requests; /* by entry of the mix */
+    char *line;                        /* room for the longest of them */
     struct instance *instances;
     uint16_t instance_count;
     uint64_t request_count;

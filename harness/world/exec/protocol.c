@@ -67,14 +67,13 @@ static const char *headers_of(struct arena *arena, const struct traffic_request 
 }
 
 struct http_client_body exec_protocol_request(struct arena *arena,
-                                              const struct traffic_request *request, uint32_t run,
-                                              bool expects_json)
+                                              const struct traffic_request *request, uint32_t run)
 {
     const char *body = request->body == NULL
                            ? ""
                            : arena_printf(arena, ",\"body\":%s", quoted(arena, request->body));
-    bool wants_body = expects_json || request->right.has != NULL || request->right.field != NULL ||
-                      request->field != NULL;
+    bool wants_body =
+        request->right.has != NULL || request->right.field != NULL || request->field != NULL;
     return http_client_body_cut(
         arena,
         arena_printf(arena,

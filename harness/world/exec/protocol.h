@@ -22,8 +22,7 @@ const char *exec_protocol_start(struct arena *arena, const struct scenario *scen
 /* Returns the line for all requests of one kind, cut where their number stands. It asks for the
    body of the answer where the scenario says what that holds. */
 struct http_client_body exec_protocol_request(struct arena *arena,
-                                              const struct traffic_request *request, uint32_t run,
-                                              bool expects_json);
+                                              const struct traffic_request *request, uint32_t run);
 /* The interval goes into the path, as the nodes take it. */
 const char *exec_protocol_stream(struct arena *arena, uint32_t stream,
                                  const struct traffic_stream *what);

@@ -65,15 +65,11 @@ bool answer_body_is_hollow(const struct answer_body *body)
            signs_are(body, "null");
 }
 
-bool answer_is_json(const char *media_type)
-{
-    return media_type != NULL && strstr(media_type, "json") != NULL;
-}
-
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type)
 {
-    return body->brackets.open > 0 && status != HTTP_PARTIAL_CONTENT && answer_is_json(media_type);
+    return body->brackets.open > 0 && status != HTTP_PARTIAL_CONTENT && media_type != NULL &&
+           strstr(media_type, "json") != NULL;
 }
 
 static bool has_text(const struct answer_body *body, const char *text)

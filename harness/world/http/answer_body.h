@@ -35,7 +35,6 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
 /* Returns whether the body is empty, or JSON that holds nothing: [], {} or null. Blanks do not
    count. */
 bool answer_body_is_hollow(const struct answer_body *body);
-bool answer_is_json(const char *media_type);
 /* Returns whether the answer calls itself JSON, and ends within an object or a list. */
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type);

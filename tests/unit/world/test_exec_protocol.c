@@ -235,7 +235,7 @@ TEST(request_is_written_with_its_number)
         .header_count = 1,
     };
     arena_init(&arena, 0);
-    struct http_client_body cut = exec_protocol_request(&arena, &request, 3, false);
+    struct http_client_body cut = exec_protocol_request(&arena, &request, 3);
     assert_true(cut.length_max < sizeof bytes);
     size_t length = http_client_body_write(&cut, 4000000000, bytes);
     assert_int_equal(bytes[length - 1], '\n');
@@ -266,7 +266,7 @@ TEST(a_body_is_wanted_where_it_is_judged)
     arena_init(&arena, 0);
     for (size_t i = 0; i < 3; i++) {
         char bytes[256];
-        struct http_client_body cut = exec_protocol_request(&arena, &requests[i], 0, false);
+        struct http_client_body cut = exec_protocol_request(&arena, &requests[i], 0);
         size_t length = http_client_body_write(&cut, 1, bytes);
         json_t *value = json_loadb(bytes, length, 0, NULL);
         const char *want = string_at(value, "want");
