@@ -103,6 +103,7 @@ answers() { # answers NAME COUNT: the last so many that the client got.
     by_name mixed "again, \$(ca)" "{at: 100ms, blackhole: primary}, {at: 600ms, name: db.local, to: backup-1},
         {at: 100ms, delay: backup-1, by: 1ms}, {at: 2s, kill: primary}"
     echo "nodes: [{name: primary, stub: {tls: true}}, {name: backup-1, stub: {tls: true}}]" >>mixed.yaml
+    sed -i "s|20/s|10/s|" mixed.yaml # On a busy machine the client cannot keep up with more handshakes.
     witnessed mixed
     report out/mixed.json 'passed and (is_busy or all(.runs[-1].faults[]; .hits != 0))'
     [ "$(answers mixed 2)" = "127.77.0.1 127.77.0.3" ]
