@@ -146,6 +146,25 @@ YAML
     [[ $output == *"note: fault 'respond-1' met no stream"* ]]
 }
 
+@test "lies: a pass tells that the node which was killed had taken no write" {
+    scenario reader <<YAML
+duration: 2s
+nodes:
+  - {name: a, port: 8080, command: ["$situations/server", 127.0.0.1, "8080"]}
+  - {name: b, port: 8081, command: ["$situations/server", 127.0.0.1, "8081"]}
+client: {profile: none}
+traffic:
+  rate: 20/s
+  slow: 2s
+  requests: [{method: POST, path: /kept, body: {id: "\$(request)"}, node: a}, {path: /items, node: b}]
+verify: {get: "/kept/\$(request)", field: id}
+faults: [{at: 500ms, kill: b}]
+expect: {lost: 0, failed_requests: at least 1}
+YAML
+    run bascule run --seed 1 -o out reader.yaml
+    report out/reader.json 'is_busy or (.notes | tostring | contains("to which no caller wrote"))'
+}
+
 @test "lies: an entry without a past is said to be compared with the others" {
     scenario late <<YAML
 warmup: 0s

@@ -48,6 +48,18 @@ struct scenario *survey_read_with(const struct survey_command *survey, const str
     return survey_read(survey, text, survey->command.overrides.client, ret_why);
 }
 
+/* `verify` asks the node that serves last, so it waits for callers to be back. Ejections double
+   while a fault holds, and the last one may last as long as all before it. */
+static nanos last_ejection(const struct scenario *given, nanos hold)
+{
+    const struct client_settings *client = &given->client;
+    bool returns = client->profile == PROFILE_RESILIENT && client->failback != FAILBACK_STICKY;
+
+    return given->verify.enabled && returns
+               ? nanos_min(hold + client->eject_for, client->eject_for_max)
+               : 0;
+}
+
 void survey_frame(struct survey_command *survey, const struct scenario *given)
 {
     const struct health_check_settings *checks = &given->client.health_check;
@@ -87,12 +99,7 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
         }
     }
     survey->hold = longest + nanos_max(MARGIN, survey->quick ? 0 : longest);
-    /* `verify` asks the node that serves last. Ejections double while a fault holds, so the last
-       one may last as long as all before it. */
-    if (given->verify.enabled && given->client.profile == PROFILE_RESILIENT &&
-        given->client.failback != FAILBACK_STICKY) {
-        failback += nanos_min(survey->hold + given->client.eject_for, given->client.eject_for_max);
-    }
+    failback += last_ejection(given, survey->hold);
     nanos start = 0;
     for (size_t i = 0; i < frame->node_count; i++) {
         start = nanos_max(start, frame->nodes[i].stub.start_delay);

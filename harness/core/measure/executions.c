@@ -131,19 +131,31 @@ static struct figure count_unverified(const struct measure_state *m)
                : figure_of(lost);
 }
 
-static nanos find_first_verified(const struct measure_state *m)
+static void find_first_stakes(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    size_t processes = m->scenario->process_count;
 
-    for (size_t i = 0; i < ends->count; i++) {
-        const struct event *end = ends->events[i];
-        if (measure_answers_served(m, end) && end->request_end.status <= 303 &&
-            scenario_request_is_numbered_write(
-                &m->scenario->traffic.requests[m->replies[end->request_end.request].mix])) {
-            return end->at;
+    m->ret->first_stake = NANOS_NEVER;
+    m->ret->first_stakes = ARENA_ARRAY(m->arena, nanos, processes);
+    for (size_t i = 0; i < processes; i++) {
+        m->ret->first_stakes[i] = NANOS_NEVER;
+    }
+    for (size_t i = ends->count; i > 0; i--) {
+        const struct event *end = ends->events[i - 1];
+        uint32_t request = end->request_end.request;
+        if (!measure_answers_served(m, end) || end->request_end.status > 303 ||
+            !scenario_request_is_numbered_write(
+                &m->scenario->traffic.requests[m->replies[request].mix])) {
+            continue;
+        }
+        uint16_t node =
+            scenario_client_is_seen(&m->scenario->client) ? end->node : m->servers[request];
+        m->ret->first_stake = end->at;
+        if (node < processes) {
+            m->ret->first_stakes[node] = end->at;
         }
     }
-    return NANOS_NEVER;
 }
 
 struct counts {
@@ -195,7 +207,7 @@ void measure_executions_fill(struct measure_state *m)
 
     if (m->scenario->verify.enabled) {
         metrics[METRIC_LOST] = count_unverified(m);
-        m->ret->first_verified = find_first_verified(m);
+        find_first_stakes(m);
     }
     m->ret->writes_sent_twice = measure_repeated_writes(m);
     if (!measure_arrivals_testify(m)) {

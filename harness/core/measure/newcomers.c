@@ -131,8 +131,14 @@ static bool could_serve(const struct measure_state *m, uint16_t node, nanos unti
             has_exited = changes->events[i]->node_change.state == NODE_STATE_EXITED;
         }
     }
-    return !has_exited &&
-           measure_ability_at(m, node, m->ret->traffic_end - 1, &since) != ABILITY_UNABLE;
+    if (has_exited) {
+        return false;
+    }
+    /* One that has room for a single caller never looks ready, and serves that one all the same. */
+    size_t count = m->ret->request_count;
+    return measure_ability_at(m, node, m->ret->traffic_end - 1, &since) != ABILITY_UNABLE ||
+           (count > 0 && m->ret->requests[count - 1].success &&
+            m->ret->requests[count - 1].due > since);
 }
 
 /* The first try goes where callers were served, and the tries end with one that gets in. */

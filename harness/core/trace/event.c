@@ -111,8 +111,6 @@ static void tell_leader(struct trace_story *story, const struct event *event)
 
 void trace_add_event(struct trace_story *story, const struct event *event)
 {
-    struct text *text = &story->text;
-
     switch ((enum event_kind)event->kind) {
     case EVENT_NODE:
         tell_node(story, event);
@@ -133,11 +131,11 @@ void trace_add_event(struct trace_story *story, const struct event *event)
         tell_hook(story, event);
         return;
     case EVENT_STALL:
-        text_add(text, "the harness stood still for ");
+        text_add(&story->text, "the harness stood still for ");
         trace_add_length(story, event->turn.lateness);
         return;
     case EVENT_PHASE:
-        text_printf(text, "phase %s", phase_word((enum phase)event->phase.phase));
+        text_printf(&story->text, "phase %s", phase_word((enum phase)event->phase.phase));
         return;
     case EVENT_COMMAND:
         tell_command(story, event);

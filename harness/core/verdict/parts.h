@@ -222,6 +222,10 @@ bool verdict_shows_nothing(const struct scenario *scenario, const struct run_res
 /* Did a fault that chance aimed meet a caller? The scenario is as it was written. */
 bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement);
 
+/* proof/stakes.c. Returns the reason if a fault came before there was anything to lose, or NULL. */
+const char *verdict_nothing_to_lose(const struct review *review);
+/* Had all writes that `verify` asks for gone to other nodes, when the fault took its own away? */
+bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fault_record *record);
 /* Adds the reason if callers got other kinds of answers since the first fault, and the scenario
    does not say that these are right. */
 bool verdict_find_wrong_answers(const struct review *review);

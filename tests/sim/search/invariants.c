@@ -182,7 +182,7 @@ static void belief_changes(struct invariants *invariants, const struct event *ev
 
 static void dispatch(struct invariants *invariants, const struct event *event)
 {
-    switch ((enum event_kind)event->kind) {
+    switch (event->kind) {
     case EVENT_REQUEST:
         request_begins(invariants, event);
         return;
@@ -232,24 +232,7 @@ static void dispatch(struct invariants *invariants, const struct event *event)
     case EVENT_STREAM_END:
         stream_told(invariants, event);
         return;
-    case EVENT_CLIENT:
-    case EVENT_LEADER:
-    case EVENT_REGISTER:
-    case EVENT_VERIFIED:
-    case EVENT_TURN:
-    case EVENT_STALL:
-    case EVENT_PROBLEM:
-    case EVENT_ALERT_HOOK:
-    case EVENT_STATUS:
-    case EVENT_OPERATION:
-    case EVENT_HANDSHAKE_FAILED:
-    case EVENT_UNNUMBERED:
-    case EVENT_ABANDONED:
-    case EVENT_REPLIED:
-    case EVENT_ARRIVED: /* only real nodes are watched and asked so */
-    case EVENT_ASKED:
-    case EVENT_NEWCOMER:
-    case EVENT_KINDS:
+    default: /* No invariant speaks of the others. */
         return;
     }
 }

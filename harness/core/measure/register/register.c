@@ -154,6 +154,24 @@ static bool was_read_since(const struct register_history *history, nanos first_f
     return false;
 }
 
+/* The loss of a write shows if its key is read before the next one hides it, or if none follows. */
+static nanos find_first_stake(const struct measure_state *m, const struct register_history *history)
+{
+    bool *is_hidden = ARENA_ARRAY(m->scratch, bool, history->keys + 1);
+    nanos first = NANOS_NEVER;
+
+    for (size_t i = history->count; i > 0; i--) {
+        const struct register_access *at = &history->accesses[i - 1];
+        if (!at->is_write) {
+            is_hidden[at->key] &= at->start < m->ret->first_fault;
+        } else if (!at->is_open) {
+            first = is_hidden[at->key] ? first : at->end;
+            is_hidden[at->key] = true;
+        }
+    }
+    return first;
+}
+
 void measure_register_fill(struct measure_state *m)
 {
     if (!m->scenario->registers.enabled) {
@@ -164,6 +182,7 @@ void measure_register_fill(struct measure_state *m)
     const bool is_proof =
         m->ret->registers.unreadable == 0 && was_read_since(&history, m->ret->first_fault);
 
+    m->ret->first_stake = find_first_stake(m, &history);
     measure_register_surveys(m);
     /* A `read` that never finds a value is mistyped, and a journal that is full lacks writes. */
     if (!m->ret->registers.any_value || m->journal->full || (order.read == NULL && !is_proof)) {

@@ -77,31 +77,6 @@ static const char *unverified_text(const struct review *review)
                  "question for one got no 2xx";
 }
 
-/* A node that is taken away before the first write takes none with it. Under other faults, such as
-   a partition, the writes that come meanwhile are at stake. */
-static const char *nothing_to_lose_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-
-    if (!review->scenario->verify.enabled || review->scenario->expectation_count == 0) {
-        return NULL;
-    }
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        const struct fault *fault = &review->scenario->faults[record->fault];
-        bool takes_away = fault_kind_class(fault->kind) == FAULT_CLASS_PROCESS ||
-                          fault->kind == FAULT_BLACKHOLE || fault->kind == FAULT_CUT_OFF ||
-                          fault->kind == FAULT_RESET || fault->kind == FAULT_DISCONNECT;
-        if (takes_away && record->was_active && record->onset < measurement->first_verified) {
-            return arena_printf(review->arena,
-                                "no write was acknowledged before fault '%s', so it could lose "
-                                "none; lengthen 'warmup', or give the writes more weight",
-                                fault->id);
-        }
-    }
-    return NULL;
-}
-
 /* A node may be serving and yet be hit in nothing that callers ask for: `wrong_role` under reads.
  */
 static bool did_none_bite(const struct scenario *scenario, const struct measurement *measurement)
@@ -319,7 +294,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_unended_wait(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, untold_status_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unverified_text(review)) ||
-        add_if_any(review, REASON_NOT_MEASURED, nothing_to_lose_text(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_nothing_to_lose(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||
         add_if_any(review, REASON_UNBOUNDED_HARM, verdict_hidden_harm(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_kept_by_bystanders(review)) ||

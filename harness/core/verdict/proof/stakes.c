@@ -1,0 +1,55 @@
+/* A node that is taken away before the first write takes none with it, so `lost: 0` says nothing of
+   that fault. Under others, such as a partition, the writes that come meanwhile are at stake.
+   docs/metrics.md, "The run". */
+#include "core/verdict/parts.h"
+
+static bool takes_a_server_away(const struct scenario *scenario, const struct fault_record *record)
+{
+    enum fault_kind kind = scenario->faults[record->fault].kind;
+
+    return record->was_active &&
+           (fault_kind_class(kind) == FAULT_CLASS_PROCESS || kind == FAULT_BLACKHOLE ||
+            kind == FAULT_CUT_OFF || kind == FAULT_RESET || kind == FAULT_DISCONNECT);
+}
+
+const char *verdict_nothing_to_lose(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct measurement *measurement = review->measurement;
+
+    if (!(scenario->verify.enabled || scenario->registers.enabled) ||
+        scenario->expectation_count == 0) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (takes_a_server_away(scenario, record) && record->onset < measurement->first_stake) {
+            return arena_printf(review->arena,
+                                "no write whose loss would show was acknowledged before fault "
+                                "'%s'; lengthen 'warmup', or give the writes more weight",
+                                scenario->faults[record->fault].id);
+        }
+    }
+    return NULL;
+}
+
+bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fault_record *record)
+{
+    const nanos *firsts = run->measurement.first_stakes;
+    bool any = false;
+
+    if (firsts == NULL || !takes_a_server_away(run->scenario, record) ||
+        run->scenario->faults[record->fault].target == TARGET_LEADER) {
+        return false;
+    }
+    for (size_t i = 0; i < record->target_count; i++) {
+        if (record->targets[i] >= run->scenario->node_count ||
+            firsts[record->targets[i]] <= record->onset) {
+            return false;
+        }
+    }
+    for (size_t node = 0; node < run->scenario->node_count; node++) {
+        any |= firsts[node] <= record->onset;
+    }
+    return any;
+}
