@@ -254,12 +254,13 @@ JS
     grep -q "$PWD/loud.js:4:" log
 }
 
-# answers_fully NAME: what a response may say besides.
+# answers_fully NAME [UNASKED]: what a response may say besides. UNASKED is its body where none is wanted.
 answers_fully() {
+    local body='{"status":"UP"}'
     drive "$1" "{\"nodes\": [\"ok\"], \"orders\": [[${get%?}, \"want\": \"body\"}], [$get]]}"
-    said 'select(.ev == "response") | "\(.status) \(.type) \(.length) \(.body)"' <<'LINES'
-200 application/json; charset=utf-8 15 {"status":"UP"}
-200 application/json; charset=utf-8 15 null
+    said 'select(.ev == "response") | "\(.status) \(.type) \(.length) \(.body)"' <<LINES
+200 application/json; charset=utf-8 15 $body
+200 application/json; charset=utf-8 15 ${2:-$body}
 LINES
     drive "$1" "{\"nodes\": [\"moved\"], \"orders\": [[$get]]}"
     said 'select(.ev == "response") | "\(.status) \(.length) \(.location | sub("http://[^/]*"; ""))"' <<<'302 0 /elsewhere'
@@ -278,7 +279,7 @@ LINES
 }
 
 @test "clients: curl tells type, length, body and target of an answer" {
-    answers_fully curl
+    answers_fully curl null
 }
 
 @test "clients: elastic fails a caller where its library throws, and answers a HEAD" {
