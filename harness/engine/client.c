@@ -90,7 +90,9 @@ void engine_end_request(struct engine *engine, uint32_t request, struct event ev
     event.request_end.client = engine_client_of(engine, request);
     bool answered = event.request_end.outcome == OUTCOME_ANSWER;
     engine->requests[request].acknowledged =
-        answered && engine_verify_acknowledges(engine, request, event.request_end.status);
+        answered && scenario_status_acknowledges(
+                        &engine->scenario->traffic.requests[engine->requests[request].mix],
+                        event.request_end.status);
     if (engine->requests[request].acknowledged && event.node != NODE_NONE) {
         engine->serving = event.node;
     }

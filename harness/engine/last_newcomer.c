@@ -38,8 +38,8 @@ static uint16_t find_entrance(const struct engine *engine)
     return scenario_client_is_seen(&scenario->client) ? engine->serving : NODE_NONE;
 }
 
-/* Returns the last try. An error status shows that the entrance is open, and callers' own requests
-   tell the rest. But another node that gives one is no way out. */
+/* Returns the last try. At the entrance any status will do, since the requests of callers show how
+ * it answers. Another node has to give a 2xx. */
 static struct event try_to_get_in(struct engine *engine, uint16_t process, bool is_entrance)
 {
     const struct scenario *scenario = engine->scenario;
@@ -52,34 +52,30 @@ static struct event try_to_get_in(struct engine *engine, uint16_t process, bool 
     struct event event = {.asked = {.right = false}};
 
     for (int i = 0; i < TRIES && !event.asked.right; i++) {
-        event = engine->ops->come_anew(engine->world, process, asks ? engine->last_get : NULL,
-                                       patience);
+        event = engine->ops->try_connection(engine->world, process, asks ? engine->last_get : NULL,
+                                            patience);
         event.asked.right =
-            event.asked.outcome == OUTCOME_ANSWER && (is_entrance || event.asked.status < 500);
+            event.asked.outcome == OUTCOME_ANSWER && (is_entrance || event.asked.status < 300);
         engine_record(engine, event);
     }
     return event;
 }
 
-static bool would_turn_away(const struct scenario *scenario, uint8_t outcome)
+static bool would_fail_over(const struct scenario *scenario, enum outcome outcome)
 {
-    unsigned failure = outcome == OUTCOME_TIMEOUT ? FAILOVER_ON_TIMEOUT : FAILOVER_ON_RESET;
-
-    if (outcome == OUTCOME_REFUSED || outcome == OUTCOME_CONNECT_TIMEOUT) {
-        failure = FAILOVER_ON_CONNECT;
-    }
     return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
-           (scenario->client.failover_on & failure) != 0;
+           (scenario->client.failover_on & policy_failure_kind(outcome, 0)) != 0;
 }
 
-/* The newcomer goes past relays and orders, so it must not try what these keep from callers. A
-   process that is dead or frozen shows that by itself. */
+/* The newcomer goes past relays and orders, and the kernel accepts for a frozen process. So it must
+ * not try a node under such a fault. A dead process refuses by itself. */
 static bool is_kept_from_callers(const struct engine *engine, uint16_t node)
 {
     for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
-        enum fault_kind kind = engine->scenario->faults[i].kind;
-        bool lasts = kind == FAULT_ISOLATE || (fault_kind_class(kind) != FAULT_CLASS_PROCESS &&
-                                               fault_kind_class(kind) != FAULT_CLASS_CLIENT);
+        enum fault_kind kind = scenario_fault_acts_as(&engine->scenario->faults[i]);
+        bool lasts = kind == FAULT_ISOLATE || kind == FAULT_PAUSE ||
+                     (fault_kind_class(kind) != FAULT_CLASS_PROCESS &&
+                      fault_kind_class(kind) != FAULT_CLASS_CLIENT);
         if (lasts && engine_fault_has_struck(engine, i, node) && !engine->faults[i].is_undone) {
             return true;
         }
@@ -92,14 +88,15 @@ void engine_last_newcomer(struct engine *engine)
     const struct scenario *scenario = engine->scenario;
     uint16_t entrance = find_entrance(engine);
 
-    if (engine->ops->come_anew == NULL || !engine->was_last_answered || entrance == NODE_NONE ||
-        !scenario->client.keepalive || scenario_gets_newcomers(scenario, entrance) ||
+    if (engine->ops->try_connection == NULL || !engine->was_last_answered ||
+        entrance == NODE_NONE || !scenario->client.keepalive ||
+        scenario_gets_newcomers(scenario, entrance) ||
         scenario->nodes[entrance].kind == NODE_STUB ||
         scenario->nodes[entrance].kind == NODE_EXTERNAL) {
         return;
     }
     struct event first = try_to_get_in(engine, entrance, true);
-    bool is_over = first.asked.right || !would_turn_away(scenario, first.asked.outcome);
+    bool is_over = first.asked.right || !would_fail_over(scenario, first.asked.outcome);
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
         is_over = node != entrance && !is_kept_from_callers(engine, node) &&
                   try_to_get_in(engine, node, false).asked.right;

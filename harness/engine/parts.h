@@ -94,7 +94,7 @@ struct engine {
     uint32_t operating;   /* so many operations are not over ... */
     uint32_t all_ended;   /* ... the requests before this one have ended ... */
     nanos disturbed_at;   /* ... and the last that was disturbed ended then */
-    nanos turned_away_at; /* when the last newcomer failed */
+    nanos turned_away_at; /* when a newcomer last failed during an operation */
     const char *last_get; /* the path of the plain GET that was answered last; NULL */
     nanos last_get_took;
     struct request_slot *requests;
@@ -225,7 +225,6 @@ bool engine_leader_claims(const struct engine *engine, uint16_t node, nanos sinc
 void engine_leader_record(struct engine *engine, uint16_t node, uint32_t fault);
 
 /* verify.c: after the traffic, whether each acknowledged write is there. */
-bool engine_verify_acknowledges(const struct engine *engine, uint32_t request, uint16_t status);
 void engine_verify_init(struct engine *engine);
 void engine_verify_begin(struct engine *engine);
 void engine_verify(struct engine *engine);

@@ -13,16 +13,6 @@
 #define VERIFY_LIMIT  (60 * NANOS_PER_S)
 #define BUSY_PAUSE    (50 * NANOS_PER_MS)
 
-/* A form that was taken is answered with a redirect, where the scenario calls that right. */
-bool engine_verify_acknowledges(const struct engine *engine, uint32_t request, uint16_t status)
-{
-    const struct right_answer *right =
-        &engine->scenario->traffic.requests[engine->requests[request].mix].right;
-
-    return status < 300 ||
-           ((status == 302 || status == 303) && scenario_right_names_status(right, status));
-}
-
 static bool is_to_be_found(const struct engine *engine, uint32_t request)
 {
     const struct request_slot *slot = &engine->requests[request];

@@ -38,6 +38,12 @@ uint64_t scenario_request_count(const struct scenario *scenario)
                       rate_first_from(&scenario->traffic, -scenario->warmup));
 }
 
+bool scenario_status_acknowledges(const struct traffic_request *request, uint16_t status)
+{
+    return status < 300 || ((status == 302 || status == 303) &&
+                            scenario_right_names_status(&request->right, status));
+}
+
 bool scenario_request_is_plain_get(const struct traffic_request *request)
 {
     return request->method == METHOD_GET && strstr(request->path, "$(") == NULL;

@@ -303,6 +303,8 @@ bool scenario_is_drill(const struct scenario *scenario);
 /* Does bascule come to it on new connections, beside the traffic? It does where callers come
    to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);
+/* A 2xx acknowledges a write. So does the redirect after a form, if `right` names it. */
+bool scenario_status_acknowledges(const struct traffic_request *request, uint16_t status);
 /* Is it a GET whose path is the same for all callers? */
 bool scenario_request_is_plain_get(const struct traffic_request *request);
 /* Has a newcomer who is turned away no other node to go to? */

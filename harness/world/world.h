@@ -274,8 +274,8 @@ struct world_ops {
     void (*look_up)(struct world *world, const struct world_lookup *lookup);
     /* Connects to a process after the last request, asks for the path unless that is NULL, and
        waits. It returns the EVENT_NEWCOMER. NULL: the world has no programs of the user's. */
-    struct event (*come_anew)(struct world *world, uint16_t process, const char *path,
-                              nanos patience);
+    struct event (*try_connection)(struct world *world, uint16_t process, const char *path,
+                                   nanos patience);
     /* After the last request: ends faults that keep nodes from executing what they hold (not those
        that took the process), and gives them up to 1 s for it. finish does so where nobody did.
        NULL: a world has nothing to let go. */

@@ -282,6 +282,23 @@ LINES
     answers_fully curl null
 }
 
+has_said() { # has_said COUNT
+    [ "$(wc -l <said)" -ge "$1" ]
+}
+
+# A file stands in for the node. Each answer is more than a pipe holds, and the pipe is read byte by byte.
+@test "clients: curl keeps long answers apart that end at once" {
+    needs curl
+    seq 20000 >long
+    : >said
+    {
+        jq -nc --arg url "file://$PWD" '{op: "start", nodes: [{name: "a", url: $url}]},
+            {op: "request", id: range(6), method: "GET", path: "/long", headers: {A: "b"}, want: "body"}'
+        wait_until 60 has_said 7
+    } | "$clients/curl/adapter" | dd bs=1 status=none >said
+    jq -se --rawfile long long 'map(select(.body == $long)) | length == 6' said
+}
+
 @test "clients: elastic fails a caller where its library throws, and answers a HEAD" {
     drive elastic "{\"nodes\": [\"garbled\"], \"orders\": [[$get], [${get/GET/HEAD}]]}"
     said 'select(.ev | IN("error", "response")) | .status // (.reason | test("Deserialization"))' <<<$'true\n200'

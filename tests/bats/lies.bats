@@ -146,12 +146,14 @@ YAML
     [[ $output == *"note: fault 'respond-1' met no stream"* ]]
 }
 
+server_at() { # server_at NAME PORT
+    echo "{name: $1, port: $2, command: ['$situations/server', 127.0.0.1, '$2']}"
+}
+
 @test "lies: a pass tells that the node which was killed had taken no write" {
     scenario reader <<YAML
 duration: 2s
-nodes:
-  - {name: a, port: 8080, command: ["$situations/server", 127.0.0.1, "8080"]}
-  - {name: b, port: 8081, command: ["$situations/server", 127.0.0.1, "8081"]}
+nodes: [$(server_at a 8080), $(server_at b 8081)]
 client: {profile: none}
 traffic:
   rate: 20/s
@@ -169,9 +171,7 @@ YAML
     scenario late <<YAML
 warmup: 0s
 duration: 3s
-nodes:
-  - {name: a, port: 8080, command: ["$situations/server", 127.0.0.1, "8080"]}
-  - {name: b, port: 8081, command: ["$situations/server", 127.0.0.1, "8081"]}
+nodes: [$(server_at a 8080), $(server_at b 8081)]
 client: {attempt_timeout: 4s}
 traffic: {rate: 60/s, slow: 4s, requests: [{path: /pictures/a}, {path: "/long?for=2"}]}
 faults: [{at: 1500ms, kill: b}]
@@ -184,9 +184,7 @@ YAML
 @test "lies: a fault behind the node has met the stream that it ended" {
     scenario behind <<YAML
 duration: 2s
-services:
-  - {name: blue, port: 8081, command: ["$situations/server", 127.0.0.1, "8081"]}
-  - {name: green, port: 8082, command: ["$situations/server", 127.0.0.1, "8082"]}
+services: [$(server_at blue 8081), $(server_at green 8082)]
 nodes:
   - name: front
     port: 8080

@@ -137,7 +137,8 @@ static void settle_attempt(struct policy *policy, uint32_t slot, const struct en
     const struct flight *flight = &policy->inflight.flights[slot];
     uint16_t asked = flight->leg.node;
     bool may_repeat = flight->retryable || !ending->sent;
-    bool failed = (policy_failure_kind(ending) & policy->settings.failover_on) != 0;
+    bool failed =
+        (policy_failure_kind(ending->outcome, ending->status) & policy->settings.failover_on) != 0;
 
     policy_note_end(policy, slot, ending);
     if (failed) {
@@ -155,7 +156,7 @@ static void headers(struct policy *policy, struct attempt_ref ref, uint16_t stat
     struct flight *flight = inflight_flight(&policy->inflight, ref);
     const struct ending ending = {.outcome = OUTCOME_ANSWER, .status = status, .sent = true};
 
-    if ((policy_failure_kind(&ending) & policy->settings.failover_on) == 0) {
+    if ((policy_failure_kind(ending.outcome, ending.status) & policy->settings.failover_on) == 0) {
         flight->leg.limit = flight->deadline;
         timers_set(&policy->inflight.timers, ref.slot, flight->deadline);
         return;

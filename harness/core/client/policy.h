@@ -158,5 +158,7 @@ void policy_status(const struct policy *policy, uint16_t node, struct policy_sta
 enum belief policy_belief(const struct policy *policy, uint16_t node);
 /* The node that new requests prefer; NODE_NONE where load is spread. */
 uint16_t policy_active(const struct policy *policy);
+/* Returns the FAILOVER_ON_... bit of an attempt that ended so, or 0 for an answer below 500. */
+unsigned policy_failure_kind(enum outcome outcome, uint16_t status);
 
 #endif

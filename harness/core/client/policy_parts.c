@@ -170,11 +170,11 @@ void policy_tell_active(struct policy *policy, uint16_t node)
     outbox_add(&policy->outbox, (struct output){.kind = OUTPUT_ACTIVE, .node = node});
 }
 
-unsigned policy_failure_kind(const struct ending *ending)
+unsigned policy_failure_kind(enum outcome outcome, uint16_t status)
 {
-    switch (ending->outcome) {
+    switch (outcome) {
     case OUTCOME_ANSWER:
-        return ending->status >= 500 ? FAILOVER_ON_5XX : 0;
+        return status >= 500 ? FAILOVER_ON_5XX : 0;
     case OUTCOME_REFUSED:
     case OUTCOME_CONNECT_TIMEOUT:
         return FAILOVER_ON_CONNECT;

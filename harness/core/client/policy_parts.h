@@ -89,8 +89,4 @@ void policy_probe_cancel(struct policy *policy, uint16_t node);
 void policy_tell_belief(struct policy *policy, uint16_t node, enum belief belief, const char *why);
 void policy_tell_active(struct policy *policy, uint16_t node);
 
-/* Which of the settings' failover_on this ending is: one of FAILOVER_ON_..., 0 for an answer below
-   500. */
-unsigned policy_failure_kind(const struct ending *ending);
-
 #endif

@@ -155,7 +155,7 @@ static void request(struct policy *policy, uint32_t slot)
 static void settle_attempt(struct policy *policy, uint32_t slot, const struct ending *ending)
 {
     struct flight *flight = &policy->inflight.flights[slot];
-    unsigned kind = policy_failure_kind(ending);
+    unsigned kind = policy_failure_kind(ending->outcome, ending->status);
 
     policy_note_end(policy, slot, ending);
     resilient_judge(policy, slot, ending);

@@ -180,7 +180,7 @@ void resilient_judge(struct policy *policy, uint32_t slot, const struct ending *
 {
     const struct flight *flight = &policy->inflight.flights[slot];
     bool is_trial = flight->leg.purpose == PURPOSE_TRIAL;
-    unsigned kind = policy_failure_kind(ending);
+    unsigned kind = policy_failure_kind(ending->outcome, ending->status);
     bool failed = (kind & policy->settings.failover_on) != 0 && !was_cut_short(flight, ending);
 
     if (is_trial) {

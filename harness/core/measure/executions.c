@@ -137,23 +137,27 @@ static void find_first_stakes(struct measure_state *m)
     size_t processes = m->scenario->process_count;
 
     m->ret->first_stake = NANOS_NEVER;
-    m->ret->first_stakes = ARENA_ARRAY(m->arena, nanos, processes);
+    m->ret->first_stake_by_node = ARENA_ARRAY(m->arena, nanos, processes);
     for (size_t i = 0; i < processes; i++) {
-        m->ret->first_stakes[i] = NANOS_NEVER;
+        m->ret->first_stake_by_node[i] = NANOS_NEVER;
     }
     for (size_t i = ends->count; i > 0; i--) {
         const struct event *end = ends->events[i - 1];
         uint32_t request = end->request_end.request;
-        if (!measure_answers_served(m, end) || end->request_end.status > 303 ||
-            !scenario_request_is_numbered_write(
-                &m->scenario->traffic.requests[m->replies[request].mix])) {
+        if (!measure_answers_served(m, end)) {
+            continue;
+        }
+        const struct traffic_request *entry =
+            &m->scenario->traffic.requests[m->replies[request].mix];
+        if (!scenario_request_is_numbered_write(entry) ||
+            !scenario_status_acknowledges(entry, end->request_end.status)) {
             continue;
         }
         uint16_t node =
             scenario_client_is_seen(&m->scenario->client) ? end->node : m->servers[request];
         m->ret->first_stake = end->at;
         if (node < processes) {
-            m->ret->first_stakes[node] = end->at;
+            m->ret->first_stake_by_node[node] = end->at;
         }
     }
 }

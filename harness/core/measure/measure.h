@@ -378,11 +378,11 @@ struct measurement {
     bool verify_is_unanswered;  /* of some write no node could tell */
     bool verify_finds_anything; /* `verify` found even a write that never was */
     bool overload_before_fault; /* a request could not be sent before the first fault */
-    nanos settled;       /* a second after a fault last came or went; NANOS_NEVER: there was none */
-    nanos first_stake;   /* when the first write was acknowledged whose loss would show */
-    nanos *first_stakes; /* of `verify`: the same for each node, where it is seen */
-    nanos usual_until;   /* what happens up to then says what is usual */
-    nanos first_fault;   /* when it was applied; NANOS_NEVER: there was none */
+    nanos settled;     /* a second after a fault last came or went; NANOS_NEVER: there was none */
+    nanos first_stake; /* when the first write was acknowledged whose loss would show */
+    nanos *first_stake_by_node; /* of `verify`: the same for each node, where it is seen */
+    nanos usual_until;          /* what happens up to then says what is usual */
+    nanos first_fault;          /* when it was applied; NANOS_NEVER: there was none */
     struct timeline_bucket *timeline;
     uint32_t **timeline_by_node; /* [node][bucket]: successes by due time */
     size_t bucket_count;

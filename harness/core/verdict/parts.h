@@ -20,6 +20,7 @@
          untried_kinds.c       ... in a way of its own kind?
          untried_upgrades.c    ... or an upgrade?
          commits.c             ... or an `after_commit`, in all runs?
+         stakes.c              was there a write to lose when a node was taken away?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          left_out.c            ... or that the figure of a bound leaves out?
@@ -31,12 +32,14 @@
          unearned_figures.c    ... or of something else that the client did not do?
          passing_failback.c    does a `failback` rest on a moment between two faults?
          page_harm.c           the same questions, of a page
+         page_aftermath.c      were its people harmed after the node was back?
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?
        rerun.c               may another run take its place?
        notes/notes.c         what has a reader to know, whatever the verdict?
          faults.c              which fault tried less than it was meant to?
          disks.c               what did a node with a bad disk say of itself?
+         streams.c             what has a pass not tried of streams?
        met.c                 whom did a fault meet?
        not_shown.c           what cannot be asked of a client from the command line?
      scenario.c            what do all runs of a scenario say together?

@@ -17,9 +17,6 @@ static void add_outside_strings(struct json_brackets *brackets, char byte)
         brackets->open--;
     } else if (byte == '"') {
         brackets->in_string = true;
-    } else if (byte == '\0') {
-        /* Half a letter of UTF-16 may look like a quote. */
-        *brackets = (struct json_brackets){.is_other = true};
     }
 }
 

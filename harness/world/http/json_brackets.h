@@ -12,7 +12,7 @@ struct json_brackets {
     uint64_t open;
     bool in_string;
     bool is_escaped;
-    bool is_other; /* the text is no row of objects or lists in UTF-8, and nothing is open */
+    bool is_other; /* text outside all brackets has ended the count */
 };
 
 /* Returns whether the byte is a blank of JSON, or part of a byte-order mark. */

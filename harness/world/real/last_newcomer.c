@@ -2,7 +2,8 @@
 #include "world/http/node_question.h"
 #include "world/real/parts.h"
 
-struct event real_come_anew(struct world *world, uint16_t process, const char *path, nanos patience)
+struct event real_try_connection(struct world *world, uint16_t process, const char *path,
+                                 nanos patience)
 {
     struct real *real = (struct real *)(void *)world;
     struct node_question question = {.is_on = false};

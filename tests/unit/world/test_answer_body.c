@@ -55,6 +55,7 @@ TEST(json_is_unclosed_wherever_it_is_cut)
     for (size_t length = 1; length <= strlen(text); length++) {
         assert_int_equal(is_unclosed(text, length, 200, "application/json"), length < strlen(text));
     }
+    assert_true(is_unclosed("[1,\0\0", 5, 200, "application/json"));
     assert_true(is_unclosed("{}\n{", 4, 200, "application/x-ndjson"));
     assert_true(is_unclosed("\xef\xbb\xbf [", 5, 201, "application/hal+json"));
 }
@@ -65,7 +66,6 @@ TEST(other_texts_are_never_unclosed)
     assert_false(is_unclosed("[1", 2, 200, "text/plain"));
     assert_false(is_unclosed("[1", 2, 200, NULL));
     assert_false(is_unclosed("\"[\"", 3, 200, "application/json"));
-    assert_false(is_unclosed("[\0\"\0\"\x20\"\0]\0", 10, 200, "application/json"));
 }
 
 static void assert_judged(const struct right_answer *right, const char *text,

@@ -123,10 +123,11 @@ static void note_unverified_writes(struct arena *arena, struct run_result *run)
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        was_taken |= record->success && record->status <= 303 &&
-                     record->due >= measurement->first_fault &&
-                     record->mix < traffic->request_count &&
-                     scenario_request_is_numbered_write(&traffic->requests[record->mix]);
+        was_taken |=
+            record->success && record->due >= measurement->first_fault &&
+            record->mix < traffic->request_count &&
+            scenario_status_acknowledges(&traffic->requests[record->mix], record->status) &&
+            scenario_request_is_numbered_write(&traffic->requests[record->mix]);
     }
     if (!was_taken) {
         add(arena, run,

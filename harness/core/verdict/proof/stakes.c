@@ -35,7 +35,7 @@ const char *verdict_nothing_to_lose(const struct review *review)
 
 bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fault_record *record)
 {
-    const nanos *firsts = run->measurement.first_stakes;
+    const nanos *firsts = run->measurement.first_stake_by_node;
     bool any = false;
 
     if (firsts == NULL || !takes_a_server_away(run->scenario, record) ||
