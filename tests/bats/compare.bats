@@ -417,3 +417,30 @@ YAML
     compared 3 base head
     compared 0 head base
 }
+
+@test "compare: a HEAD whose fault meets nobody is not better" {
+    scenario aimed <<'YAML'
+faults: [{at: 1s, pause: primary}]
+expect: {failed_requests: 0}
+YAML
+    bascule simulate --seed 1 --repeat 6 --report -o base aimed.yaml
+    bascule simulate --seed 1 --repeat 6 --report -o head aimed.yaml --set 'faults=[{at: 1s, pause: backup-2}]'
+    compared 3 base head
+    [[ $output == *"faults met callers only in BASE"* ]]
+    compared 0 head head
+}
+
+@test "compare: one run that harms data is no scatter" {
+    scenario twice <<'YAML'
+traffic: {requests: [{method: POST, path: /api/reservations, body: {seat: x}}]}
+faults: [{at: 1s, for: 1s, respond: primary, status: 500, after_commit: true}]
+expect: {duplicates: 0, failed_requests: 100}
+YAML
+    bascule simulate --seed 1 --repeat 12 --report -o base twice.yaml
+    bascule simulate --seed 2 --repeat 11 --report -o head/sound twice.yaml
+    compared 0 base head
+    run -1 bascule simulate --seed 3 --report -o head/unsound twice.yaml --set client.profile=apiservice
+    compared 3 base head
+    [[ $output == *"only HEAD misses a bound on duplicates"* ]]
+    compared 0 head base
+}

@@ -98,6 +98,29 @@ static double share_of_unproved(struct changes_span span)
     return unproved == 0 ? 0 : (double)unproved / (double)runs_of(span);
 }
 
+/* One lost write is no scatter, however far from significant it is. */
+static const char *find_new_damage(struct changes_span base, struct changes_span head)
+{
+    for (enum archive_metric metric = 0; metric < ARCHIVE_METRICS; metric++) {
+        if (archive_is_damage(metric) && has_missed(head, metric) && !has_missed(base, metric)) {
+            return archive_metric_word(metric);
+        }
+    }
+    return NULL;
+}
+
+static bool has_met_callers(struct changes_span span)
+{
+    for (size_t i = 0; i < span.count; i++) {
+        for (size_t k = 0; k < span.items[i].run_count; k++) {
+            if (span.items[i].runs[k].has_met_callers) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* ---- Figures ---- */
 
 /* Leaves the values in order of runs in *ret_values, too. */
@@ -238,6 +261,10 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         changes->has_death |= has_lost_client(head) && !has_lost_client(base);
         changes->lacks_worst_runs |= share_of_stuck(head) > 2 * share_of_stuck(base);
         changes->is_unproved |= share_of_unproved(head) > 2 * share_of_unproved(base);
+        if (changes->new_damage == NULL) {
+            changes->new_damage = find_new_damage(base, head);
+        }
+        changes->is_untried |= !one_empty && has_met_callers(base) && !has_met_callers(head);
         for (size_t i = 0; i < head.count; i++) {
             changes->has_death |= head.items[i].hides_death;
         }
@@ -336,5 +363,6 @@ bool changes_is_open(const struct changes *changes)
 {
     return changes->total.worse == 0 &&
            (changes->total.too_few > 0 || changes->unusable > 0 || changes->compared == 0 ||
-            changes->has_death || changes->lacks_worst_runs || changes->is_unproved);
+            changes->has_death || changes->lacks_worst_runs || changes->is_unproved ||
+            changes->new_damage != NULL || changes->is_untried);
 }

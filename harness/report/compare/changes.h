@@ -34,11 +34,13 @@ struct changes {
     size_t count;
     struct compare_total total;
     double threshold;
-    size_t compared; /* scenarios that have a row with figures of both sides */
-    size_t unusable; /* scenarios of both sides, one of which has no run that counts */
-    bool has_death;  /* of a node, in a run of HEAD that is left out, or of HEAD's client alone */
+    const char *new_damage; /* a metric of harm to data whose bound only HEAD misses; NULL */
+    size_t compared;        /* scenarios that have a row with figures of both sides */
+    size_t unusable;        /* scenarios of both sides, one of which has no run that counts */
+    bool has_death; /* of a node, in a run of HEAD that is left out, or of HEAD's client alone */
     bool lacks_worst_runs; /* over twice as many of HEAD's are left out for what a change can do */
     bool is_unproved;      /* or are no pass for something that no figure shows */
+    bool is_untried;       /* the faults of a scenario met callers only in BASE */
 };
 
 /* Sorts the archives. Error: a scenario is simulated in one of its reports and real in another. */

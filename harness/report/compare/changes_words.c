@@ -180,6 +180,12 @@ const char *changes_words_verdict(struct arena *arena, const struct changes *cha
     if (changes->is_unproved) {
         return arena_printf(arena, TEXT_UNPROVED_IN_HEAD, better);
     }
+    if (changes->new_damage != NULL) {
+        return arena_printf(arena, TEXT_DAMAGE_IN_HEAD, changes->new_damage, better);
+    }
+    if (changes->is_untried) {
+        return arena_printf(arena, TEXT_UNTRIED_IN_HEAD, better);
+    }
     return arena_printf(arena, TEXT_NOTHING_WORSE, better);
 }
 

@@ -33,6 +33,7 @@ static struct archive_run run_of(const struct document_run *run)
         if (!disturbance->was_active) {
             continue;
         }
+        taken.has_met_callers = true;
         figures[ARCHIVE_SWITCHOVER] =
             document_worse(figures[ARCHIVE_SWITCHOVER], disturbance->switchover_ms);
         figures[ARCHIVE_OUTAGE] = document_worse(figures[ARCHIVE_OUTAGE], disturbance->outage_ms);

@@ -37,6 +37,12 @@ static inline bool archive_is_time(enum archive_metric metric)
     return metric < ARCHIVE_FAILED_REQUESTS;
 }
 
+/* Does it count harm to data? */
+static inline bool archive_is_damage(enum archive_metric metric)
+{
+    return metric >= ARCHIVE_DUPLICATES && metric <= ARCHIVE_STREAM_DUPLICATED;
+}
+
 /* Does it get a row only where some run has more than 0? */
 static inline bool archive_is_occasional(enum archive_metric metric)
 {
@@ -49,6 +55,7 @@ const char *archive_metric_word(enum archive_metric metric);
 
 struct archive_run {
     struct document_figure figures[ARCHIVE_METRICS];
+    bool has_met_callers; /* some disturbance was active */
 };
 
 struct archive_report {

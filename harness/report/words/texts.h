@@ -92,6 +92,9 @@
     "it may be worse: runs of HEAD that were unwell or too slow are left out%s"
 #define TEXT_UNPROVED_IN_HEAD                                                                      \
     "it may be worse: HEAD is no pass for more than these figures; see its reports%s"
+#define TEXT_DAMAGE_IN_HEAD "it may be worse: only HEAD misses a bound on %s; see its reports%s"
+#define TEXT_UNTRIED_IN_HEAD                                                                       \
+    "it may be worse: faults met callers only in BASE; aim them at 'current'%s"
 #define TEXT_NOTHING_WORSE  "nothing is worse%s"
 #define TEXT_FIGURES_TESTED "%zu figure%s tested%s at 5%% (Mann-Whitney, one-sided, p by Holm)"
 #define TEXT_TOGETHER       " together"
