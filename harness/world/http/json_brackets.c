@@ -12,7 +12,9 @@ static void add_outside_strings(struct json_brackets *brackets, char byte)
     if (byte == '{' || byte == '[') {
         brackets->open++;
     } else if (brackets->open == 0) {
-        brackets->is_other = !json_is_blank(byte);
+        /* Some servers put )]}', before JSON, so that no page can run it as a script. */
+        brackets->is_other =
+            !json_is_blank(byte) && (byte == '\0' || strchr(")]}',", byte) == NULL);
     } else if (byte == '}' || byte == ']') {
         brackets->open--;
     } else if (byte == '"') {

@@ -57,6 +57,8 @@ TEST(json_is_unclosed_wherever_it_is_cut)
     }
     assert_true(is_unclosed("[1,\0\0", 5, 200, "application/json"));
     assert_true(is_unclosed("{}\n{", 4, 200, "application/x-ndjson"));
+    assert_true(is_unclosed(")]}',\n[1", 8, 200, "application/json"));
+    assert_false(is_unclosed(")]}',\n[1]", 9, 200, "application/json"));
     assert_true(is_unclosed("\xef\xbb\xbf [", 5, 201, "application/hal+json"));
 }
 
