@@ -173,6 +173,7 @@ struct chaos {
     uint32_t keep_healthy;         /* nodes that no fault holds at any moment, below their number */
     uint32_t weights[FAULT_KINDS]; /* 0: never */
     struct source_at at;
+    size_t drawn, forgone; /* Once it is resolved, so many stretches have a fault, and none. */
 };
 
 #endif

@@ -363,3 +363,16 @@ YAML
     bascule run -o out --set 'faults=[{at: 500ms, restart: blue}]' "$situations/honest/$name.yaml" || true
     report "out/$name.json" 'is_busy or (.notes | tostring | contains("from a node that was restarted"))'
 }
+
+@test "lies: a pass tells that chaos drew far fewer faults than it seems to ask for" {
+    scenario thin <<'YAML'
+duration: 30s
+nodes: 2
+chaos: {from: 1s, until: 21s, every: 1s, heal: 3s, faults: {kill: 1}}
+expect: {success_ratio: 50%}
+YAML
+    run -0 bascule simulate --seed 1 thin.yaml
+    [[ $output == *"'chaos' found a free node in only "[45]" of 20 stretches"* ]]
+    run -0 bascule simulate --seed 1 --set chaos.every=5s thin.yaml
+    [[ $output != *"free node"* ]]
+}

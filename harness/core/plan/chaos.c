@@ -172,7 +172,9 @@ const struct scenario *chaos_resolve(struct arena *arena, const struct scenario 
     draw_faults(&drawing);
     struct scenario *resolved = ARENA_NEW(arena, struct scenario);
     *resolved = *scenario;
-    resolved->chaos = (struct chaos){.enabled = false};
+    resolved->chaos = (struct chaos){.enabled = false,
+                                     .drawn = drawing.fault_count - scenario->fault_count,
+                                     .forgone = faults_max - drawing.fault_count};
     resolved->faults = drawing.faults;
     resolved->fault_count = drawing.fault_count;
     return resolved;

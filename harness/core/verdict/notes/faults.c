@@ -354,6 +354,21 @@ static void note_cold_starts(struct arena *arena, const struct journal *journal,
     }
 }
 
+static void note_thin_chaos(struct arena *arena, struct run_result *run)
+{
+    const struct chaos *chaos = &run->scenario->chaos;
+
+    if (chaos->forgone > chaos->drawn) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "fault",
+            arena_printf(
+                arena,
+                "'chaos' found a free node in only %zu of %zu stretches: a fault holds its node "
+                "for 'heal', and a killed program for 'ready.within' more; shorten these",
+                chaos->drawn, chaos->drawn + chaos->forgone));
+    }
+}
+
 void verdict_note_faults(struct arena *arena, const struct journal *journal, struct run_result *run)
 {
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
@@ -365,6 +380,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
         note_bypassed_entry(arena, run);
     }
     if (run->verdict == VERDICT_PASS) {
+        note_thin_chaos(arena, run);
         note_untried_version(arena, run);
         note_upgraded_service(arena, run);
         note_cold_starts(arena, journal, run);
