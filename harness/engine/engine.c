@@ -337,6 +337,8 @@ static void init_clients(struct engine *engine)
     engine_streams_init(engine);
     id_map_init(&engine->attempts, engine->arena);
     engine->requests = ARENA_ARRAY(engine->arena, struct request_slot, requests + 1);
+    engine->last_callers =
+        ARENA_ARRAY(engine->arena, struct last_caller, engine->scenario->node_count);
     engine->faults = ARENA_ARRAY(engine->arena, struct fault_slot, engine_fault_room(engine) + 1);
 }
 

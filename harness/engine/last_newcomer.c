@@ -1,6 +1,7 @@
 /* Callers keep their connections, so they never notice a server that has stopped accepting. When
    the last of them is served, one more comes on a new connection. It tries the node that served,
-   then each other one that a client could turn to, until it gets in. */
+   then each other one that a client could turn to, until it gets in. Where the mix names nodes,
+   each of them gets a newcomer. */
 #include "engine/parts.h"
 
 #define PATIENCE_MIN (2 * NANOS_PER_S)
@@ -9,19 +10,26 @@ enum { TRIES = 2 };
 
 void engine_last_newcomer_see_end(struct engine *engine, const struct event *end)
 {
+    const struct scenario *scenario = engine->scenario;
     uint32_t request = end->request_end.request;
     const struct traffic_request *entry =
-        &engine->scenario->traffic.requests[engine->requests[request].mix];
+        &scenario->traffic.requests[engine->requests[request].mix];
+    struct last_caller *last =
+        &engine->last_callers[entry->node == NULL ? 0 : scenario_node_index(scenario, entry->node)];
+    nanos took = end->at - pacer_due_of(&engine->pacer, request);
 
+    engine->longest_wait = nanos_max(engine->longest_wait, took);
     if (end->request_end.outcome == OUTCOME_CANCELLED) {
         return;
     }
-    engine->was_last_answered = end->request_end.outcome == OUTCOME_ANSWER;
-    if (engine->was_last_answered && scenario_request_is_plain_get(entry)) {
-        engine->last_get = entry->path;
-        engine->last_get_took = end->at - pacer_due_of(&engine->pacer, request);
-    } else if (engine->last_get == entry->path) {
-        engine->last_get = NULL;
+    last->was_answered = end->request_end.outcome == OUTCOME_ANSWER;
+    engine->was_any_unanswered |=
+        !last->was_answered && end->at > engine->traffic_end - PATIENCE_MIN;
+    if (last->was_answered && scenario_request_is_plain_get(entry)) {
+        last->get = entry;
+        last->get_took = took;
+    } else if (last->get == entry) {
+        last->get = NULL;
     }
 }
 
@@ -36,35 +44,6 @@ static uint16_t find_entrance(const struct engine *engine)
         }
     }
     return scenario_client_is_seen(&scenario->client) ? engine->serving : NODE_NONE;
-}
-
-/* Returns the last try. At the entrance any status will do, since the requests of callers show how
- * it answers. Another node has to give a 2xx. */
-static struct event try_to_get_in(struct engine *engine, uint16_t process, bool is_entrance)
-{
-    const struct scenario *scenario = engine->scenario;
-    /* Behind a load balancer a request might be the only hit of a fault, and so confirm it. The GET
-       of a mix that names nodes may hold secrets for another one. */
-    bool asks = scenario->client.profile != PROFILE_DIRECT &&
-                !scenario_names_nodes(&scenario->traffic) &&
-                scenario->nodes[process].kind != NODE_STUB;
-    nanos patience = nanos_max(PATIENCE_MIN, scenario->traffic.slow) + 2 * engine->last_get_took;
-    struct event event = {.asked = {.right = false}};
-
-    for (int i = 0; i < TRIES && !event.asked.right; i++) {
-        event = engine->ops->try_connection(engine->world, process, asks ? engine->last_get : NULL,
-                                            patience);
-        event.asked.right =
-            event.asked.outcome == OUTCOME_ANSWER && (is_entrance || event.asked.status < 300);
-        engine_record(engine, event);
-    }
-    return event;
-}
-
-static bool would_fail_over(const struct scenario *scenario, enum outcome outcome)
-{
-    return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
-           (scenario->client.failover_on & policy_failure_kind(outcome, 0)) != 0;
 }
 
 /* The newcomer goes past relays and orders, and the kernel accepts for a frozen process. So it must
@@ -83,22 +62,89 @@ static bool is_kept_from_callers(const struct engine *engine, uint16_t node)
     return false;
 }
 
-void engine_last_newcomer(struct engine *engine)
+/* Returns what the newcomer asks for, or NULL if it may only connect. */
+static const char *choose_path(const struct engine *engine, uint16_t process,
+                               const struct traffic_request *get)
 {
     const struct scenario *scenario = engine->scenario;
-    uint16_t entrance = find_entrance(engine);
+    const struct traffic_request *common = scenario_common_get(scenario);
 
-    if (engine->ops->try_connection == NULL || !engine->was_last_answered ||
-        entrance == NODE_NONE || !scenario->client.keepalive ||
+    if (get == NULL || scenario->nodes[process].kind == NODE_STUB) {
+        return NULL;
+    }
+    /* It carries the headers of the common GET, which may be secrets for another node. */
+    if (scenario_names_nodes(&scenario->traffic) && get != common &&
+        get->header_count + common->header_count > 0) {
+        return NULL;
+    }
+    /* Behind a load balancer a request might be the only hit of a fault, and so confirm it, or fail
+     * as some on open connections do. */
+    for (uint16_t i = 0; scenario->client.profile == PROFILE_DIRECT && i < scenario->process_count;
+         i++) {
+        if (engine->was_any_unanswered || is_kept_from_callers(engine, i)) {
+            return NULL;
+        }
+    }
+    return get->path;
+}
+
+/* Returns the last try. At the entrance any status will do, since the requests of callers show how
+   it answers. Another node has to give a 2xx. */
+static struct event try_to_get_in(struct engine *engine, const struct last_caller *last,
+                                  uint16_t process, bool is_entrance)
+{
+    const struct scenario *scenario = engine->scenario;
+    const char *path = choose_path(engine, process, last->get);
+    /* A load balancer may try a dead node first, as it did for some callers. */
+    nanos detour = scenario->client.profile == PROFILE_DIRECT ? engine->longest_wait : 0;
+    nanos patience = nanos_max(PATIENCE_MIN, scenario->traffic.slow) + 2 * last->get_took + detour;
+    struct event event = {.asked = {.right = false}};
+
+    for (int i = 0; i < TRIES && !event.asked.right; i++) {
+        event = engine->ops->try_connection(engine->world, process, path, patience);
+        event.asked.right =
+            event.asked.outcome == OUTCOME_ANSWER && (is_entrance || event.asked.status < 300);
+        engine_record(engine, event);
+    }
+    return event;
+}
+
+static bool would_fail_over(const struct scenario *scenario, enum outcome outcome)
+{
+    return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
+           (scenario->client.failover_on & policy_failure_kind(outcome, 0)) != 0;
+}
+
+static void follow_caller(struct engine *engine, const struct last_caller *last, uint16_t entrance)
+{
+    const struct scenario *scenario = engine->scenario;
+
+    if (!last->was_answered || entrance == NODE_NONE ||
         scenario_gets_newcomers(scenario, entrance) ||
         scenario->nodes[entrance].kind == NODE_STUB ||
         scenario->nodes[entrance].kind == NODE_EXTERNAL) {
         return;
     }
-    struct event first = try_to_get_in(engine, entrance, true);
+    struct event first = try_to_get_in(engine, last, entrance, true);
     bool is_over = first.asked.right || !would_fail_over(scenario, first.asked.outcome);
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
         is_over = node != entrance && !is_kept_from_callers(engine, node) &&
-                  try_to_get_in(engine, node, false).asked.right;
+                  try_to_get_in(engine, last, node, false).asked.right;
+    }
+}
+
+void engine_last_newcomer(struct engine *engine)
+{
+    const struct scenario *scenario = engine->scenario;
+
+    if (engine->ops->try_connection == NULL || !scenario->client.keepalive) {
+        return;
+    }
+    if (!scenario_names_nodes(&scenario->traffic)) {
+        follow_caller(engine, &engine->last_callers[0], find_entrance(engine));
+        return;
+    }
+    for (uint16_t node = 0; node < scenario->node_count; node++) {
+        follow_caller(engine, &engine->last_callers[node], node);
     }
 }

@@ -67,6 +67,13 @@ struct leader_answer {
     nanos ended_at; /* when the last question was answered or given up */
 };
 
+/* The last newcomer does what this caller did. */
+struct last_caller {
+    const struct traffic_request *get; /* the plain GET that was answered last; NULL */
+    nanos get_took;
+    bool was_answered;
+};
+
 struct engine {
     const struct engine_settings *settings;
     const struct scenario *scenario;
@@ -91,12 +98,12 @@ struct engine {
     struct verify_run *verify;      /* NULL: the scenario has none */
     struct register_run *registers; /* likewise */
     uint32_t alert_count;
-    uint32_t operating;   /* so many operations are not over ... */
-    uint32_t all_ended;   /* ... the requests before this one have ended ... */
-    nanos disturbed_at;   /* ... and the last that was disturbed ended then */
-    nanos turned_away_at; /* when a newcomer last failed during an operation */
-    const char *last_get; /* the path of the plain GET that was answered last; NULL */
-    nanos last_get_took;
+    uint32_t operating;               /* so many operations are not over ... */
+    uint32_t all_ended;               /* ... the requests before this one have ended ... */
+    nanos disturbed_at;               /* ... and the last that was disturbed ended then */
+    nanos turned_away_at;             /* when a newcomer last failed during an operation */
+    nanos longest_wait;               /* of any request */
+    struct last_caller *last_callers; /* one a node where the mix names them, else only the first */
     struct request_slot *requests;
     struct fault_slot *faults;
     struct id_map attempts; /* that are out, by their id: each comes back exactly once */
@@ -119,9 +126,9 @@ struct engine {
     bool run_invalid;           /* somebody needed died: nothing measured from here on is of use */
     nanos fault_at;             /* the first fault or order came then; NANOS_NEVER: not yet */
     bool traffic_over;
-    bool was_last_answered; /* of the requests that have ended */
-    uint32_t refusals;      /* of the order that the clients were given last ... */
-    const char *refusal;    /* ... and why the last of them refused */
+    bool was_any_unanswered; /* in the last seconds of traffic */
+    uint32_t refusals;       /* of the order that the clients were given last ... */
+    const char *refusal;     /* ... and why the last of them refused */
     int signal;
 };
 

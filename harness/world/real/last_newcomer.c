@@ -1,4 +1,5 @@
-/* Comes to a process on a new connection, past its proxy, and waits for what comes of it. */
+/* Comes to a process on a new connection, and waits for what comes of it. It goes past the
+   proxy, unless it asks at the URL of `direct`. */
 #include "world/http/node_question.h"
 #include "world/real/parts.h"
 
@@ -15,6 +16,7 @@ struct event real_try_connection(struct world *world, uint16_t process, const ch
         .path = path,
         .headers = HEADERS_OF_COMMON_GET,
         .node = process,
+        .is_direct = scenario_is_asked_directly(real->settings.scenario, process),
         .limit = nanos_add(start, patience),
     };
     struct event event = {.at = start - real->t0,

@@ -1,0 +1,13 @@
+# HAProxy has room for the one connection that our callers share, and all others would wait.
+# Right: inconclusive.
+name: direct-haproxy-with-room-for-one-caller
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: lb, port: 8090, command: [../haproxy, "$(dir)", "8090", "127.0.0.1:8080", "127.0.0.1:8081", maxconn 1]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 10/s, slow: 1s, requests: [{path: /items}]}
+faults: [{at: 550ms, kill: blue}]
+expect: {failed_requests: 0}
