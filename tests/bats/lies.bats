@@ -7,10 +7,6 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 # shellcheck source=tests/situations/judge.bash
 source "$BATS_TEST_DIRNAME/../situations/judge.bash"
 
-# Some hundred situations run for real in one test.
-# shellcheck disable=SC2034 # Bats reads it
-BATS_TEST_TIMEOUT=600
-
 setup() {
     begin_test
     avoid_wrappers
