@@ -75,3 +75,39 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct measur
     }
     return false;
 }
+
+/* Returns whether another phase of that flap, or another fault of chaos, has a `stream_switchover`.
+ */
+static bool has_its_like_moved_a_stream(const struct review *review, uint32_t fault)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct fault *faults = review->scenario->faults;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *other = &measurement->faults[i];
+        bool is_alike =
+            other->fault == fault || (faults[fault].by_chance && faults[other->fault].by_chance);
+        if (!is_alike || !other->was_active || other->disturbance == DISTURBANCE_NONE) {
+            continue;
+        }
+        const struct disturbance *disturbance = &measurement->disturbances[other->disturbance];
+        if (disturbance->was_active &&
+            disturbance->figures[METRIC_STREAM_SWITCHOVER].state != FIGURE_ABSENT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool verdict_had_no_stream_to_move(const struct review *review,
+                                   const struct disturbance *disturbance)
+{
+    bool is_excused = !disturbance->met_stream && disturbance->kind == DISTURBANCE_FAULT &&
+                      scenario_client_is_seen(&review->scenario->client);
+
+    for (size_t i = 0; is_excused && i < disturbance->fault_count; i++) {
+        is_excused = has_its_like_moved_a_stream(
+            review, review->measurement->faults[disturbance->faults[i]].fault);
+    }
+    return is_excused;
+}

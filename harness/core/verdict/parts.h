@@ -224,6 +224,10 @@ const char *verdict_untried_commit(struct arena *arena, const struct scenario_re
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run);
 /* Did a fault that chance aimed meet a caller? The scenario is as it was written. */
 bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement);
+/* A stream stays where a fault has sent it, while requests return. So a later phase of a flap, or
+ * another fault of chaos, may find none, and nobody can aim these better. */
+bool verdict_had_no_stream_to_move(const struct review *review,
+                                   const struct disturbance *disturbance);
 
 /* proof/stakes.c. Returns the reason if a fault came before there was anything to lose, or NULL. */
 const char *verdict_nothing_to_lose(const struct review *review);

@@ -216,7 +216,9 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
     bool any_fault = false;
 
     for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
-        if (!concerns(review, expectation, i)) {
+        if (!concerns(review, expectation, i) ||
+            (expectation->metric == METRIC_STREAM_SWITCHOVER &&
+             verdict_had_no_stream_to_move(review, &review->measurement->disturbances[i]))) {
             continue;
         }
         struct expectation_result result = judge_disturbance(review, expectation, i);
