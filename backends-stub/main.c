@@ -4,6 +4,8 @@
 #include "ipc/stub_control.h"
 
 #include <errno.h>
+#include <stddef.h>
+#include <sys/epoll.h>
 
 static const char usage[] =
     "usage: bascule-stub [--help | --version]\n"
@@ -13,6 +15,22 @@ static const char usage[] =
     "of no use. It listens on 127.0.0.1 only and ends when bascule does.\n"
     "\n"
     "example: bascule run scenarios/gate/kill-primary.yaml     starts three of them\n";
+
+/* libmicrohttpd closes a connection that was reset without reading what had come before. Most
+ * servers execute such a request, and a stub that did not would hide the duplicates of a load
+ * balancer that gives up by a reset. The library has no option for it, so this takes the place of
+ * the system's function, and lets it find the error by reading or writing. */
+int epoll_wait(int epfd, struct epoll_event *events, int maxevents, int timeout)
+{
+    int count = epoll_pwait(epfd, events, maxevents, timeout, NULL);
+
+    for (int i = 0; i < count; i++) {
+        if ((events[i].events & EPOLLERR) != 0) {
+            events[i].events = EPOLLIN | EPOLLOUT;
+        }
+    }
+    return count;
+}
 
 static int serve(uint32_t descriptor_max, struct error *reterr)
 {

@@ -215,7 +215,8 @@ static void wait_for_events(struct server *server, struct turn *turn)
 {
     struct epoll_event events[EVENTS_MAX];
     int timeout_ms = server->http == NULL ? -1 : http_timeout_ms(server->http);
-    int count = epoll_wait(server->epoll_fd, events, EVENTS_MAX, timeout_ms);
+    /* The epoll_wait of main.c would hide errors. */
+    int count = epoll_pwait(server->epoll_fd, events, EVENTS_MAX, timeout_ms, NULL);
 
     CHECK(count >= 0 || errno == EINTR);
     for (int i = 0; i < count; i++) {
