@@ -76,6 +76,10 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
 }
 
+@test "watch: nor are those whose JSON breaks off" {
+    url=${url}json misses_newcomers 'the last got 200' --settle 1s -- sh -c 'echo newcomers-cut >mood; sleep 3; rm mood'
+}
+
 @test "watch: newcomers who get no content are served, where that is right" {
     watches 0 "$url" --right 200,204 -- \
         sh -c "echo newcomers-204 >mood; until grep -q '^None 204' $port.log; do sleep 0.05; done"

@@ -8,7 +8,6 @@
 #include <string.h>
 
 enum {
-    HTTP_PARTIAL_CONTENT = 206,
     FIRST_BYTES = 4096,
     LASTING_BYTES = 64 * 1024, /* room that stays for the next answer */
 };
@@ -68,8 +67,7 @@ bool answer_body_is_hollow(const struct answer_body *body)
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type)
 {
-    return body->brackets.open > 0 && status != HTTP_PARTIAL_CONTENT && media_type != NULL &&
-           strstr(media_type, "json") != NULL;
+    return body->brackets.open > 0 && json_is_claimed(status, media_type);
 }
 
 static bool has_text(const struct answer_body *body, const char *text)

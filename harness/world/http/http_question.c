@@ -1,6 +1,7 @@
 #include "world/http/http_question.h"
 
 #include "base/check.h"
+#include "world/http/json_brackets.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,7 +13,7 @@ enum {
 static bool take_headers(void *context, uint16_t status, const char *content_type)
 {
     struct http_question *question = context;
-    (void)content_type;
+    question->claims_json = json_is_claimed(status, content_type);
     question->status = status;
     return !question->what.status_only;
 }

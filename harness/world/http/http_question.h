@@ -37,6 +37,7 @@ struct http_question {
     enum outcome outcome;
     const char *refusal; /* why the TLS handshake failed, or NULL */
     bool over;
+    bool claims_json;
 };
 
 /* To be called only if no question is under way. */

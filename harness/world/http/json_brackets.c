@@ -2,6 +2,14 @@
 
 #include <string.h>
 
+enum { HTTP_PARTIAL_CONTENT = 206 };
+
+bool json_is_claimed(uint16_t status, const char *media_type)
+{
+    return status != HTTP_PARTIAL_CONTENT && media_type != NULL &&
+           strcasestr(media_type, "json") != NULL;
+}
+
 bool json_is_blank(char byte)
 {
     return byte != '\0' && strchr(" \t\r\n\xef\xbb\xbf", byte) != NULL;

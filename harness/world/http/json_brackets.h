@@ -15,6 +15,8 @@ struct json_brackets {
     bool is_other; /* text outside all brackets has ended the count */
 };
 
+/* Returns whether an answer says that it is a whole text of JSON. The type may be NULL. */
+bool json_is_claimed(uint16_t status, const char *media_type);
 /* Returns whether the byte is a blank of JSON, or part of a byte-order mark. */
 bool json_is_blank(char byte);
 void json_brackets_add(struct json_brackets *brackets, const char *bytes, size_t length);

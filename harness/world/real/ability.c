@@ -71,8 +71,8 @@ static void saw_applied(struct ability_asker *ability, const struct world_event 
 static void saw_answer(struct ability_asker *ability, const struct answer_facts *answer,
                        uint16_t status, nanos at)
 {
-    ability->saw_hollow |= (answer->flags & ANSWER_HOLLOW) != 0;
-    if ((answer->flags & ANSWER_TOLD) != 0 &&
+    ability->saw_hollow |= status < 300 && (answer->flags & ANSWER_HOLLOW) != 0;
+    if (status < 300 && (answer->flags & ANSWER_TOLD) != 0 &&
         (ability->shortest == 0 || answer->length < ability->shortest)) {
         ability->shortest = answer->length > 0 ? answer->length : 1;
     }
@@ -94,6 +94,7 @@ static void saw_cleared(struct ability_asker *ability, const struct world_event 
 void ability_see(struct ability_asker *ability, const struct world_event *told)
 {
     if (told->kind == WORLD_EVENT_FAULT_APPLIED) {
+        ability->has_seen_fault = true;
         saw_applied(ability, told);
     } else if (told->kind == WORLD_EVENT_FAULT_CLEARED) {
         saw_cleared(ability, told);
@@ -101,7 +102,8 @@ void ability_see(struct ability_asker *ability, const struct world_event *told)
                ability->nodes[told->node].stage != ABILITY_UNASKED &&
                ability->nodes[told->node].stage != ABILITY_WATCHED) {
         ability->nodes[told->node].stage = ABILITY_AWAY;
-    } else if (told->kind == WORLD_EVENT_ATTEMPT_ENDED && told->attempt.outcome == OUTCOME_ANSWER) {
+    } else if (told->kind == WORLD_EVENT_ATTEMPT_ENDED && told->attempt.outcome == OUTCOME_ANSWER &&
+               told->attempt.request != REQUEST_NONE) {
         saw_answer(ability, &told->attempt.answer, told->attempt.status, told->at);
     } else if (told->kind == WORLD_EVENT_SAID && told->said.kind == SAID_ANSWER) {
         saw_answer(ability, &told->said.answer, told->said.status, told->at);

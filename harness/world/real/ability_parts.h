@@ -33,9 +33,11 @@ struct ability_asker {
     const char *path;                 /* NULL: a connection is enough */
     const struct right_answer *right; /* NULL: any 2xx */
     struct asked_node *nodes;
-    uint32_t shortest; /* of the callers' answers; 0: none is known */
-    bool saw_hollow;   /* a caller got a hollow answer, so a newcomer may, too */
-    bool has_work;     /* somebody is asked, or to be asked */
+    uint32_t shortest; /* of the callers' 2xx; 0: none is known */
+    bool saw_hollow;   /* a caller got a hollow 2xx, so a newcomer may, too */
+    bool has_seen_fault;
+    bool was_led_to_wrong_body; /* by a redirect before any fault, so that is usual */
+    bool has_work;              /* somebody is asked, or to be asked */
 };
 
 /* Of the service that callers ask it is only wanted whether it takes connections while it ends. */

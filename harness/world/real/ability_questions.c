@@ -44,13 +44,14 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
     const char *path =
         ability->path != NULL ? ability->path : settings->scenario->nodes[node].ready.http;
     bool is_direct = asks_as_callers_do(ability, node);
+    bool wants_body = asked->stage == ABILITY_WATCHED || asked->stage == ABILITY_NAMED;
     const struct node_question_what what = {
         .loop = settings->loop,
         .http = settings->http,
         .place = &settings->places->own[node],
         .is_direct = is_direct,
         .path = !is_direct && is_only_connected_to(ability, node) ? NULL : path,
-        .judged_by = asked->stage == ABILITY_WATCHED && !asked->is_too_much ? ability->right : NULL,
+        .judged_by = wants_body && !asked->is_too_much ? ability->right : NULL,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,
         .limit = nanos_add(now, limit),
@@ -60,7 +61,20 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
 
 static bool is_hollow(const struct ability_asker *ability, const struct node_question *question)
 {
-    return question->is_hollow || question->length < ability->shortest / HOLLOW_PART;
+    return question->status < 300 &&
+           (question->is_hollow || question->length < ability->shortest / HOLLOW_PART);
+}
+
+/* A node that a redirect names stands in for the others, and so is held to what they gave. */
+static bool is_right_body_due(const struct ability_asker *ability,
+                              const struct node_question *question)
+{
+    const struct asked_node *asked = &ability->nodes[question->what.node];
+
+    if (asked->stage == ABILITY_NAMED) {
+        return question->status < 300 && ability->has_seen_fault && !ability->was_led_to_wrong_body;
+    }
+    return asked->had_right_body;
 }
 
 static bool is_right(const struct ability_asker *ability, const struct node_question *question)
@@ -75,7 +89,7 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
     bool is_body_wrong =
         question->body == BODY_WRONG || (is_hollow(ability, question) && !may_be_hollow);
     return ability_is_right_status(ability->right, question->status) &&
-           !(is_body_wrong && ability->nodes[question->what.node].had_right_body);
+           !(is_body_wrong && is_right_body_due(ability, question));
 }
 
 static void take_answer(struct ability_asker *ability, uint16_t node,
@@ -97,8 +111,13 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     if (right && (asked->quickest == 0 || took < asked->quickest)) {
         asked->quickest = took;
     }
-    asked->had_right_body |= right && question->body != BODY_WRONG && !is_hollow(ability, question);
-    asked->is_too_much |= !asked->was_asked && question->outcome != OUTCOME_ANSWER;
+    bool has_body = question->body != BODY_WRONG && !is_hollow(ability, question);
+    asked->had_right_body |= right && has_body;
+    ability->was_led_to_wrong_body |=
+        asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;
+    asked->is_too_much |=
+        (!asked->was_asked || (asked->stage == ABILITY_NAMED && question->status != 0)) &&
+        question->outcome != OUTCOME_ANSWER;
     asked->was_asked = true;
     if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && right)) {
         asked->stage = ABILITY_UNASKED;
