@@ -218,3 +218,25 @@ traffic: {rate: 5/s, requests: [{path: /items}], streams: [{kind: sse, path: /ev
     run -1 bascule simulate --cures none -o reports --set client.profile=apiservice patient.yaml
     report reports/patient.json 'any(.causes[]; .code == "stream_given_up")'
 }
+
+@test "causes: a program that was refused has asked, although only its responses count attempts" {
+    cat >plain.py <<'PYTHON'
+import json, sys, urllib.request
+for order in map(json.loads, sys.stdin):
+    if order["op"] == "start":
+        url, said = order["nodes"][0]["url"], dict(ev="ready", features=[])
+    elif order["op"] == "request":
+        try:
+            urllib.request.urlopen(urllib.request.Request(url + order["path"], headers=order["headers"])).read()
+            said = dict(ev="response", id=order["id"], status=200, attempts=1)
+        except OSError:
+            said = dict(ev="error", id=order["id"], reason="refused")
+    else:
+        break
+    print(json.dumps(said), flush=True)
+PYTHON
+    write plain 'exec: [/usr/bin/python3, plain.py]' '{at: 500ms, kill: primary}' 'failed_requests: 0' \
+        $'duration: 2s\ntraffic: {rate: 20/s, slow: 1s}'
+    run bascule run -o out plain.yaml
+    report out/plain.json 'is_busy or .causes[0].code == "no_retry"'
+}

@@ -1,6 +1,7 @@
 /* Sorts the journal into the ways of requests, the blows that nodes took, and what clients believed
    of them. */
 #include "base/id_map.h"
+#include "base/text.h"
 #include "core/cause/parts.h"
 
 /* ---- Questions ---- */
@@ -187,6 +188,11 @@ static void take_into_trip(struct inquest *q, struct trip *trip, const struct ev
     if (event->kind == EVENT_REQUEST_END) {
         trip->attempts = event->request_end.attempts;
         q->knows_attempts |= trip->attempts > 0 && q->scenario->client.profile != PROFILE_DIRECT;
+        /* Many programs count attempts only in responses. Who was refused has asked. */
+        if (trip->attempts == 0 && (text_equal(event->request_end.why, "refused") ||
+                                    text_equal(event->request_end.why, "reset"))) {
+            trip->attempts = 1;
+        }
     } else if (event->kind == EVENT_EXECUTED) {
         struct visit *visit = add_visit(q, &trip->logged, event);
         visit->to = nanos_max(event->at, nanos_min(visit->to, event->executed.end));
