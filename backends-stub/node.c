@@ -101,7 +101,7 @@ static struct api_answer execute(struct node *node, struct node_request request,
 static bool is_logged(struct node *node, struct node_request request,
                       const struct exchange *exchange, bool named)
 {
-    if (text_equal(request.path, BEHAVIOUR_HEALTH_PATH) || exchange->method == HTTP_METHODS) {
+    if (text_equal(request.path, HEALTH_PATH) || exchange->method == HTTP_METHODS) {
         return false;
     }
     bool is_first_stream = !named && exchange->answer.stream != NULL && !node->nameless_stream;
@@ -152,7 +152,7 @@ static void log_hang(struct node *node, struct node_request request, nanos start
     uint32_t run = 0;
     uint32_t number = 0;
 
-    if (request.key != NULL || text_equal(request.path, BEHAVIOUR_HEALTH_PATH) ||
+    if (request.key != NULL || text_equal(request.path, HEALTH_PATH) ||
         !request_id_parse(request.id, &run, &number)) {
         return;
     }

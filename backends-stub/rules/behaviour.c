@@ -86,7 +86,7 @@ static bool is_write(enum http_method method)
 
 static bool matches(const struct control_behaviour *order, struct behaviour_request request)
 {
-    bool health = text_equal(request.path, BEHAVIOUR_HEALTH_PATH);
+    bool health = text_equal(request.path, HEALTH_PATH);
 
     if (request.is_preflight && order->spares_preflight) {
         return false;
@@ -228,7 +228,7 @@ bool request_misses(uint64_t seed, uint32_t missing_ppm, struct behaviour_reques
 
     if (missing_ppm == 0 || number == UINT32_MAX ||
         (request.method != METHOD_GET && request.method != METHOD_HEAD) ||
-        text_equal(request.path, BEHAVIOUR_HEALTH_PATH)) {
+        text_equal(request.path, HEALTH_PATH)) {
         return false;
     }
     prng_init(&prng, seed ^ MISSING_SALT, number);

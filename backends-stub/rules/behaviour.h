@@ -16,9 +16,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define BEHAVIOURS_MAX        256                             /* active at once */
-#define PREFLIGHT_HEADER      "Access-Control-Request-Method" /* makes a preflight of OPTIONS */
-#define BEHAVIOUR_HEALTH_PATH "/api/health"
+#define BEHAVIOURS_MAX   256                             /* active at once */
+#define PREFLIGHT_HEADER "Access-Control-Request-Method" /* makes a preflight of OPTIONS */
 
 struct behaviour {
     struct control_behaviour order;

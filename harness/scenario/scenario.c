@@ -189,6 +189,12 @@ bool scenario_keeps_connection(const struct scenario *scenario,
             client->profile == PROFILE_DIRECT);
 }
 
+bool scenario_fault_covers_path(const struct fault_parameters *fault, const char *path)
+{
+    return fault->path == NULL ||
+           (text_has_prefix(path, fault->path) && strcspn(path, "?") == strlen(fault->path));
+}
+
 bool scenario_is_drill(const struct scenario *scenario)
 {
     return scenario->fault_count == 0 && scenario_names_nodes(&scenario->traffic);

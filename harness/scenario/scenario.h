@@ -251,6 +251,9 @@ static inline size_t scenario_addresses(const struct traffic *traffic)
     return scenario_names_nodes(traffic) ? traffic->request_count : 1;
 }
 
+/* Returns whether the fault has no `path`, or this one, whatever its query. */
+bool scenario_fault_covers_path(const struct fault_parameters *fault, const char *path);
+
 /* The most requests of a run: those due from -warmup on and before scenario_longest. */
 uint64_t scenario_request_count(const struct scenario *scenario);
 

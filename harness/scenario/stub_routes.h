@@ -9,8 +9,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define ANSWER_TYPE_JSON  "application/json"
-#define RESPOND_BODY_MAX  1024 /* bytes: it travels in each order to a stub */
+#define ANSWER_TYPE_JSON "application/json"
+#define RESPOND_BODY_MAX 1024 /* bytes: it travels in each order to a stub */
+
+#define HEALTH_PATH       "/api/health" /* of stubs; `respond` and `gray` spare it */
 #define STUB_ROUTE_STATUS 200
 
 struct stub_body {

@@ -372,3 +372,10 @@ YAML
     run -0 bascule simulate --seed 1 --set chaos.every=5s thin.yaml
     [[ $output != *"free node"* ]]
 }
+
+@test "lies: a pass tells that no caller asks for the path of a fault" {
+    run -0 bascule simulate --seed 1 "$situations/honest/health-checks-of-another-path-fail-on-purpose.yaml"
+    [[ $output == *"may have met only health checks"* ]]
+    run -0 bascule simulate --seed 1 "$situations/honest/dark-for-a-path-with-a-query.yaml"
+    [[ $output != *note:* ]]
+}

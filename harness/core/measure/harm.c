@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#define HEALTH_PATH "/api/health"
-
 static bool has_full_ratio(const struct fault *fault)
 {
     return fault->parameters.ratio_ppm >= RATIO_ONE;
@@ -24,11 +22,6 @@ static bool only_fails(const struct fault *fault, const struct traffic_request *
     return true;
 }
 
-static bool has_path(const struct fault *fault, const char *path)
-{
-    return fault->parameters.path == NULL || strcmp(fault->parameters.path, path) == 0;
-}
-
 static bool is_health(const char *path)
 {
     return strcmp(path, HEALTH_PATH) == 0;
@@ -36,8 +29,9 @@ static bool is_health(const char *path)
 
 static bool respond_blocks(const struct fault *fault, const struct traffic_request *request)
 {
-    bool matches =
-        fault->parameters.path == NULL ? !is_health(request->path) : has_path(fault, request->path);
+    bool matches = fault->parameters.path == NULL
+                       ? !is_health(request->path)
+                       : scenario_fault_covers_path(&fault->parameters, request->path);
 
     return matches && has_full_ratio(fault) && only_fails(fault, request);
 }
@@ -74,7 +68,8 @@ static bool fault_blocks(const struct fault *fault, const struct traffic_request
     case FAULT_HANG:
     case FAULT_STALL:
     case FAULT_TRUNCATE:
-        return has_path(fault, request->path) && has_full_ratio(fault);
+        return scenario_fault_covers_path(&fault->parameters, request->path) &&
+               has_full_ratio(fault);
     case FAULT_UNHEALTHY:
         return is_health(request->path);
     case FAULT_WRONG_ROLE:

@@ -111,3 +111,30 @@ bool verdict_had_no_stream_to_move(const struct review *review,
     }
     return is_excused;
 }
+
+bool verdict_is_path_unasked(const struct scenario *scenario, const struct journal *journal,
+                             const struct fault_record *record)
+{
+    const struct traffic *traffic = &scenario->traffic;
+    const struct fault_parameters *how = &scenario->faults[record->fault].parameters;
+    bool is_asked = how->path == NULL || record->hits == 0 || scenario->client.page.given;
+
+    for (size_t i = 0; !is_asked && i < traffic->request_count; i++) {
+        is_asked = scenario_fault_covers_path(how, traffic->requests[i].path);
+    }
+    for (size_t i = 0; !is_asked && i < traffic->stream_count; i++) {
+        is_asked = scenario_fault_covers_path(how, traffic->streams[i].path);
+    }
+    /* A load balancer may rewrite a path. Then the stub has logged that answer to a caller. */
+    for (size_t i = 0; !is_asked && i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        bool is_there =
+            event->kind == EVENT_EXECUTED && event->executed.request != REQUEST_NONE &&
+            event->at >= record->applied && event->at < record->cleared &&
+            verdict_share_a_node(&event->node, 1, record->targets, record->target_count);
+        for (uint32_t k = 0; is_there && k < how->status_count; k++) {
+            is_asked |= event->executed.status == how->statuses[k];
+        }
+    }
+    return !is_asked;
+}

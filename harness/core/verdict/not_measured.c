@@ -143,3 +143,32 @@ const char *verdict_why_not_measured(const struct review *review,
         expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no",
         may_hide_stream ? "; a stream counts only if the client's events tell their 'node'" : "");
 }
+
+void verdict_doubt_unlogged_attempts(const struct review *review, struct expectation_result *result)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct expectation *bound = result->expectation;
+    uint64_t resets = 0;
+
+    if (bound->metric != METRIC_ATTEMPTS_PER_REQUEST || result->verdict != VERDICT_PASS ||
+        scenario_client_is_seen(&review->scenario->client)) {
+        return;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault *fault = &review->scenario->faults[measurement->faults[i].fault];
+        if (fault->kind == FAULT_RESET && fault->parameters.after_bytes == 0) {
+            resets += measurement->faults[i].hits;
+        }
+    }
+    int64_t most =
+        result->actual.value + (int64_t)(resets * RATIO_ONE / measurement->request_count);
+    if (verdict_judge(bound, figure_of(most), 0).verdict == VERDICT_FAIL) {
+        result->verdict = VERDICT_INCONCLUSIVE;
+        result->reason = REASON_NOT_MEASURED;
+        result->why = arena_printf(
+            review->arena,
+            "'%s' would be missed with the %llu connections that were reset before a node could "
+            "log them; unless these were health checks, the client keeps asking that node",
+            bound->name, (unsigned long long)resets);
+    }
+}

@@ -167,6 +167,9 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
 
 const char *verdict_why_not_measured(const struct review *review,
                                      const struct expectation_result *result);
+/* Takes back a pass of `attempts_per_request` that rests on what the logs of the nodes lack. */
+void verdict_doubt_unlogged_attempts(const struct review *review,
+                                     struct expectation_result *result);
 
 /* ---- doubt/: each adds the reasons that it finds ---- */
 
@@ -224,6 +227,9 @@ const char *verdict_untried_commit(struct arena *arena, const struct scenario_re
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run);
 /* Did a fault that chance aimed meet a caller? The scenario is as it was written. */
 bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement);
+/* Returns whether a fault of one path had hits, and no caller asks for that path. */
+bool verdict_is_path_unasked(const struct scenario *scenario, const struct journal *journal,
+                             const struct fault_record *record);
 /* A stream stays where a fault has sent it, while requests return. So a later phase of a flap, or
  * another fault of chaos, may find none, and nobody can aim these better. */
 bool verdict_had_no_stream_to_move(const struct review *review,

@@ -207,6 +207,29 @@ bool verdict_is_worse(const struct expectation_result *a, const struct expectati
            verdict_shortfall(b->actual, expectation->comparison, expectation->limit);
 }
 
+/* A budget at a flap or an upgrade is for all its phases together. */
+static struct expectation_result add_up_phases(const struct review *review,
+                                               struct expectation_result worst)
+{
+    const struct expectation *expectation = worst.expectation;
+    int64_t sum = 0;
+
+    if (expectation->fault == FAULT_NONE || metric_unit(expectation->metric) != UNIT_COUNT ||
+        !verdict_is_upper_bound(expectation) || worst.verdict == VERDICT_INCONCLUSIVE ||
+        worst.actual.state != FIGURE_VALUE) {
+        return worst;
+    }
+    for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
+        if (verdict_disturbance_has_fault(review->measurement, i, expectation->fault)) {
+            sum += review->measurement->disturbances[i].figures[expectation->metric].value;
+        }
+    }
+    struct expectation_result all = verdict_judge(expectation, figure_of(sum), worst.error);
+    all.disturbance = worst.disturbance;
+    all.why = all.verdict == VERDICT_FAIL ? "counted over all phases of the fault" : NULL;
+    return sum > worst.actual.value ? all : worst;
+}
+
 struct expectation_result verdict_judge_disturbances(const struct review *review,
                                                      const struct expectation *expectation)
 {
@@ -238,7 +261,7 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
                                  "tells for how long nobody was answered",
                                  expectation->name, verdict_dark_metric(review->scenario));
     }
-    return worst;
+    return add_up_phases(review, worst);
 }
 
 struct expectation_result verdict_judge_in_run(const struct review *review,
@@ -260,6 +283,7 @@ static struct expectation_result judge_expectation(const struct review *review,
     struct expectation_result result = verdict_judge_in_run(review, expectation);
 
     result.run = run->index;
+    verdict_doubt_unlogged_attempts(review, &result);
     if (result.verdict != VERDICT_PASS && result.why == NULL) {
         result.why = verdict_register_text(review, expectation->metric);
     }

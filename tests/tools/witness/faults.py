@@ -143,7 +143,7 @@ class Fault:
         if any(judge_status(request, status) != FAILED for status in self.statuses):
             return False
         if self.path is not None:
-            return self.path == request["path"]
+            return self.path == request["path"].partition("?")[0]
         return self.kind not in ("respond", "gray") or request["path"] != HEALTH
 
 

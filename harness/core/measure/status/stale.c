@@ -9,7 +9,6 @@
 #include "core/measure/status/parts.h"
 
 #define SERVED_WITHIN_NS NANOS_PER_S
-#define HEALTH_PATH      "/api/health"
 
 /* What one client says of one node, from poll to poll. */
 struct watch {

@@ -50,7 +50,7 @@ static bool can_touch_a_stream(const struct traffic *traffic, const struct fault
     bool has_path = fault->parameters.path == NULL;
 
     for (size_t i = 0; !has_path && i < traffic->stream_count; i++) {
-        has_path = text_has_prefix(traffic->streams[i].path, fault->parameters.path);
+        has_path = scenario_fault_covers_path(&fault->parameters, traffic->streams[i].path);
     }
     return has_path && fault->kind != FAULT_WRONG_ROLE;
 }
@@ -354,6 +354,23 @@ static void note_cold_starts(struct arena *arena, const struct journal *journal,
     }
 }
 
+static void note_unasked_paths(struct arena *arena, const struct journal *journal,
+                               struct run_result *run)
+{
+    for (size_t i = 0; i < run->measurement.fault_count; i++) {
+        const struct fault_record *record = &run->measurement.faults[i];
+        const struct fault *fault = &run->scenario->faults[record->fault];
+        if (verdict_is_path_unasked(run->scenario, journal, record)) {
+            reason_list_add(
+                &run->notes, arena, REASONS, "fault",
+                arena_printf(
+                    arena,
+                    "fault '%s' may have met only health checks: no caller asks for exactly %s",
+                    fault->id, fault->parameters.path));
+        }
+    }
+}
+
 static void note_thin_chaos(struct arena *arena, struct run_result *run)
 {
     const struct chaos *chaos = &run->scenario->chaos;
@@ -381,6 +398,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
     }
     if (run->verdict == VERDICT_PASS) {
         note_thin_chaos(arena, run);
+        note_unasked_paths(arena, journal, run);
         note_untried_version(arena, run);
         note_upgraded_service(arena, run);
         note_cold_starts(arena, journal, run);

@@ -215,7 +215,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                "a node that the client asks";
     }
     if (record->twin != NULL &&
-        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
+        (review->scenario->faults[record->fault].kind == FAULT_UPGRADE ||
+         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) &&
         !verdict_met_by(review, record).disturbed) {
         return arena_printf(review->arena,
                             "nobody missed its node, and the requests there also came to '%s', "

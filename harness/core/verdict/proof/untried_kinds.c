@@ -1,4 +1,5 @@
 /* What only one kind of fault can leave untried: a disk, a name, lost data, a gray failure. */
+#include "base/text.h"
 #include "core/verdict/parts.h"
 
 /* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
@@ -105,6 +106,13 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     }
     if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
         return "health checks failed too, as it spares only /api/health; let them ask for that";
+    }
+    if (verdict_is_path_unasked(review->scenario, review->journal, record) &&
+        !text_equal(fault->parameters.path, HEALTH_PATH) &&
+        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
+        !verdict_met_by(review, record).disturbed) {
+        return "no caller asks for exactly its 'path'; leave that out, or, if only health checks "
+               "are to fail, bound 'failed_requests' instead of 'switchover'";
     }
     if (fault->kind == FAULT_NAME && record->hits == 0) {
         return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
