@@ -26,5 +26,6 @@ faults:
 
 expect:
   failed_requests: at most 6
+  attempts_per_request: < 1.05   # Who sends every reservation again fails none, and has not left the node.
   duplicates: == 0
   lost: == 0

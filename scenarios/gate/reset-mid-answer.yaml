@@ -3,7 +3,7 @@
 #          from another place of the code, after the status was fine. (The client ejects late here, so that many meet it.)
 # Noticed: nothing: a read is answered in full by another node.
 name: reset-mid-answer
-description: Answers of the primary end in a reset after 80 bytes; each read is answered by another node.
+description: Answers of the primary end in a reset within their body; each read is answered by another node.
 tags: [gate]
 asks: [failed_requests]
 seed: 1
@@ -18,7 +18,7 @@ traffic:
   rate: 100/s
 
 faults:
-  - {at: 1s, for: 3s, reset: primary, after_bytes: 80B}
+  - {at: 1s, for: 3s, reset: primary, after_bytes: 260B}   # The head has about 160 bytes, and the body 200.
 
 expect:
   switchover: < 1s

@@ -6,7 +6,7 @@
 name: reset-storm
 description: Connections to the primary are reset as soon as they are made; callers are served by a backup at once.
 tags: [gate]
-asks: [switchover, relapses]
+asks: [switchover, relapses, attempts_per_request]
 seed: 1
 warmup: 1s
 duration: 7s
