@@ -1,5 +1,5 @@
 // Drives an API service module of a web application as it is (README.md).
-import { say, serve, tellAnswer } from '../common/bascule.mjs';
+import { Failure, reasonOf, say, serve, tellAnswer } from '../common/bascule.mjs';
 import { Beliefs } from './beliefs.mjs';
 import { prepareGlobals } from './browser.mjs';
 import { bundle, environment } from './bundle.mjs';
@@ -56,7 +56,15 @@ const written = optionsOf(process.argv.slice(2));
  * @param {Record<string, any>} wanted
  */
 async function start(given, wanted) {
-    const chosen = { ...written, ...wanted };
+    const unknown = Object.keys(wanted).find((name) => !(name in DEFAULTS));
+    const chosen = { ...wanted, ...written };
+    if (unknown !== undefined) {
+        const complaint = `options.${unknown}: the names are ${Object.keys(DEFAULTS).join(', ')}`;
+        if (chosen.module === undefined) { // It may be meant to name the module, and the sample would pass for that.
+            throw new Error(complaint);
+        }
+        console.error(`ignored: ${complaint}`);
+    }
     nodes = given;
     options = { ...DEFAULTS, ...chosen };
     fetches = new Fetches(globalThis.fetch, nameOf);
@@ -126,7 +134,7 @@ async function request(order) {
         if (last && last.status >= 400) { // it turns an answer into an exception
             return tell(last);
         }
-        throw error;
+        throw new Failure(reasonOf(error), attempts.length);
     }
     return tell(await sourceOf(returned, order, attempts));
 }

@@ -77,6 +77,18 @@ export function tellAnswer({ status, headers, bytes }, order) {
 const beginning = (bytes) => new TextDecoder('utf-8', { ignoreBOM: true })
     .decode(bytes.subarray(0, BODY_TOLD), { stream: bytes.length > BODY_TOLD });
 
+/** What `request` throws where it knows how often nodes were asked. */
+export class Failure extends Error {
+    /**
+     * @param {string} reason
+     * @param {number} [attempts]
+     */
+    constructor(reason, attempts) {
+        super(reason);
+        this.attempts = attempts;
+    }
+}
+
 /**
  * Runs until `stop`.
  * @param {Client} client
@@ -100,7 +112,10 @@ export function serve(client) {
             try {
                 say({ ev: 'response', id: order.id, ...(await client.request(order)) });
             } catch (error) {
-                say({ ev: 'error', id: order.id, reason: reasonOf(error) });
+                const told = error instanceof Failure
+                    ? { reason: error.message, attempts: error.attempts }
+                    : { reason: reasonOf(error) };
+                say({ ev: 'error', id: order.id, ...told });
             }
         },
         switch: (order) => command('switch', () => client.switch?.(order.name)),

@@ -1,6 +1,6 @@
 // Drives the node pool of @elastic/transport, with its defaults (README.md).
 import { ClusterConnectionPool, Serializer, Transport, UndiciConnection } from '@elastic/transport';
-import { reasonOf, say, serve, tellAnswer } from '../common/bascule.mjs';
+import { Failure, reasonOf, say, serve, tellAnswer } from '../common/bascule.mjs';
 
 /**
  * @typedef {import('../common/bascule.mjs').Node} Node
@@ -123,10 +123,11 @@ async function request(order) {
         const result = await transport.request(what, { headers, meta: true, signal: giveUp.signal });
         return answerOf(/** @type {Result} */ (result), order);
     } catch (/** @type {any} */ error) {
-        if (error.meta?.statusCode) { // an answer of 4xx or 5xx is an exception there
+        if (error.name === 'ResponseError') { // an answer of 4xx or 5xx is an exception there
             return answerOf(error.meta, order);
         }
-        throw new Error(whyOf(error));
+        const meta = error.meta?.meta;
+        throw new Failure(whyOf(error), meta?.connection ? meta.attempts + 1 : undefined);
     } finally {
         underWay.delete(id);
     }

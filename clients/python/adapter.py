@@ -108,7 +108,7 @@ class Client:
         say(ev="active", name=self.nodes[index]["name"])
 
     def serve(self, order: Order) -> None:
-        why = "no node"
+        why, attempts = "no node", 0
         for attempts in range(1, len(self.nodes) + 1):
             index = self.active
             try:
@@ -120,7 +120,7 @@ class Client:
             name = self.nodes[index]["name"]
             say(ev="response", id=order["id"], node=name, attempts=attempts, **told(answer, order))
             return
-        say(ev="error", id=order["id"], reason=why)
+        say(ev="error", id=order["id"], reason=why, attempts=attempts)
 
     def request(self, order: Order) -> None:
         self.workers.submit(self.serve, order)

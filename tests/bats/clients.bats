@@ -304,6 +304,54 @@ has_said() { # has_said COUNT
     said 'select(.ev | IN("error", "response")) | .status // (.reason | test("Deserialization"))' <<<$'true\n200'
 }
 
+@test "clients: elastic fails a caller whose 200 comes from another product" {
+    drive elastic "{\"nodes\": [\"ok\"], \"options\": {\"productCheck\": \"Elasticsearch\"}, \"orders\": [[$get]]}"
+    said 'select(.ev | IN("error", "response")) | .ev' <<<error
+}
+
+@test "clients: curl tells the length of what it has unpacked" {
+    drive curl "$(jq -c '{nodes: ["packed"], orders: [[.headers["Accept-Encoding"] = "gzip"]]}' <<<"$get")"
+    said 'select(.ev == "response") | .length' <<<5000
+}
+
+@test "clients: each adapter tells how often it asked for a caller that failed" {
+    local name
+    for name in curl python elastic apiservice; do
+        drive "$name" "{\"nodes\": [\"refuses\", \"refuses\", \"refuses\"], \"orders\": [[$get]]}"
+        said 'select(.ev == "error") | "\(.reason) \(.attempts >= 3)"' <<<'refused true'
+    done
+}
+
+@test "clients: a module that only loops around fetch keeps no scenario that is about more" {
+    needs apiservice
+    cat >loop.js <<'JS'
+const urls = [import.meta.env.VITE_API_BASE_URL, ...import.meta.env.VITE_API_BACKUP_URLS.split(',')];
+export async function fetchWithFailover(path, options) {
+    for (const url of urls) {
+        const answer = await fetch(url + path, options).catch(() => undefined);
+        if (answer?.ok) {
+            return answer;
+        }
+    }
+    throw new Error('no node');
+}
+JS
+    run bascule run -j 3 -o out --set traffic.rate=30/s --client "node $clients/apiservice/adapter.mjs module=loop.js" \
+        "$root"/scenarios/gate/{reset-mid-answer,gray-writes,reset-storm}.yaml
+    report out/reset-mid-answer.json '.verdict != "pass" and .runs[-1].metrics.failed_requests > 10'
+    report out/gray-writes.json '.verdict != "pass" and .runs[-1].metrics.attempts_per_request > 1.5'
+    report out/reset-storm.json '.verdict != "pass" and (is_busy or (tostring | contains("before a node could log")))'
+}
+
+@test "clients: apiservice never tries its sample in place of the module that was meant" {
+    echo 'export async function fetchWithFailover() { throw new Error("mine"); }' >mine.js
+    drive apiservice "{\"nodes\": [\"ok\"], \"options\": {\"module\": \"sample/apiService.ts\"}, \"orders\": [[$get]]}" \
+        "module=$PWD/mine.js"
+    said 'select(.ev == "error") | .reason | contains("mine")' <<<true
+    run ! drive apiservice '{"nodes": ["ok"], "options": {"file": "mine.js"}}'
+    grep -q 'options.file: the names are module' log
+}
+
 @test "clients: elastic and python say why they gave a node up" {
     local name
     for name in elastic python; do
