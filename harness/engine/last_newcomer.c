@@ -22,9 +22,13 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
     if (end->request_end.outcome == OUTCOME_CANCELLED) {
         return;
     }
-    last->was_answered = end->request_end.outcome == OUTCOME_ANSWER;
-    engine->was_any_unanswered |=
-        !last->was_answered && end->at > engine->traffic_end - PATIENCE_MIN;
+    bool is_answer = end->request_end.outcome == OUTCOME_ANSWER;
+    engine->was_any_unanswered |= !is_answer && end->at > engine->traffic_end - PATIENCE_MIN;
+    if (!is_answer && request < last->request) {
+        return; /* Later callers were answered, so this one may have been a newcomer itself. */
+    }
+    last->was_answered = is_answer;
+    last->request = request > last->request ? request : last->request;
     if (last->was_answered && scenario_request_is_plain_get(entry)) {
         last->get = entry;
         last->get_took = took;

@@ -71,6 +71,7 @@ struct leader_answer {
 struct last_caller {
     const struct traffic_request *get; /* the plain GET that was answered last; NULL */
     nanos get_took;
+    uint32_t request; /* the latest that has ended */
     bool was_answered;
 };
 
