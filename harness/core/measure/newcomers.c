@@ -68,7 +68,11 @@ static bool is_closed_by_operation(const struct measure_state *m, const struct d
     for (size_t i = 0; i < m->scenario->node_count; i++) {
         have_all_refused &= has_refused(&doors[i]);
     }
-    return (have_all_refused || is_only_way(m, node, record)) &&
+    /* No built-in client leaves a node for a 404, a redirect or an empty list. */
+    bool would_stay = node == record->node && has_refused(&doors[node]) &&
+                      doors[node].before->asked.outcome == OUTCOME_ANSWER &&
+                      doors[node].before->asked.status < 500;
+    return (have_all_refused || would_stay || is_only_way(m, node, record)) &&
            scenario_gets_newcomers(m->scenario, node) && doors[node].was_open &&
            has_refused(&doors[node]) && callers->unserved_at < doors[node].before->at - QUIET_NS;
 }
