@@ -206,13 +206,21 @@ def any_closed(callers: list[Caller], moment: int) -> bool:
     return any(not caller.open_at(moment) for caller in callers)
 
 
+def was_on_target(caller: Caller, disturbance: Disturbance) -> bool:
+    """A fault that closes connections may have sent the stream on before its onset."""
+    at = disturbance.onset
+    if disturbance.kind == "fault" and disturbance.faults and disturbance.faults[0].kind in ("refuse", "reset"):
+        at = min(at, disturbance.faults[0].applied)
+    return any(node_at(caller, opening, at) in disturbance.targets for opening in caller.open_at(at)[:1])
+
+
 def any_unheard(callers: list[Caller], disturbance: Disturbance) -> bool:
     """Did one never speak again whose node was struck, but for what may have been under way?"""
     onset, targets = disturbance.onset, disturbance.targets
-    return any(node_at(caller, opening, onset) in targets
+    return any(was_on_target(caller, disturbance)
                and not any(time >= onset + UNDER_WAY_NS or (time >= onset and node not in targets)
                            for time, _, node in caller.events)
-               for caller in callers for opening in caller.open_at(onset)[:1])
+               for caller in callers)
 
 
 def switchover(run: Run, callers: list[Caller], silent: list[Silence],
@@ -222,8 +230,7 @@ def switchover(run: Run, callers: list[Caller], silent: list[Silence],
     if disturbance.kind != "fault" or not set(range(len(run.nodes))) - disturbance.targets:
         return None
     for caller in callers:
-        there = caller.open_at(disturbance.onset)
-        if not there or node_at(caller, there[0], disturbance.onset) not in disturbance.targets:
+        if not was_on_target(caller, disturbance):
             continue
         until = disturbance.end
         if all(fault.acts_as in ("restart", "upgrade") for fault in disturbance.faults):

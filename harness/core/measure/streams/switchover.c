@@ -53,13 +53,27 @@ bool measure_streams_met(const struct measure_state *m, const struct fault_recor
     return false;
 }
 
-static bool was_on_target(const struct caller *caller, const struct disturbance *disturbance)
+/* A fault that closes connections may have sent a stream on before it is seen to hold. */
+static nanos struck_at(const struct measure_state *m, const struct disturbance *disturbance)
 {
+    if (disturbance->kind != DISTURBANCE_FAULT || disturbance->fault_count == 0) {
+        return disturbance->onset;
+    }
+    const struct fault_record *first = &m->ret->faults[disturbance->faults[0]];
+    enum fault_kind kind = m->scenario->faults[first->fault].kind;
+    return kind == FAULT_REFUSE || kind == FAULT_RESET ? first->applied : disturbance->onset;
+}
+
+static bool was_on_target(const struct measure_state *m, const struct caller *caller,
+                          const struct disturbance *disturbance)
+{
+    nanos at = struck_at(m, disturbance);
+
     for (size_t i = 0; i < caller->opening_count; i++) {
         const struct opening *opening = &caller->openings[i];
-        if (opening->from <= disturbance->onset && opening->to >= disturbance->onset) {
+        if (opening->from <= at && opening->to >= at) {
             return measure_is_among(disturbance->targets, disturbance->target_count,
-                                    node_of(caller, opening, disturbance->onset));
+                                    node_of(caller, opening, at));
         }
     }
     return false;
@@ -119,7 +133,7 @@ static struct figure switchover_of(const struct measure_state *m, uint32_t index
 
     for (uint32_t i = 0; i < m->caller_count; i++) {
         const struct caller *caller = &m->callers[i];
-        if (!was_on_target(caller, disturbance)) {
+        if (!was_on_target(m, caller, disturbance)) {
             continue;
         }
         nanos at = first_elsewhere(m, caller, disturbance);
@@ -165,7 +179,7 @@ static void find_struck(struct measure_state *m, uint32_t index)
         size_t count = caller->events.count;
         nanos last = count == 0 ? 0 : caller->events.events[count - 1]->at;
         nanos ended = last_ended(m, caller, disturbance);
-        bool was_there = was_on_target(caller, disturbance);
+        bool was_there = was_on_target(m, caller, disturbance);
         bool was_met = was_there || ((is_operation || hits_service) && ended != INT64_MIN) ||
                        was_silent(m, i, index);
 
