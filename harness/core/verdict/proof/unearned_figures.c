@@ -77,6 +77,72 @@ static bool is_judged(const struct review *review, enum metric metric, uint32_t 
            verdict_is_bounded(review, metric, index);
 }
 
+/* Where load is spread and the scenario does not say so, some other node answers at once. */
+static const char *undeclared_spread_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    size_t elsewhere = 0;
+
+    if (scenario_client_is_seen(&review->scenario->client) ||
+        disturbance->kind != DISTURBANCE_FAULT || verdict_is_visitor(review->scenario) ||
+        verdict_is_bounded(review, METRIC_SWITCHOVER, index)) {
+        return NULL;
+    }
+    bool was_at_target = false;
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->node != NODE_NONE && record->ended < disturbance->onset &&
+            record->due >= disturbance->onset - QUIET_NS) {
+            bool is_at_target = verdict_share_a_node(&record->node, 1, disturbance->targets,
+                                                     disturbance->target_count);
+            elsewhere += was_at_target && !is_at_target;
+            was_at_target = is_at_target;
+        }
+    }
+    return elsewhere < VERDICT_CALLERS_MIN
+               ? NULL
+               : "'first_success' says nothing here, as nodes were serving by turns before the "
+                 "fault; bound 'switchover'";
+}
+
+/* Callers who are not slow end no `switchover`, even if each of them waits for longer than its
+ * bound. */
+static const char *unresolved_switchover_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+    struct uncounted callers = {.count = 0};
+    nanos usual = 0;
+
+    if (bound == NULL || bound->limit == 0 ||
+        verdict_is_bounded(review, METRIC_WORST_LATENCY, index) ||
+        verdict_is_bounded(review, METRIC_LATENCY_MAX, index)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        nanos wait = record->ended - record->due;
+        if (record->ended < measurement->first_fault) {
+            usual = nanos_max(usual, wait);
+        } else if (record->disturbance == index && record->success && !record->disturbed &&
+                   !record->unavoidable &&
+                   wait - usual - disturbance->lateness_max > bound->limit) {
+            uncounted_add(&callers, wait);
+        }
+    }
+    if (callers.count < QUIET_REQUESTS || usual == 0) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "'%s' leaves out %lld callers who waited for up to %s, as that is below "
+                        "'traffic.slow'; lower that to %s, or bound 'worst_latency' too",
+                        bound->name, (long long)callers.count,
+                        verdict_nanos_text(review->arena, callers.longest),
+                        verdict_nanos_text(review->arena, bound->limit));
+}
+
 const char *verdict_unearned_figure(const struct review *review)
 {
     const char *text = NULL;
@@ -85,6 +151,12 @@ const char *verdict_unearned_figure(const struct review *review)
         const struct disturbance *disturbance = &review->measurement->disturbances[i];
         if (disturbance->fault_count > 1 && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
             text = first_success_text(review, disturbance);
+        }
+        if (text == NULL && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
+            text = undeclared_spread_text(review, i);
+        }
+        if (text == NULL && is_judged(review, METRIC_SWITCHOVER, i)) {
+            text = unresolved_switchover_text(review, i);
         }
         if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
             text = detection_text(review, disturbance);
