@@ -324,7 +324,7 @@ are_free() { # are_free FIRST COUNT
 words() {
     echo "def codes: [.reasons[].code] - [$noise];
         def follow: if any(.reasons[]; .code | IN(\"starts_late\", \"fault_late\"))
-            then [\"fault_unconfirmed\", \"not_measured\"] else [] end;
+            then [\"fault_unconfirmed\", \"not_measured\", \"handshakes_late\"] else [] end;
         def is_busy: .verdict == \"inconclusive\" and codes - follow == [];
         def passed: .verdict == \"pass\" or is_busy;"
 }

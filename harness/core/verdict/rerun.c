@@ -18,7 +18,7 @@ static bool follows_from_lateness(const struct run_result *run, const struct rea
             return reason_list_has(&run->reasons, REASON_FAULT_UNCONFIRMED);
         }
     }
-    return doubt->reason == REASON_FAULT_UNCONFIRMED;
+    return doubt->reason == REASON_FAULT_UNCONFIRMED || doubt->reason == REASON_HANDSHAKES_LATE;
 }
 
 /* A busy machine makes callers wait, but it does not make nodes refuse them, or answer wrong. */

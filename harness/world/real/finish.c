@@ -192,7 +192,7 @@ static void tell_held(struct real *real, const struct journal *journal)
     }
     if (held > requests / 100) {
         real_problem(
-            real, REASON_STARTS_LATE,
+            real, REASON_HANDSHAKES_LATE,
             arena_printf(
                 real->settings.arena,
                 "%u attempts waited more than %dms for bascule to begin their TLS handshakes", held,
