@@ -1,9 +1,9 @@
 # Asked:   every node is gone for two seconds, and two hundred streams wait at the door. What happens when it opens?
 # Why:     clients that come back in step, again and again, keep a node that has just started from getting up.
 # Noticed: what the outage takes, and up to the wait that each stream has drawn for itself: full jitter spreads them.
-#          What was missed comes afterwards, so nothing is lost.
+#          What was missed comes afterwards, so nothing is lost. Whether they are spread is not judged.
 name: stream-flood-after-restart
-description: After an outage of all nodes two hundred streams come back spread over time, and miss nothing.
+description: After an outage of all nodes two hundred streams come back in time, and miss nothing.
 tags: [gate]
 asks: [stream_gap, stream_lost]
 seed: 1
