@@ -163,6 +163,19 @@ async function switchTo(name) {
 }
 
 /**
+ * A node may count ids for itself, so they stand in only where the data has no number.
+ * @param {MessageEvent} event
+ */
+function numberOf({ data, lastEventId }) {
+    try {
+        const { event } = JSON.parse(data);
+        return Number.isSafeInteger(event) ? String(event) : lastEventId;
+    } catch {
+        return lastEventId;
+    }
+}
+
+/**
  * The method returns an EventSource.
  * @param {Stream} order
  */
@@ -174,7 +187,7 @@ function stream({ id, path, kind }) {
     const source = service[options.stream](path);
     streams.set(id, source);
     source.addEventListener('message', (/** @type {MessageEvent} */ event) =>
-        say({ ev: 'event', id, event: event.lastEventId, node: nameOf(source.url) }));
+        say({ ev: 'event', id, event: numberOf(event), node: nameOf(source.url) }));
     source.addEventListener('error', () => {
         if (source.readyState === 2 && streams.delete(id)) {
             say({ ev: 'closed', id, why: 'EventSource gave up' });

@@ -343,6 +343,19 @@ JS
     report out/reset-storm.json '.verdict != "pass" and (is_busy or (tostring | contains("before a node could log")))'
 }
 
+@test "clients: apiservice numbers events by their data, whatever their id is" {
+    needs apiservice
+    scenario skips <<YAML
+duration: 4s
+nodes: [{name: blue, port: 8080, command: [$root/tests/situations/feed, 127.0.0.1, "8080", skips]}]
+client: {exec: [node, $clients/apiservice/adapter.mjs]}
+traffic: {rate: 0/s, slow: 2s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 1s, for: 300ms, kill: blue}]
+YAML
+    run bascule run -o out skips.yaml
+    report out/skips.json 'is_busy or .runs[-1].metrics.stream_lost != null'
+}
+
 @test "clients: apiservice never tries its sample in place of the module that was meant" {
     echo 'export async function fetchWithFailover() { throw new Error("mine"); }' >mine.js
     drive apiservice "{\"nodes\": [\"ok\"], \"options\": {\"module\": \"sample/apiService.ts\"}, \"orders\": [[$get]]}" \
