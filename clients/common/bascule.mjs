@@ -60,7 +60,7 @@ export function tellAnswer({ status, headers, bytes }, order) {
         status,
         type,
         encoding: headers?.get('content-encoding') ?? undefined,
-        location: headers?.get('location') ?? undefined,
+        location: headers?.get('location') ?? (headers && status >= 300 && status < 400 ? '' : undefined),
         ...(bytes && {
             length: bytes.length,
             body_sha256: createHash('sha256').update(bytes).digest('hex'),

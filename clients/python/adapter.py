@@ -53,7 +53,7 @@ def told(answer: urllib3.HTTPResponse, order: Order) -> Dict[str, Any]:
         "body_sha256": hashlib.sha256(data).hexdigest(),
         "type": answer.headers.get("Content-Type", ""),
         "encoding": answer.headers.get("Content-Encoding"),
-        "location": answer.headers.get("Location"),
+        "location": answer.headers.get("Location", "" if 300 <= answer.status < 400 else None),
     }
     is_short_json = "json" in str(what["type"]) and len(data) <= JSON_TOLD
     if order.get("want") == "body" or is_short_json:
@@ -70,7 +70,8 @@ class Client:
         self.moving = threading.Lock()
         workers = options.get("workers", 64)
         timeout = urllib3.Timeout(connect=options.get("connect_s", 1), read=options.get("read_s", 2))
-        self.pools = urllib3.PoolManager(maxsize=workers, timeout=timeout, retries=False)
+        self.pools = urllib3.PoolManager(maxsize=workers, timeout=timeout, retries=False,
+                                         ca_certs=os.environ.get("SSL_CERT_FILE"))
         self.workers = concurrent.futures.ThreadPoolExecutor(workers)
 
     def attempt(self, index: int, order: Order) -> urllib3.HTTPResponse:

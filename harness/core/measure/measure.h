@@ -315,6 +315,7 @@ enum astray {
     ASTRAY_ASIDE,   /* to another path of the same node */
     ASTRAY_INWARD,  /* out of it, and to no address that callers can reach */
     ASTRAY_NOWHERE, /* without a location */
+    ASTRAY_CIRCLE,  /* to the very path that was asked */
     ASTRAY_WAYS,
 };
 

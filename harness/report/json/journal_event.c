@@ -181,6 +181,9 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (is_told || is_encoded) {
         add_bool(line, "encoded", is_encoded);
     }
+    if (answer->is_circle) {
+        add_bool(line, "circle", true);
+    }
     if (answer->is_unclosed) {
         add_bool(line, "unclosed", true);
     }

@@ -108,14 +108,17 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
     if (line->location == NULL || line->http_status < 300 || line->http_status >= 400) {
         return;
     }
-    if (names_host(line->location)) {
+    if (line->location[0] == '\0') {
+        bool needs_one = line->http_status != 300 && line->http_status != 304;
+        facts->flags |= needs_one ? ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD : 0;
+    } else if (names_host(line->location)) {
         http_client_targets_follow(&client->targets, line->location, facts);
     } else if (node != NODE_NONE) {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
     }
     uint16_t mix = client->request_mixes[line->id];
-    http_client_mark_circle(client->settings.scenario->traffic.requests[mix].path, node,
+    http_client_mark_circle(client->settings.scenario->traffic.requests[mix].path, NULL, node,
                             line->location, facts);
 }
 

@@ -59,6 +59,18 @@ bool http_client_attempt_has_two_lengths(const struct http_client_attempt *attem
     return false;
 }
 
+static const char *host_of(const struct http_client_attempt *attempt)
+{
+    static const char name[] = "Host: ";
+
+    for (size_t i = 0; i < attempt->message->line_count; i++) {
+        if (strncasecmp(attempt->message->lines[i], name, strlen(name)) == 0) {
+            return attempt->message->lines[i] + strlen(name);
+        }
+    }
+    return attempt->target->place->authority;
+}
+
 /* libcurl makes one address of a relative one and the request's. */
 static void add_location(const struct http_client_attempt *attempt, struct answer_facts *facts)
 {
@@ -68,8 +80,9 @@ static void add_location(const struct http_client_attempt *attempt, struct answe
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_EFFECTIVE_URL, &asked) == CURLE_OK);
     if (address != NULL) {
         http_client_targets_follow(attempt->ground->targets, address, facts);
-        http_client_mark_circle(
-            asked, (uint16_t)(attempt->target - attempt->ground->targets->items), address, facts);
+        http_client_mark_circle(asked, host_of(attempt),
+                                (uint16_t)(attempt->target - attempt->ground->targets->items),
+                                address, facts);
     }
 }
 

@@ -105,8 +105,14 @@ static uint16_t find_by_port(const struct http_client_targets *targets, unsigned
     return count == 1 ? found : NODE_NONE;
 }
 
+static bool has_other_scheme(const char *url, const struct node_place *place)
+{
+    const char *other = place->is_tls ? "http:" : "https:";
+    return strncasecmp(url, other, strlen(other)) == 0;
+}
+
 static void follow(const struct http_client_targets *targets, const char *host, unsigned long port,
-                   bool is_tls, struct answer_facts *facts)
+                   const char *url, struct answer_facts *facts)
 {
     const struct node_place *direct = http_client_targets_seen(targets, NODE_NONE)->place;
     uint16_t node = 0;
@@ -117,7 +123,7 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     }
     node = node < targets->process_count ? node : find_by_port(targets, port);
     if (node >= targets->node_count && direct->authority != NULL && is_at(direct, host, port)) {
-        facts->flags |= ANSWER_LEADS_BACK;
+        facts->flags |= ANSWER_LEADS_BACK | (has_other_scheme(url, direct) ? ANSWER_LEADS_AWAY : 0);
     } else if (node == NODE_NONE) {
         bool is_inward = address_of(host) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET ||
                          strcmp(host, "0.0.0.0") == 0 || strpbrk(host, ".:") == NULL;
@@ -125,9 +131,9 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     } else {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
-        /* HTTPS to a plain node needs that node, and a front that the scenario does not have. */
-        if (node < targets->node_count && is_tls &&
-            !http_client_targets_seen(targets, node)->place->is_tls) {
+        /* The other scheme needs that node, and a front that the scenario does not have. */
+        if (node < targets->node_count &&
+            has_other_scheme(url, http_client_targets_seen(targets, node)->place)) {
             facts->flags |= ANSWER_LEADS_AWAY;
         }
     }
@@ -145,7 +151,7 @@ void http_client_targets_follow(const struct http_client_targets *targets, const
     if (strstr(url, "//") != NULL && curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT) == CURLUE_OK) {
-        follow(targets, host, strtoul(port, NULL, 10), strncasecmp(url, "https:", 6) == 0, facts);
+        follow(targets, host, strtoul(port, NULL, 10), url, facts);
     } else {
         facts->flags |= ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD;
     }
@@ -161,14 +167,24 @@ static const char *path_of(const char *url)
     return strncmp(slash, "//", 2) == 0 ? slash + 2 + strcspn(slash + 2, "/") : slash;
 }
 
-void http_client_mark_circle(const char *asked, uint16_t node, const char *location,
-                             struct answer_facts *facts)
+/* Is that the host of the URL, with the same port or none on both sides? */
+static bool has_authority(const char *url, const char *authority)
 {
-    bool stays = path_of(location) == location ||
+    const char *slashes = strstr(url, "//");
+    return slashes != NULL && strcspn(slashes + 2, "/") == strlen(authority) &&
+           strncasecmp(slashes + 2, authority, strlen(authority)) == 0;
+}
+
+void http_client_mark_circle(const char *asked, const char *host, uint16_t node,
+                             const char *location, struct answer_facts *facts)
+{
+    bool stays = path_of(location) == location || (facts->flags & ANSWER_LEADS_BACK) != 0 ||
+                 (host != NULL && has_authority(location, host)) ||
                  ((facts->flags & ANSWER_LEADS_ON) != 0 && facts->leads_to == node);
     size_t length = strcspn(path_of(location), "#");
     if (stays && strlen(path_of(asked)) == length &&
         strncmp(path_of(asked), path_of(location), length) == 0) {
         facts->flags |= ANSWER_LEADS_BACK;
+        facts->is_circle = true;
     }
 }

@@ -37,9 +37,10 @@ const struct http_client_target *http_client_targets_seen(const struct http_clie
  * scenario, as one does that cannot be read. */
 void http_client_targets_follow(const struct http_client_targets *targets, const char *url,
                                 struct answer_facts *facts);
-/* Adds then whether it leads to just what that node was asked, under whichever of its names. */
-void http_client_mark_circle(const char *asked, uint16_t node, const char *location,
-                             struct answer_facts *facts);
+/* Adds then whether it leads to just what that node was asked, under whichever of its names. `host`
+ * is that of the request, or NULL. */
+void http_client_mark_circle(const char *asked, const char *host, uint16_t node,
+                             const char *location, struct answer_facts *facts);
 /* Where the process listens. NODE_NONE: client.direct. */
 const struct http_client_target *http_client_targets_own(const struct http_client_targets *targets,
                                                          uint16_t node);

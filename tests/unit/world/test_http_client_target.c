@@ -65,7 +65,7 @@ TEST(where_a_redirect_leads)
 static bool is_circle(const char *asked, const char *location, uint16_t leads_to)
 {
     struct answer_facts facts = {.leads_to = leads_to, .flags = ANSWER_LEADS_ON};
-    http_client_mark_circle(asked, HIDDEN, location, &facts);
+    http_client_mark_circle(asked, NULL, HIDDEN, location, &facts);
     return (facts.flags & ANSWER_LEADS_BACK) != 0;
 }
 

@@ -169,6 +169,7 @@ static bool leads(const struct measure_state *m, const struct event *end, enum a
         [ASTRAY_ASIDE] = (answer->flags & ANSWER_LEADS_ON) != 0 && answer->leads_to == end->node,
         [ASTRAY_INWARD] = (answer->flags & ANSWER_LEADS_INWARD) != 0,
         [ASTRAY_NOWHERE] = lacks_location,
+        [ASTRAY_CIRCLE] = answer->is_circle,
     };
     return ways[where];
 }

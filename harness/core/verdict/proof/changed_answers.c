@@ -155,11 +155,13 @@ const char *verdict_suspected_answers(const struct review *review)
 static const char *const astray_texts[ASTRAY_WAYS] = {
     [ASTRAY_BACK] = "the address that they have asked, perhaps in a circle; to count that as a "
                     "failure, take the status out of 'right'",
-    [ASTRAY_AWAY] = "no address, or one that is no node's or service's, or by HTTPS to a plain "
-                    "node, and nobody knows whether it answers; let the servers name the address "
+    [ASTRAY_AWAY] = "no address, or one that is no node's or service's, or by the wrong "
+                    "scheme, and nobody knows whether it answers; let the servers name the address "
                     "that the scenario has, or list that one as an 'external' service",
     [ASTRAY_INWARD] = "an invalid address, loopback or a name without a dot, in place of another "
                       "site; see from which setting the node makes its 'Location'",
+    [ASTRAY_CIRCLE] = "the very path that they asked, in a circle; see from which setting the node "
+                      "makes its 'Location'",
     [ASTRAY_NOWHERE] = "no address at all; see why the node leaves 'Location' out",
     [ASTRAY_ASIDE] = "another path of the node that they asked, perhaps a login or a circle; to "
                      "count that as a failure, take the status out of 'right'",
