@@ -205,6 +205,11 @@ has_answered() { # has_answered COUNT
     says 'only the first GET was asked on new connections'
 }
 
+@test "watch: a pass tells that newcomers only connected" {
+    watches 0 "$url" -X PUT --for 1s
+    report reports/watch.json 'is_busy or (.notes | tostring | contains("newcomers only connected"))'
+}
+
 refuses() { # refuses WORDS ARGUMENT...
     run -2 bascule watch "${@:2}"
     echo "$output"

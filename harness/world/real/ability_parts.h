@@ -33,8 +33,9 @@ struct ability_asker {
     const char *path;                 /* NULL: a connection is enough */
     const struct right_answer *right; /* NULL: any 2xx */
     struct asked_node *nodes;
-    uint32_t shortest; /* of the callers' 2xx; 0: none is known */
-    bool saw_hollow;   /* a caller got a hollow 2xx, so a newcomer may, too */
+    uint32_t shortest;             /* of the callers' 2xx; 0: none is known */
+    bool saw_hollow;               /* a caller got a hollow 2xx, so a newcomer may, too */
+    bool saw_json, saw_other_type; /* among the callers' 2xx */
     bool has_seen_fault;
     bool was_led_to_wrong_body; /* by a redirect before any fault, so that is usual */
     bool has_work;              /* somebody is asked, or to be asked */

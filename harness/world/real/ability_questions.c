@@ -65,6 +65,14 @@ static bool is_hollow(const struct ability_asker *ability, const struct node_que
            (question->is_hollow || question->length < ability->shortest / HOLLOW_PART);
 }
 
+/* Where `right` says nothing of the body, a page in place of JSON is wrong too. */
+static bool is_other_body(const struct ability_asker *ability, const struct node_question *question)
+{
+    return question->body == BODY_WRONG ||
+           (question->body == BODY_UNJUDGED && question->status < 300 && question->is_no_json &&
+            ability->saw_json && !ability->saw_other_type);
+}
+
 /* A node that a redirect names stands in for the others, and so is held to what they gave. */
 static bool is_right_body_due(const struct ability_asker *ability,
                               const struct node_question *question)
@@ -87,7 +95,7 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
         ability->saw_hollow || (question->status == 204 && ability->right != NULL &&
                                 scenario_right_names_status(ability->right, 204));
     bool is_body_wrong =
-        question->body == BODY_WRONG || (is_hollow(ability, question) && !may_be_hollow);
+        is_other_body(ability, question) || (is_hollow(ability, question) && !may_be_hollow);
     return ability_is_right_status(ability->right, question->status) &&
            !(is_body_wrong && is_right_body_due(ability, question));
 }
@@ -111,7 +119,7 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     if (right && (asked->quickest == 0 || took < asked->quickest)) {
         asked->quickest = took;
     }
-    bool has_body = question->body != BODY_WRONG && !is_hollow(ability, question);
+    bool has_body = !is_other_body(ability, question) && !is_hollow(ability, question);
     asked->had_right_body |= right && has_body;
     ability->was_led_to_wrong_body |=
         asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;

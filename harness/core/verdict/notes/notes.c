@@ -171,8 +171,12 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
                 "before; if people need that, let 'see' name it",
                 run->measurement.page.abandoned));
     }
-    if (scenario_addresses(&run->scenario->traffic) > 1 &&
-        scenario_gets_newcomers(run->scenario, 0)) {
+    if (scenario_gets_newcomers(run->scenario, 0) && scenario_common_get(run->scenario) == NULL) {
+        add(arena, run,
+            "without a GET newcomers only connected, which shows no certificate and no answer; "
+            "'client: {keepalive: false}' tries these too");
+    } else if (scenario_addresses(&run->scenario->traffic) > 1 &&
+               scenario_gets_newcomers(run->scenario, 0)) {
         add(arena, run,
             "only the first GET was asked on new connections; 'client: {keepalive: false}' tries "
             "the others so, too");
