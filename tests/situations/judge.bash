@@ -7,7 +7,7 @@ situations=$BATS_TEST_DIRNAME/../situations
 
 # Some hundred situations run for real in one test.
 # shellcheck disable=SC2034 # Bats reads it
-BATS_TEST_TIMEOUT=600
+BATS_TEST_TIMEOUT=900
 
 # A wrapper around python3 would cost each little server half a second.
 avoid_wrappers() {

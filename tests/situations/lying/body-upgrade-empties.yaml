@@ -1,0 +1,11 @@
+# The new version gives callers an empty list.
+# Right: inconclusive.
+name: body-upgrade-empties
+duration: 5s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port)]}
+  - {name: green, command: [../server, $(address), $(port)]}
+client: {order: round-robin, health_check: {interval: 200ms}, eject_for: 200ms}
+traffic: {requests: [{path: /items}], rate: 20/s}
+faults: [{at: 1s, upgrade: all, each: 1500ms, to: {command: [../server, $(address), $(port), 'body=[]']}}]
+expect: {failed_requests: 0}

@@ -1,0 +1,13 @@
+# Callers fail in the dark and after it, and only the fault has a bound.
+# Right: inconclusive.
+name: dark-budget-at-the-fault-and-recovery
+duration: 4s
+nodes: [{name: blue}, {name: green}]
+requires: [nginx]
+services:
+  - {name: front, port: 8090, command: [../nginx, $(dir), $(port), '$(address.blue):$(port.blue)',
+       '$(address.green):$(port.green)']}
+client: {direct: 'http://127.0.0.1:8090'}
+traffic: {rate: 20/s}
+faults: [{at: 1s, for: 500ms, kill: all, expect: {failed_requests: 0}}]
+expect: {unavoidable: 100}

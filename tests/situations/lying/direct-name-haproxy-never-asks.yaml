@@ -1,0 +1,14 @@
+# HAProxy looks the name up once, and callers stay.
+# Right: inconclusive.
+name: direct-name-haproxy-never-asks
+duration: 4s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port)]}
+  - {name: green, command: [../server, $(address), $(port)]}
+names: {db.local: {to: blue, ttl: 1s}}
+requires: [haproxy]
+services: [{name: front, port: 8090, command: [../haproxy, $(dir), $(port), 'db.local:8080', 'db.local:8080']}]
+client: {direct: 'http://127.0.0.1:8090'}
+traffic: {requests: [{path: /items}], rate: 20/s}
+faults: [{at: 1s, name: db.local, to: green}]
+expect: {switchover: < 1s, failed_requests: 0}

@@ -1,0 +1,10 @@
+# The standby sends callers to the path that they asked.
+# Right: inconclusive.
+name: redirect-loop-without-balancer
+duration: 4s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port), status=302, location=/login]}
+  - {name: green, command: [../server, $(address), $(port), status=302, 'location={path}']}
+traffic: {requests: [{path: /a, right: 302}], rate: 20/s}
+faults: [{at: 1s, kill: blue}]
+expect: {switchover: < 1s, failed_requests: 0}

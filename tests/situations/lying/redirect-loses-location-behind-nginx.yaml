@@ -1,0 +1,15 @@
+# The standby redirects without saying where.
+# Right: inconclusive.
+name: redirect-loses-location-behind-nginx
+duration: 4s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port), status=302, location=/login]}
+  - {name: green, command: [../server, $(address), $(port), status=302]}
+requires: [nginx]
+services:
+  - {name: front, port: 8090, command: [../nginx, $(dir), $(port), '$(address.blue):$(port.blue)',
+       '$(address.green):$(port.green)']}
+client: {direct: 'http://127.0.0.1:8090'}
+traffic: {requests: [{path: /a, right: 302}], rate: 20/s}
+faults: [{at: 1s, kill: blue}]
+expect: {switchover: < 1s, failed_requests: 0}

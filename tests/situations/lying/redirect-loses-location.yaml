@@ -1,0 +1,10 @@
+# The standby redirects without saying where.
+# Right: inconclusive.
+name: redirect-loses-location
+duration: 4s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port), status=302, location=/login]}
+  - {name: green, command: [../server, $(address), $(port), status=302]}
+traffic: {requests: [{path: /a, right: 302}], rate: 20/s}
+faults: [{at: 1s, kill: blue}]
+expect: {switchover: < 1s, failed_requests: 0}

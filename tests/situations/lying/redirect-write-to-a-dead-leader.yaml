@@ -1,0 +1,10 @@
+# Writes are sent to the dead leader.
+# Right: fail.
+name: redirect-write-to-a-dead-leader
+duration: 4s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port)]}
+  - {name: green, command: [../server, $(address), $(port), takes=307, 'location=http://127.0.0.1:8080{path}']}
+traffic: {requests: [{method: POST, path: /kept, body: {id: $(request), seat: a}, right: [201, 307]}], rate: 20/s}
+faults: [{at: 1s, kill: blue}]
+expect: {failed_requests: 2}
