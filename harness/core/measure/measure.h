@@ -426,4 +426,7 @@ bool measure_harm_disables(const struct fault *fault);
 /* For how long does the fault hold back every answer at least? */
 nanos measure_harm_least_wait(const struct fault *fault);
 
+/* The index of the first request that was due at that time or later. */
+size_t measure_requests_first_due(const struct measurement *ret, nanos from);
+
 #endif

@@ -291,8 +291,6 @@ size_t measure_events_before(const struct event_list *list, struct moment moment
 void measure_requests_read(struct measure_state *m);
 /* Finds the disturbed ones. */
 void measure_requests_classify(struct measure_state *m);
-/* The index of the first request that was due at that time or later. */
-size_t measure_requests_first_due(const struct measurement *ret, nanos from);
 /* How many requests that were due in [from, to) show whether callers were quiet? Those that were
    unavoidable or cancelled do not. */
 size_t measure_requests_countable(const struct measure_state *m, nanos from, nanos to);

@@ -209,7 +209,7 @@ def any_closed(callers: list[Caller], moment: int) -> bool:
 def was_on_target(caller: Caller, disturbance: Disturbance) -> bool:
     """A fault that closes connections may have sent the stream on before its onset."""
     at = disturbance.onset
-    if disturbance.kind == "fault" and disturbance.faults and disturbance.faults[0].kind in ("refuse", "reset"):
+    if disturbance.kind == "fault" and any(f.kind in ("refuse", "reset") for f in disturbance.faults[:1]):
         at = min(at, disturbance.faults[0].applied)
     return any(node_at(caller, opening, at) in disturbance.targets for opening in caller.open_at(at)[:1])
 

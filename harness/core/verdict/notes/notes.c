@@ -171,7 +171,8 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
                 "before; if people need that, let 'see' name it",
                 run->measurement.page.abandoned));
     }
-    if (scenario_gets_newcomers(run->scenario, 0) && scenario_common_get(run->scenario) == NULL) {
+    if (run->scenario->process_count > 0 && scenario_gets_newcomers(run->scenario, 0) &&
+        scenario_common_get(run->scenario) == NULL) {
         add(arena, run,
             "without a GET newcomers only connected, which shows no certificate and no answer; "
             "'client: {keepalive: false}' tries these too");

@@ -90,10 +90,11 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
         return NULL;
     }
     bool was_at_target = false;
-    for (size_t i = 0; i < measurement->request_count; i++) {
+    size_t end = measure_requests_first_due(measurement, disturbance->onset);
+    for (size_t i = measure_requests_first_due(measurement, disturbance->onset - QUIET_NS); i < end;
+         i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->node != NODE_NONE && record->ended < disturbance->onset &&
-            record->due >= disturbance->onset - QUIET_NS) {
+        if (record->node != NODE_NONE && record->ended < disturbance->onset) {
             bool is_at_target = verdict_share_a_node(&record->node, 1, disturbance->targets,
                                                      disturbance->target_count);
             elsewhere += was_at_target && !is_at_target;
@@ -116,19 +117,23 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
     struct uncounted callers = {.count = 0};
     nanos usual = 0;
 
-    if (bound == NULL || bound->limit == 0 ||
+    if (bound == NULL || bound->limit == 0 || bound->limit >= review->scenario->traffic.slow ||
         verdict_is_bounded(review, METRIC_WORST_LATENCY, index) ||
         verdict_is_bounded(review, METRIC_LATENCY_MAX, index)) {
         return NULL;
     }
-    for (size_t i = 0; i < measurement->request_count; i++) {
+    for (size_t i = measure_requests_first_due(measurement, measurement->first_fault); i > 0; i--) {
+        const struct request_record *record = &measurement->requests[i - 1];
+        if (record->ended < measurement->first_fault) {
+            usual = nanos_max(usual, record->ended - record->due);
+        }
+    }
+    size_t end = measure_requests_first_due(measurement, disturbance->end);
+    for (size_t i = measure_requests_first_due(measurement, disturbance->onset); i < end; i++) {
         const struct request_record *record = &measurement->requests[i];
         nanos wait = record->ended - record->due;
-        if (record->ended < measurement->first_fault) {
-            usual = nanos_max(usual, wait);
-        } else if (record->disturbance == index && record->success && !record->disturbed &&
-                   !record->unavoidable &&
-                   wait - usual - disturbance->lateness_max > bound->limit) {
+        if (record->success && !record->disturbed && !record->unavoidable &&
+            wait - usual - disturbance->lateness_max > bound->limit) {
             uncounted_add(&callers, wait);
         }
     }
