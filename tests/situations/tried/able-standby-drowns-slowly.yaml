@@ -2,7 +2,7 @@
 # Right: inconclusive.
 name: able-standby-drowns-slowly
 duration: 6s
-nodes: [{name: blue}, {name: green, stub: {capacity: 49/s}}]
+nodes: [{name: blue}, {name: green, stub: {capacity: 45/s}}]
 requires: [nginx]
 services:
   - {name: front, port: 8090, command: [../nginx, $(dir), $(port), '$(address.blue):$(port.blue)',
