@@ -52,7 +52,9 @@ static nanos next_fault_on(const struct measure_state *m, uint16_t node, nanos a
 /* Does the client then go by the order of the nodes? */
 static bool keeps_order(const struct measure_state *m, nanos at)
 {
-    for (size_t i = 0; i < m->ret->fault_count; i++) {
+    bool has_orders = scenario_has_fault(m->scenario, FAULT_SWITCH_TO);
+
+    for (size_t i = 0; has_orders && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         if (m->scenario->faults[fault->fault].kind == FAULT_SWITCH_TO && fault->planned <= at) {
             return false;
