@@ -77,7 +77,8 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
 }
 
 @test "watch: nor are those whose JSON breaks off" {
-    url=${url}json misses_newcomers 'the last got 200' --settle 1s -- sh -c 'echo newcomers-cut >mood; sleep 3; rm mood'
+    url=${url}json misses_newcomers 'the last got 200' --settle 1s -- \
+        sh -c "echo newcomers-cut >mood; tail -n 0 -f $port.log | grep -m 2 '^None 200'"
 }
 
 @test "watch: newcomers who get no content are served, where that is right" {

@@ -78,7 +78,7 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct measur
 
 /* Returns whether another phase of that flap, or another fault of chaos, has a `stream_switchover`.
  */
-static bool has_its_like_moved_a_stream(const struct review *review, uint32_t fault)
+static bool has_sibling_met_stream(const struct review *review, uint32_t fault)
 {
     const struct measurement *measurement = review->measurement;
     const struct fault *faults = review->scenario->faults;
@@ -106,7 +106,7 @@ bool verdict_had_no_stream_to_move(const struct review *review,
                       scenario_client_is_seen(&review->scenario->client);
 
     for (size_t i = 0; is_excused && i < disturbance->fault_count; i++) {
-        is_excused = has_its_like_moved_a_stream(
+        is_excused = has_sibling_met_stream(
             review, review->measurement->faults[disturbance->faults[i]].fault);
     }
     return is_excused;

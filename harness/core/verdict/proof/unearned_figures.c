@@ -82,7 +82,7 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
 {
     const struct measurement *measurement = review->measurement;
     const struct disturbance *disturbance = &measurement->disturbances[index];
-    size_t elsewhere = 0;
+    size_t turns = 0;
 
     if (scenario_client_is_seen(&review->scenario->client) ||
         disturbance->kind != DISTURBANCE_FAULT || verdict_is_visitor(review->scenario) ||
@@ -97,11 +97,11 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
         if (record->node != NODE_NONE && record->ended < disturbance->onset) {
             bool is_at_target = verdict_share_a_node(&record->node, 1, disturbance->targets,
                                                      disturbance->target_count);
-            elsewhere += was_at_target && !is_at_target;
+            turns += was_at_target && !is_at_target;
             was_at_target = is_at_target;
         }
     }
-    return elsewhere < VERDICT_CALLERS_MIN
+    return turns < VERDICT_CALLERS_MIN
                ? NULL
                : "'first_success' says nothing here, as nodes were serving by turns before the "
                  "fault; bound 'switchover'";
