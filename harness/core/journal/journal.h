@@ -161,6 +161,11 @@ struct answer_facts {
     bool is_circle : 1;   /* a redirect to the very path and host that were asked */
 };
 
+static inline bool answer_needs_location(uint16_t status)
+{
+    return status > 300 && status < 400 && status != 304;
+}
+
 /* The body of an answer as it left its node. 0: that was not seen. */
 struct overheard_body {
     uint64_t hash;

@@ -69,17 +69,6 @@ static bool is_ours(const char *name)
     return false;
 }
 
-static const struct http_header *find_header(const struct traffic_request *request,
-                                             const char *name)
-{
-    for (size_t i = 0; i < request->header_count; i++) {
-        if (strcasecmp(request->headers[i].name, name) == 0) {
-            return &request->headers[i];
-        }
-    }
-    return NULL;
-}
-
 static bool check_header_name(struct reader *reader, const struct traffic_request *request,
                               const struct yaml_value *key)
 {
@@ -92,7 +81,7 @@ static bool check_header_name(struct reader *reader, const struct traffic_reques
         reader_complain(reader, key, "the header %s is set by bascule itself", name);
         return false;
     }
-    if (find_header(request, key->text) != NULL) {
+    if (scenario_header(request, key->text) != NULL) {
         reader_complain(reader, key, "the header %s is given twice", name);
         return false;
     }
@@ -141,7 +130,7 @@ static SETTING_READER(read_body)
 
 static void add_content_type(struct reader *reader, struct traffic_request *request)
 {
-    if (find_header(request, "Content-Type") != NULL) {
+    if (scenario_header(request, "Content-Type") != NULL) {
         return;
     }
     struct http_header *headers =

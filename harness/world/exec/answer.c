@@ -109,17 +109,18 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
         return;
     }
     if (line->location[0] == '\0') {
-        bool needs_one = line->http_status != 300 && line->http_status != 304;
-        facts->flags |= needs_one ? ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD : 0;
+        facts->flags |=
+            answer_needs_location(line->http_status) ? ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD : 0;
     } else if (names_host(line->location)) {
         http_client_targets_follow(&client->targets, line->location, facts);
     } else if (node != NODE_NONE) {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
     }
-    uint16_t mix = client->request_mixes[line->id];
-    http_client_mark_circle(client->settings.scenario->traffic.requests[mix].path, NULL, node,
-                            line->location, facts);
+    const struct traffic_request *entry =
+        &client->settings.scenario->traffic.requests[client->request_mixes[line->id]];
+    http_client_mark_circle(entry->path, scenario_header(entry, "Host"), node, line->location,
+                            facts);
 }
 
 struct answer_facts exec_answer_facts(struct exec_client *client, const struct exec_line *line,

@@ -7,7 +7,6 @@
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #define PROTOCOL_VERSION 1
 
@@ -42,20 +41,10 @@ const char *exec_protocol_start(struct arena *arena, const struct scenario *scen
     return line;
 }
 
-static bool has_header(const struct traffic_request *request, const char *name)
-{
-    for (size_t i = 0; i < request->header_count; i++) {
-        if (strcasecmp(request->headers[i].name, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static const char *headers_of(struct arena *arena, const struct traffic_request *request)
 {
     bool is_json = request->body != NULL && (request->body[0] == '{' || request->body[0] == '[');
-    const char *text = is_json && !has_header(request, "Content-Type")
+    const char *text = is_json && scenario_header(request, "Content-Type") == NULL
                            ? ",\"Content-Type\":\"application/json\""
                            : "";
     for (size_t i = 0; i < request->header_count; i++) {

@@ -100,6 +100,17 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
            !(is_body_wrong && is_right_body_due(ability, question));
 }
 
+/* An answer did not come whole in time. Is it of a kind that never does, such as a big download? */
+static bool is_status_enough(const struct ability_asker *ability,
+                             const struct node_question *question)
+{
+    const struct asked_node *asked = &ability->nodes[question->what.node];
+
+    return asked->stage == ABILITY_NAMED
+               ? question->status != 0 && !is_right_body_due(ability, question)
+               : !asked->was_asked;
+}
+
 static void take_answer(struct ability_asker *ability, uint16_t node,
                         const struct node_question *question)
 {
@@ -121,11 +132,10 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     }
     bool has_body = !is_other_body(ability, question) && !is_hollow(ability, question);
     asked->had_right_body |= right && has_body;
-    ability->was_led_to_wrong_body |=
-        asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;
+    ability->was_led_to_wrong_body |= asked->stage == ABILITY_NAMED && !ability->has_seen_fault &&
+                                      right && (!has_body || asked->is_too_much);
     asked->is_too_much |=
-        (!asked->was_asked || (asked->stage == ABILITY_NAMED && question->status != 0)) &&
-        question->outcome != OUTCOME_ANSWER;
+        question->outcome != OUTCOME_ANSWER && is_status_enough(ability, question);
     asked->was_asked = true;
     if (asked->stage == ABILITY_NAMED || (asked->stage == ABILITY_RETURNING && right)) {
         asked->stage = ABILITY_UNASKED;

@@ -157,9 +157,8 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
 static bool leads(const struct measure_state *m, const struct event *end, enum astray where)
 {
     const struct answer_facts *answer = &end->request_end.answer;
-    uint16_t status = end->request_end.status;
     bool lacks_location =
-        is_redirect(status) && status != 300 && status != 304 &&
+        answer_needs_location(end->request_end.status) &&
         (answer->flags & (ANSWER_LEADS_ON | ANSWER_LEADS_AWAY | ANSWER_LEADS_BACK)) == 0 &&
         m->scenario->client.profile != PROFILE_EXEC;
 
