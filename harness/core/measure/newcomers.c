@@ -7,6 +7,7 @@
      closed               ├───────────────────────────────┤
 
    A program that is told to end is asked often (shutdown.c), what an operation may hit seldom. */
+#include "core/client/policy.h"
 #include "core/measure/shutdown.h"
 #include "scenario/rate.h"
 
@@ -71,7 +72,8 @@ static bool is_closed_by_operation(const struct measure_state *m, const struct d
     /* No built-in client leaves a node for a 404, a redirect or an empty list. */
     bool would_stay = node == record->node && has_refused(&doors[node]) &&
                       doors[node].before->asked.outcome == OUTCOME_ANSWER &&
-                      doors[node].before->asked.status < 500;
+                      (policy_failure_kind(OUTCOME_ANSWER, doors[node].before->asked.status) &
+                       m->scenario->client.failover_on) == 0;
     return (have_all_refused || would_stay || is_only_way(m, node, record)) &&
            scenario_gets_newcomers(m->scenario, node) && doors[node].was_open &&
            has_refused(&doors[node]) && callers->unserved_at < doors[node].before->at - QUIET_NS;

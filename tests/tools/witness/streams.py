@@ -211,7 +211,8 @@ def was_on_target(caller: Caller, disturbance: Disturbance) -> bool:
     at = disturbance.onset
     if disturbance.kind == "fault" and any(f.kind in ("refuse", "reset") for f in disturbance.faults[:1]):
         at = min(at, disturbance.faults[0].applied)
-    return any(node_at(caller, opening, at) in disturbance.targets for opening in caller.open_at(at)[:1])
+    return any(node_at(caller, opening, at) in disturbance.targets
+               for opening in caller.openings if opening.start <= disturbance.onset and opening.end >= at)
 
 
 def any_unheard(callers: list[Caller], disturbance: Disturbance) -> bool:

@@ -71,9 +71,10 @@ static bool was_on_target(const struct measure_state *m, const struct caller *ca
 
     for (size_t i = 0; i < caller->opening_count; i++) {
         const struct opening *opening = &caller->openings[i];
-        if (opening->from <= at && opening->to >= at) {
-            return measure_is_among(disturbance->targets, disturbance->target_count,
-                                    node_of(caller, opening, at));
+        if (opening->from <= disturbance->onset && opening->to >= at &&
+            measure_is_among(disturbance->targets, disturbance->target_count,
+                             node_of(caller, opening, at))) {
+            return true;
         }
     }
     return false;
