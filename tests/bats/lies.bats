@@ -331,6 +331,7 @@ expect: {lost: 0}
 YAML
     bascule run --isolate=auto -o out sent-on.yaml || true
     report out/sent-on.json 'is_busy or (.notes | tostring | contains("no write was taken since"))'
+    report out/sent-on.json 'is_busy or (.notes | tostring | contains("each POST /kept was redirected"))'
     sed -i 's|lacks=404|takes=307, "location=http://127.0.0.1:8081/kept"|' sent-on.yaml
     run -3 bascule run --isolate=auto -o out --set client.order=round-robin \
         --set 'faults=[{at: 1500ms, kill: blue}]' sent-on.yaml
@@ -377,5 +378,18 @@ YAML
     run -0 bascule simulate --seed 1 "$situations/honest/health-checks-of-another-path-fail-on-purpose.yaml"
     [[ $output == *"may have met only health checks"* ]]
     run -0 bascule simulate --seed 1 "$situations/honest/dark-for-a-path-with-a-query.yaml"
+    [[ $output != *note:* ]]
+}
+
+@test "lies: a pass tells that half of the callers were refused all along" {
+    scenario half <<'YAML'
+nodes: [{name: a, stub: {missing: 50%}}, {name: b, stub: {missing: 50%}}]
+faults: [{at: 3s, kill: a}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 half.yaml
+    [[ $output == *"note: "*" were 4xx"* ]]
+    sed -i 's/50%/10%/g' half.yaml
+    run -0 bascule simulate --seed 1 half.yaml
     [[ $output != *note:* ]]
 }

@@ -366,6 +366,7 @@ void verdict_keep_damage(const struct review *review, struct run_result *run);
 
 /* ---- notes/ ---- */
 
+void verdict_note_entries(const struct review *review, struct run_result *run);
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
 void verdict_note_faults(struct arena *arena, const struct journal *journal,

@@ -153,6 +153,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     if (answers != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);
     }
+    verdict_note_entries(&review, run);
     note_unasked_writes(arena, run);
     if (run->scenario->verify.enabled) {
         note_unverified_writes(arena, run);

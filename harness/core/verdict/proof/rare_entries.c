@@ -1,5 +1,6 @@
-/* Was a bound on `downtime` kept only because those who were hurt are few? Each request stands for
-   the time until the next one of any entry, so a rare one weighs little, however long it suffers:
+/* Was a bound on `downtime` or `outage` kept only because those who were hurt are few? Each request
+   stands for the time until the next one of any entry, so a rare one weighs little, however long it
+   suffers:
 
      GET /seats    · · · · · · · · · · · · · · · · · ·
      POST /login    x      x      x      x      x        downtime 500 ms
@@ -99,6 +100,54 @@ static const char *entry_text(const struct review *review, const struct expectat
     return NULL;
 }
 
+/* Any answer ends an `outage`, so reads hide that writes stand still. Returns the longest time in
+   which callers of the entry kept coming while none of them was answered. */
+static nanos longest_standstill(const struct review *review, const struct expectation *bound,
+                                size_t mix)
+{
+    struct row row = {.count = 0};
+    nanos longest = 0;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (record->mix != mix || !record->success) {
+            continue;
+        }
+        if (!is_left_to_downtime(review, record) || record->disturbance == DISTURBANCE_NONE ||
+            !verdict_is_upper_bound_on(review, bound, record->disturbance)) {
+            row.count = 0;
+            continue;
+        }
+        if (row.count == 0 || record->due >= row.to) {
+            row = (struct row){.from = record->due, .to = record->ended};
+        }
+        row.to = nanos_min(row.to, record->ended);
+        if (++row.count >= ROW_MIN) {
+            longest = nanos_max(longest, record->due - row.from);
+        }
+    }
+    return longest;
+}
+
+static const char *standstill_text(const struct review *review, const struct expectation *bound)
+{
+    const struct traffic *traffic = &review->scenario->traffic;
+
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        nanos time = longest_standstill(review, bound, mix);
+        if (time > bound->limit) {
+            const char *who = arena_printf(
+                review->arena, "any answer ends '%s', but no %s %s got one for %s: callers waited",
+                bound->name, http_method_word(traffic->requests[mix].method),
+                traffic->requests[mix].path, verdict_nanos_text(review->arena, time));
+            return verdict_wait_text(review, who,
+                                     review->measurement->metrics[METRIC_LATENCY_MAX].value,
+                                     METRIC_LATENCY_MAX);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_rare_entry(const struct review *review)
 {
     const char *text = NULL;
@@ -111,6 +160,10 @@ const char *verdict_rare_entry(const struct review *review)
         if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
             text = entry_text(review, bound);
+        } else if (bound->metric == METRIC_OUTAGE && verdict_is_upper_bound(bound) &&
+                   (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX) &&
+                   !verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
+            text = standstill_text(review, bound);
         }
     }
     return text;

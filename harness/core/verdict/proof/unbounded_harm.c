@@ -257,6 +257,33 @@ static const char *unreached_text(const struct review *review)
                                            "it holds: 'right: {has: \"TEXT\"}'");
 }
 
+/* The right words do not make a write that no node took, unless somebody looks for it afterwards.
+   A POST that may be repeated is taken for a query. */
+static const char *untaken_write_text(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (!record->success || !record->made_up) {
+            continue;
+        }
+        const struct traffic_request *entry = &scenario->traffic.requests[record->mix];
+        bool is_looked_for =
+            entry->role != REGISTER_NO_ROLE ||
+            (scenario->verify.enabled && scenario_request_is_numbered_write(entry));
+        if (measure_is_write(entry->method) && !is_looked_for &&
+            !(entry->method == METHOD_POST && entry->idempotent)) {
+            return arena_printf(
+                review->arena,
+                "callers of '%s %s' got a right answer that no node gave; if something keeps these "
+                "writes for later, let 'verify' look for them",
+                http_method_word(entry->method), entry->path);
+        }
+    }
+    return NULL;
+}
+
 /* A few 4xx may be chance, but not those that were given in place of the nodes. nginx says 404 for
    a 502 whose error page it lacks. */
 static const char *disguised_text(const struct review *review)
@@ -403,9 +430,10 @@ static const char *events_text(const struct review *review)
 const char *verdict_hidden_harm(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        verdict_hidden_damage, events_text,   disguised_text,   unreached_text,
-        damage_text,           failures_text, giving_up_text,   verdict_hidden_wait,
-        unnumbered_text,       altered_text,  verdict_left_out, verdict_rare_entry,
+        verdict_hidden_damage, events_text,     disguised_text, unreached_text,
+        untaken_write_text,    damage_text,     failures_text,  giving_up_text,
+        verdict_hidden_wait,   unnumbered_text, altered_text,   verdict_left_out,
+        verdict_rare_entry,
     };
     const char *text = NULL;
 

@@ -137,7 +137,7 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
             uncounted_add(&callers, wait);
         }
     }
-    if (callers.count < QUIET_REQUESTS || usual == 0) {
+    if (callers.count < QUIET_REQUESTS) {
         return NULL;
     }
     return arena_printf(review->arena,

@@ -1,0 +1,60 @@
+/* What a pass leaves open about the entries of the mix: answers that are no failure and yet served
+   nobody. */
+#include "core/verdict/parts.h"
+
+/* The honest share of 404 that the rules reckon with is half of that. */
+enum { REFUSED_PERCENT = 20 };
+
+struct tally {
+    size_t answers;
+    size_t refused;
+    size_t served_since; /* the first fault */
+    size_t sent_on_since;
+};
+
+static struct tally count_answers(const struct measurement *measurement, size_t mix)
+{
+    struct tally tally = {.answers = 0};
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->mix == mix) {
+            bool is_served_since = record->success && record->due > measurement->first_fault;
+            tally.answers += record->success || record->answered_4xx;
+            tally.refused += record->answered_4xx;
+            tally.served_since += is_served_since;
+            tally.sent_on_since +=
+                is_served_since && (record->status == 307 || record->status == 308);
+        }
+    }
+    return tally;
+}
+
+void verdict_note_entries(const struct review *review, struct run_result *run)
+{
+    const struct traffic *traffic = &review->scenario->traffic;
+    bool is_budgeted = verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE);
+
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        const struct traffic_request *entry = &traffic->requests[mix];
+        const char *method = http_method_word(entry->method);
+        struct tally tally = count_answers(review->measurement, mix);
+        if (!is_budgeted && tally.refused >= QUIET_REQUESTS &&
+            tally.refused * 100 > tally.answers * REFUSED_PERCENT) {
+            reason_list_add(&run->notes, review->arena, REASONS, "mix",
+                            arena_printf(review->arena,
+                                         "%zu of %zu answers to %s %s were 4xx, which fail nobody "
+                                         "unless the request says what is 'right'",
+                                         tally.refused, tally.answers, method, entry->path));
+        }
+        if (measure_is_write(entry->method) && tally.served_since > 0 &&
+            tally.sent_on_since == tally.served_since) {
+            reason_list_add(
+                &run->notes, review->arena, REASONS, "mix",
+                arena_printf(review->arena,
+                             "since the first fault each %s %s was redirected, and none followed; "
+                             "a client program that follows shows whether any node takes them",
+                             method, entry->path));
+        }
+    }
+}
