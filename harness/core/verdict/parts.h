@@ -23,6 +23,7 @@
          stakes.c              was there a write to lose when a node was taken away?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
+         stand_ins.c           ... or by an answer that no node gave to what was asked?
          left_out.c            ... or that the figure of a bound leaves out?
          taken_by_dark.c       ... since a second fault made it dark?
          impatience.c          ... since callers gave up?
@@ -289,7 +290,10 @@ const char *verdict_kept_by_impatience(const struct review *review);
 /* Returns how many of those who were due in that time gave up, if their share is far over
    what the usual time makes likely, or else 0. */
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to);
-/* Names an entry of the mix that failed for longer than a bound on `downtime` that was kept. */
+/* These name successes that no node gave, and those that a node gave to another request. */
+const char *verdict_made_up_answers(const struct review *review);
+const char *verdict_altered_requests(const struct review *review);
+/* Names an entry of the mix that went unserved for longer than `downtime` or `outage` allow. */
 const char *verdict_rare_entry(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */
 const char *verdict_passing_failback(const struct review *review);

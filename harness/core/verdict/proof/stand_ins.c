@@ -1,0 +1,116 @@
+/* Did something before the nodes answer in their place, or ask them for something else? A cache may
+   do so for reads, if the scenario says what their answers hold.
+
+   docs/metrics.md, "Clients that the harness cannot look into". */
+#include "core/verdict/parts.h"
+
+/* Does the scenario say what the body of such an answer holds? Then it does not matter who gave
+   it. */
+static bool knows_body(const struct review *review, uint16_t mix)
+{
+    const struct right_answer *right = &review->scenario->traffic.requests[mix].right;
+
+    return right->has != NULL || right->field != NULL;
+}
+
+static bool is_of_no_node(const struct measurement *measurement,
+                          const struct request_record *record)
+{
+    bool is_unreached = record->disturbance != DISTURBANCE_NONE &&
+                        measurement->disturbances[record->disturbance].unreached;
+
+    return record->success && (is_unreached || record->made_up);
+}
+
+/* How else may requests have come to a node without being seen? */
+static const char *other_way(const struct scenario *scenario)
+{
+    if (scenario_holds_bytes_back(scenario)) {
+        return " (or they went past the fault, to a port that a node has told)";
+    }
+    return scenario_has_node(scenario, NODE_COMMAND)
+               ? " (or they came to another address than '$(address)', where nobody watches)"
+               : "";
+}
+
+/* Callers were told of a success, but no request reached a node. It may have come from a cache, or
+   from a queue whose writes nobody will ever see. A program is told to ask the nodes, whatever
+   services stand beside them. */
+static const char *unreached_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    bool is_program = review->scenario->client.profile == PROFILE_EXEC;
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        count +=
+            is_of_no_node(measurement, record) && (is_program || !knows_body(review, record->mix));
+    }
+    return count == 0
+               ? NULL
+               : arena_printf(review->arena,
+                              "%llu %s told of a success while no request reached "
+                              "a node that could answer, or none gave that answer%s; %s",
+                              (unsigned long long)count, count == 1 ? "caller was" : "callers were",
+                              other_way(review->scenario),
+                              is_program ? "the client has to tell what the nodes said"
+                                         : "if that is right, say at the request what "
+                                           "it holds: 'right: {has: \"TEXT\"}'");
+}
+
+/* The right words do not make a write that no node took, unless somebody looks for it afterwards.
+   A POST that may be repeated is taken for a query. */
+static const char *untaken_write_text(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (!is_of_no_node(review->measurement, record)) {
+            continue;
+        }
+        const struct traffic_request *entry = &scenario->traffic.requests[record->mix];
+        bool is_looked_for =
+            entry->role != REGISTER_NO_ROLE ||
+            (scenario->verify.enabled && scenario_request_is_numbered_write(entry));
+        if (measure_is_write(entry->method) && !is_looked_for &&
+            !(entry->method == METHOD_POST && entry->idempotent)) {
+            return arena_printf(
+                review->arena,
+                "callers of '%s %s' got a right answer that no node gave; if something keeps these "
+                "writes for later, let 'verify' look for them",
+                http_method_word(entry->method), entry->path);
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_made_up_answers(const struct review *review)
+{
+    const char *text = unreached_text(review);
+
+    return text != NULL ? text : untaken_write_text(review);
+}
+
+const char *verdict_altered_requests(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    unsigned long long count = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        /* A register judges its own answers, and its paths hold ids that each node chooses. */
+        count += record->success && record->altered &&
+                 review->scenario->traffic.requests[record->mix].role == REGISTER_NO_ROLE &&
+                 !knows_body(review, record->mix);
+    }
+    return count == 0
+               ? NULL
+               : arena_printf(review->arena,
+                              "%llu requests reached their node otherwise than before the fault: "
+                              "by method, path, query, body or 'Authorization'; if that is right, "
+                              "say at the "
+                              "request what the answer holds: 'right: {has: \"TEXT\"}'",
+                              count);
+}
