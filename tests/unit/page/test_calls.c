@@ -26,7 +26,8 @@ TEST(lists_that_are_empty_since_the_fault_are_no_pass)
     check_lists(6, 5, 20, VERDICT_PASS);
     check_lists(400, 2, 0, VERDICT_PASS);
     check_lists(400, 40, 20, VERDICT_PASS);
-    check_lists(400, 2, 3, VERDICT_PASS); /* chance may bring so few */
+    check_lists(400, 2, 3, VERDICT_INCONCLUSIVE);
+    check_lists(400, 2, 2, VERDICT_PASS); /* chance may bring so few */
     check_lists(2, 2, 3, VERDICT_PASS);   /* it was empty before, too */
     check_lists(2, 2, 20, VERDICT_INCONCLUSIVE);
 }
@@ -66,6 +67,19 @@ TEST(a_call_that_the_page_does_without_since_the_fault_is_no_pass)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
     leave_unanswered(1500 * MS, "GET /seats");
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_hiccup_before_the_fault_excuses_only_hiccups)
+{
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    leave_unanswered(1500 * MS, "GET /seats");
+    tell(1700 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_ACCEPTED, .text = "GET /seats"});
+    for (nanos at = 4 * S; at < 7 * S; at += S) {
+        leave_unanswered(at, "GET /seats");
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    leave_unanswered(7 * S, "GET /seats");
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
 }
 
 TEST(a_cache_that_answers_for_a_path_that_fails_is_no_pass)

@@ -12,6 +12,7 @@
 enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
 enum { HOLLOW_LINE_MAX = 6 /* with the end of a line; "false" is as short */ };
 enum { ROW_BEYOND_CHANCE = 10 };
+enum { TRIES_OF_A_TAB = 2 /* It may be refused, and renew its session. */ };
 enum { KIND_FULL, KIND_HOLLOW };
 
 /* The sizes of the whole answers to one call, from its first full one on: a list may be empty at
@@ -42,8 +43,9 @@ static void add_answer(struct arena *arena, struct call_history *call, int32_t b
 }
 
 /* A page makes few calls, so this asks less than is asked of requests: where none was hollow
-   before, their share counts as 1 / (before + 1), and chance must not explain the longest row. */
-static bool has_first_row(const struct series *series)
+   before, their share counts as 1 / (before + 1), and chance must not explain the longest row.
+   However short the past, it explains no more than a few tries of each tab. */
+static bool has_first_row(const struct series *series, size_t tabs)
 {
     double chance = (double)(series->count - series->before);
     size_t row = 0;
@@ -59,12 +61,14 @@ static bool has_first_row(const struct series *series)
             chance /= (double)(series->before + 1);
         }
     }
-    return longest >= ROW_BEYOND_CHANCE || (longest > 0 && chance < FALSE_DOUBT_LEVEL);
+    return longest >= ROW_BEYOND_CHANCE || longest > TRIES_OF_A_TAB * tabs ||
+           (longest > 0 && chance < FALSE_DOUBT_LEVEL);
 }
 
-static bool has_emptied(struct arena *arena, const struct call_history *call, double level)
+static bool has_emptied(const struct measure_state *m, const struct call_history *call,
+                        double level)
 {
-    uint8_t *kinds = ARENA_ARRAY(arena, uint8_t, call->count);
+    uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, call->count);
     const struct series series = {.kinds = kinds, .count = call->count, .before = call->before};
 
     for (size_t i = 0; i < call->count; i++) {
@@ -74,7 +78,8 @@ static bool has_emptied(struct arena *arena, const struct call_history *call, do
             call->sizes[i] < call->shortest / HOLLOW_PART;
         kinds[i] = is_hollow ? KIND_HOLLOW : KIND_FULL;
     }
-    return has_first_row(&series) || measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
+    return has_first_row(&series, m->scenario->client.page.tabs) ||
+           measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
 }
 
 /* Answers are compared in each of these ways. A page need not read a body, and a 204 has none, so
@@ -127,7 +132,7 @@ void measure_page_find_emptied(struct measure_state *m)
     for (size_t i = 0; i < sizeof views / sizeof views[0]; i++) {
         size_t count = find_histories(m, views[i], calls);
         for (size_t k = 0; k < count; k++) {
-            if (has_emptied(m->scratch, &calls[k], FALSE_DOUBT_LEVEL / (double)count)) {
+            if (has_emptied(m, &calls[k], FALSE_DOUBT_LEVEL / (double)count)) {
                 m->ret->page.emptied = arena_copy(m->arena, calls[k].name, strlen(calls[k].name));
                 return;
             }

@@ -13,6 +13,9 @@ struct call_account {
     struct absences {
         bool is_usual; /* there was one before the first fault */
         size_t since;  /* while a node could answer */
+        size_t row;    /* since the last answer */
+        size_t longest_row;
+        size_t hiccup; /* the longest row that was over before the first fault */
         nanos last, last_began;
     } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
 };
@@ -27,6 +30,15 @@ static void add_absence(const struct measure_state *m, struct absences *absences
     absences->last = event->at;
     absences->last_began = event->at - event->program.page.span;
     absences->since += event->at >= m->ret->first_fault && !touches_dark;
+    absences->row += !touches_dark;
+    absences->longest_row =
+        absences->row > absences->longest_row ? absences->row : absences->longest_row;
+}
+
+static void end_row(struct absences *absences, bool is_before)
+{
+    absences->hiccup = is_before ? absences->longest_row : absences->hiccup;
+    absences->row = 0;
 }
 
 static void add_head(const struct measure_state *m, struct call_account *call, nanos at)
@@ -35,6 +47,8 @@ static void add_head(const struct measure_state *m, struct call_account *call, n
         call->longest_pause = nanos_max(call->longest_pause, at - call->last_head);
     }
     call->last_head = at;
+    end_row(&call->unanswered, at < m->ret->first_fault);
+    end_row(&call->failed, at < m->ret->first_fault);
 }
 
 /* One absence is enough if a poll has ended with it, and has left out turns since. */
@@ -44,7 +58,11 @@ static bool are_new(const struct measure_state *m, const struct call_account *ca
     bool has_ended = call->heads_before >= HABIT_FROM && absences->last > call->last_head &&
                      m->ret->traffic_end - absences->last_began > 2 * call->longest_pause;
 
-    return !absences->is_usual && absences->since >= (has_ended ? 1 : UNANSWERED_FROM);
+    if (absences->is_usual) {
+        return absences->hiccup > 0 &&
+               absences->longest_row >= 2 * absences->hiccup + UNANSWERED_FROM;
+    }
+    return absences->since >= (has_ended ? 1 : UNANSWERED_FROM);
 }
 
 void measure_page_find_missed(struct measure_state *m)
