@@ -341,6 +341,8 @@ struct measurement {
     uint64_t cut_answers;       /* looked like successes, and have failed as they were cut off */
     uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
+    /* Since the first fault its JSON is such as a strict reader refuses; NULL: there is none. */
+    const struct traffic_request *lax_entry;
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */

@@ -141,12 +141,15 @@ static struct expectation_result judge_disturbance(const struct review *review,
     if (result.verdict == VERDICT_FAIL && advice != NULL) {
         uint32_t first = review->measurement->faults[disturbance->faults[0]].fault;
         bool is_move = review->scenario->faults[first].kind == FAULT_NAME;
+        bool is_cut = disturbance->end == review->measurement->traffic_end;
+        const char *over = is_move ? "the move was over" : "the node was back";
         result.verdict = VERDICT_INCONCLUSIVE;
         result.reason = REASON_NOT_MEASURED;
-        result.why = arena_printf(
-            review->arena, "%s after %s, too soon to show a switchover; %s",
-            is_move ? "the move was over" : "the node was back",
-            verdict_nanos_text(review->arena, disturbance->end - disturbance->onset), advice);
+        result.why =
+            arena_printf(review->arena, "%s after %s, too soon to show a switchover; %s",
+                         is_cut ? "the run was over" : over,
+                         verdict_nanos_text(review->arena, disturbance->end - disturbance->onset),
+                         is_cut ? "give it a longer 'duration'" : advice);
     }
     if (result.verdict == VERDICT_FAIL && disturbance->fault_count > 1) {
         result.why = joined_text(review, expectation, disturbance);

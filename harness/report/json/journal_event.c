@@ -184,6 +184,9 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (answer->is_circle) {
         add_bool(line, "circle", true);
     }
+    if (answer->is_lax) {
+        add_bool(line, "lax", true);
+    }
     if (answer->is_unclosed) {
         add_bool(line, "unclosed", true);
     }

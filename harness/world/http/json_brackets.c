@@ -15,6 +15,13 @@ bool json_is_blank(char byte)
     return byte != '\0' && strchr(" \t\r\n\xef\xbb\xbf", byte) != NULL;
 }
 
+/* Does JSON have that byte anywhere outside of its strings? */
+static bool is_of_json(char byte)
+{
+    return json_is_blank(byte) ||
+           (byte != '\0' && strchr(",:\"0123456789.+-eEtrufalsn", byte) != NULL);
+}
+
 static void add_outside_strings(struct json_brackets *brackets, char byte)
 {
     if (byte == '{' || byte == '[') {
@@ -23,10 +30,13 @@ static void add_outside_strings(struct json_brackets *brackets, char byte)
         /* Some servers put )]}', before JSON, so that no page can run it as a script. */
         brackets->is_other =
             !json_is_blank(byte) && (byte == '\0' || strchr(")]}',", byte) == NULL);
+        brackets->is_lax |= brackets->is_other && !is_of_json(byte);
     } else if (byte == '}' || byte == ']') {
         brackets->open--;
     } else if (byte == '"') {
         brackets->in_string = true;
+    } else {
+        brackets->is_lax |= !is_of_json(byte);
     }
 }
 
@@ -40,6 +50,7 @@ void json_brackets_add(struct json_brackets *brackets, const char *bytes, size_t
         } else if (now.in_string) {
             now.is_escaped = bytes[i] == '\\';
             now.in_string = bytes[i] != '"';
+            now.is_lax |= (unsigned char)bytes[i] < ' ';
         } else {
             add_outside_strings(&now, bytes[i]);
         }

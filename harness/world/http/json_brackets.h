@@ -1,5 +1,6 @@
 /* Tells whether a text that begins as an object or a list of JSON breaks off. It counts brackets
-   while the bytes come, so that no answer has to be kept for it, and it minds no other mistake. */
+   while the bytes come, so that no answer has to be kept for it, and of other mistakes it
+   notes only bytes that JSON cannot have in their place. */
 #ifndef BASCULE_WORLD_HTTP_JSON_BRACKETS_H
 #define BASCULE_WORLD_HTTP_JSON_BRACKETS_H
 
@@ -12,6 +13,7 @@ struct json_brackets {
     uint64_t open;
     bool in_string;
     bool is_escaped;
+    bool is_lax;   /* NaN, a warning of PHP, a line break within a string */
     bool is_other; /* text outside all brackets has ended the count */
 };
 

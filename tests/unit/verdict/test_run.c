@@ -188,6 +188,9 @@ TEST(restart_that_was_over_too_soon)
             assert_int_equal(fixture.run.results[0].reason, REASON_NOT_MEASURED);
             assert_non_null(strstr(fixture_reason(&fixture.run.reasons, "not_measured"),
                                    "the node was back after 5.999s"));
+            fixture.run.measurement.traffic_end = fixture.disturbances[0].end;
+            assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+            assert_non_null(strstr(fixture.run.results[0].why, "the run was over after 5.999s"));
         }
     }
 }

@@ -241,19 +241,30 @@ TEST(a_bound_of_the_best_run)
     }
 }
 
-/* A cache, or a queue that nobody empties. What an answer has to hold is judged by itself. */
+/* A cache, or a queue that nobody empties. Only of a read is the right answer enough. */
 TEST(successes_that_reached_no_node)
 {
-    for (int is_known = 0; is_known < 2; is_known++) {
-        struct traffic_request entry = {.method = METHOD_POST,
-                                        .right = {.has = is_known ? "seat" : NULL}};
+    static const struct {
+        struct traffic_request entry;
+        enum verdict verdict;
+    } asked[] = {
+        {{.method = METHOD_GET}, VERDICT_INCONCLUSIVE},
+        {{.method = METHOD_GET, .right.has = "seat"}, VERDICT_PASS},
+        {{.method = METHOD_POST, .right.has = "seat"}, VERDICT_INCONCLUSIVE},
+        {{.method = METHOD_POST, .right.has = "seat", .idempotent = true}, VERDICT_PASS},
+        {{.method = METHOD_PUT, .right.has = "seat", .idempotent = true}, VERDICT_INCONCLUSIVE},
+    };
+
+    for (size_t i = 0; i < sizeof(asked) / sizeof(asked[0]); i++) {
+        struct traffic_request entry = asked[i].entry;
+        entry.path = "/seats";
         fixture_init();
         fixture.scenario.traffic.requests = &entry;
         fixture.scenario.traffic.request_count = 1;
         fixture.requests[4].disturbance = 0;
         fixture.disturbances[0].unreached = true;
         expect_anything(METRIC_FAILED_REQUESTS);
-        assert_int_equal(fixture_judge(), is_known ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
+        assert_int_equal(fixture_judge(), asked[i].verdict);
     }
 }
 

@@ -231,10 +231,21 @@ static const char *unmissable_text(const struct review *review)
 static const char *minutes_text(const struct review *review)
 {
     enum { FAR_LONGER = 100, MS_PER_MINUTE = 60000 };
+    nanos slow = review->scenario->traffic.slow;
+
+    if (review->scenario->expectation_count > 0 && slow % (MS_PER_MINUTE * NANOS_PER_MS) == 0 &&
+        slow / FAR_LONGER > review->measurement->traffic_end &&
+        review->measurement->metrics[METRIC_LATENCY_MAX].value > slow / MS_PER_MINUTE &&
+        !verdict_is_bounded(review, METRIC_LATENCY_MAX, DISTURBANCE_NONE)) {
+        return arena_printf(review->arena,
+                            "no request could be slow, as 'traffic.slow' is %lld minutes; write "
+                            "'ms' for milliseconds, or bound 'latency.max'",
+                            (long long)(slow / MS_PER_MINUTE / NANOS_PER_MS));
+    }
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
-        const char *unit = strchr(bound->limit_text, 'm');
+        const char *unit = strrchr(bound->limit_text, 'm');
         if (unit != NULL && unit[1] == '\0' && verdict_is_upper_bound(bound) &&
             !scenario_has_fault(review->scenario, FAULT_RUN) &&
             bound->limit / FAR_LONGER > review->scenario->duration &&

@@ -1,0 +1,45 @@
+/* Has the JSON of an entry become such as only a tolerant reader takes? bascule has one, and so has
+   Python, but a browser has not:
+
+     {"mean": 4.5}   {"mean": 4.5}   ┤ fault ├   {"mean": NaN}   {"mean": NaN}
+
+   docs/metrics.md, "Right answers". */
+#include "core/measure/parts.h"
+
+#include <string.h>
+
+enum { KIND_STRICT, KIND_LAX };
+
+static bool has_become_lax(const struct measure_state *m, size_t mix, uint8_t *kinds)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    struct series series = {.kinds = kinds};
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix) {
+            kinds[series.count++] = end->request_end.answer.is_lax ? KIND_LAX : KIND_STRICT;
+            series.before += end->at < m->ret->usual_until;
+        }
+    }
+    return memchr(kinds, KIND_STRICT, series.before) != NULL &&
+           (measure_answers_have_grown(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2) ||
+            measure_answers_are_new_and_many(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2));
+}
+
+const struct traffic_request *measure_answers_find_lax(const struct measure_state *m)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, m->events[EVENT_REQUEST_END].count + 1);
+
+    /* What `corrupt` does to bodies has rules of its own. */
+    if (scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
+        return NULL;
+    }
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        if (traffic->requests[mix].right.has == NULL && has_become_lax(m, mix, kinds)) {
+            return &traffic->requests[mix];
+        }
+    }
+    return NULL;
+}
