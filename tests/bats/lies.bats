@@ -193,6 +193,22 @@ YAML
     report out/behind.json 'is_busy or (.verdict == "pass" and (tostring | contains("met no stream") | not))'
 }
 
+@test "lies: a pass tells that the service which was killed may have been idle" {
+    scenario checked <<YAML
+duration: 3s
+services: [$(server_at blue 8081), $(server_at green 8082)]
+nodes:
+  - name: front
+    port: 8080
+    command: ["$situations/balancer", 127.0.0.1, "8080", "127.0.0.1:8081", "127.0.0.1:8082", checks, waits]
+traffic: {rate: 20/s, slow: 2s, requests: [{path: /items}]}
+faults: [{at: 500ms, kill: green}]
+expect: {switchover: < 1s}
+YAML
+    bascule run -o out checked.yaml || true
+    report out/checked.json 'is_busy or (.notes | tostring | contains("more than health checks"))'
+}
+
 @test "lies: a pass tells that the node which was isolated was never asked" {
     scenario spare <<'YAML'
 faults: [{at: 3s, for: 2s, isolate: backup-2}]

@@ -205,6 +205,31 @@ static struct counts count_all(const struct measure_state *m)
     return counts;
 }
 
+/* Beside servers without a log the figures are unknown, but what stubs have seen is so. */
+static uint64_t count_damage_at_stubs(const struct measure_state *m)
+{
+    const struct scenario *scenario = m->scenario;
+    const struct event_list *entries =
+        measure_group_events(m, m->events[EVENT_EXECUTED], m->ret->request_count, record_of);
+    bool is_lost_measured = scenario->verify.enabled || scenario->registers.enabled;
+    uint64_t damaged = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct traffic_request *entry = entry_of(m, record);
+        uint32_t count = executed_count(&entries[i], entry);
+        bool was_acknowledged = false;
+        for (size_t k = 0; k < entries[i].count; k++) {
+            was_acknowledged |= record->success && record->status / 100 == 2 &&
+                                entries[i].events[k]->executed.status == record->status;
+        }
+        damaged += (count > 1 && !entry->idempotent) ||
+                   (count == 0 && was_acknowledged && measure_is_write(entry->method) &&
+                    !is_lost_measured);
+    }
+    return damaged;
+}
+
 void measure_executions_fill(struct measure_state *m)
 {
     struct figure *metrics = m->ret->metrics;
@@ -215,6 +240,7 @@ void measure_executions_fill(struct measure_state *m)
     }
     m->ret->writes_sent_twice = measure_repeated_writes(m);
     if (!measure_arrivals_testify(m)) {
+        m->ret->damaged_at_stubs = count_damage_at_stubs(m);
         return;
     }
     struct counts counts = count_all(m);

@@ -116,6 +116,19 @@ static bool went_writes_elsewhere(const struct run_result *run, const struct fau
     return any;
 }
 
+/* Any bytes make a service count as used, even those of health checks. */
+static bool may_be_idle_service(const struct run_result *run, const struct fault_record *record)
+{
+    const struct review review = {.scenario = run->scenario, .measurement = &run->measurement};
+
+    return record->was_active && record->target_count == 1 &&
+           record->targets[0] >= run->scenario->node_count &&
+           !scenario_is_asked_directly(run->scenario, record->targets[0]) &&
+           verdict_is_bounded(&review, METRIC_SWITCHOVER, record->disturbance) &&
+           !verdict_requests_met(run->scenario, &run->measurement, record->applied, record->cleared)
+                .disturbed;
+}
+
 static const char *what_pass_leaves_open(const struct run_result *run,
                                          const struct fault_record *record)
 {
@@ -148,6 +161,10 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         scenario->node_count > 1) {
         return "emptied a node, and 'verify' is content if another has a write; 'register' asks "
                "each";
+    }
+    if (may_be_idle_service(run, record)) {
+        return "hit a service that no request missed; it counts as used since it had got bytes, so "
+               "see in its log that these were more than health checks";
     }
     return NULL;
 }

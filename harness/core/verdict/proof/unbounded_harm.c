@@ -306,7 +306,15 @@ const char *verdict_hidden_damage(const struct review *review)
         or_count_text(text, review, METRIC_LOST, "callers were told of a success that no node has");
     text = or_count_text(text, review, METRIC_DUPLICATES,
                          "callers had their write executed more than once");
-    return text != NULL ? text : sent_twice_text(review);
+    text = text != NULL ? text : sent_twice_text(review);
+    if (text == NULL && review->measurement->damaged_at_stubs > 0) {
+        text = arena_printf(
+            review->arena,
+            "stubs executed %llu of the writes twice, or acknowledged them without executing "
+            "them; 'duplicates' and 'lost' can bound that where all nodes are stubs",
+            (unsigned long long)review->measurement->damaged_at_stubs);
+    }
+    return text;
 }
 
 /* The few callers whom a relay has reset may have been given an excuse for that. */
