@@ -130,7 +130,8 @@ static void follow_caller(struct engine *engine, const struct last_caller *last,
         return;
     }
     struct event first = try_to_get_in(engine, last, entrance, true);
-    bool is_over = first.asked.right || !would_fail_over(scenario, first.asked.outcome);
+    bool is_over = first.asked.right || first.asked.outcome == OUTCOME_UNSENT ||
+                   !would_fail_over(scenario, first.asked.outcome);
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
         is_over = node != entrance && !is_kept_from_callers(engine, node) &&
                   try_to_get_in(engine, last, node, false).asked.right;

@@ -165,10 +165,15 @@ static bool has_to_wait(const struct engine *engine, const struct world_event *s
                      (is_busy && engine->verify->pauses < BUSY_PAUSES_MAX);
 }
 
-static bool spoils_answers(const struct fault *fault)
+/* Would a caller who asked for a write get no good answer in time from a node under that fault? */
+static bool hinders_callers(const struct fault *fault)
 {
-    return (fault->kind == FAULT_CORRUPT || fault->kind == FAULT_RESET) &&
-           fault->parameters.of_ppm >= RATIO_ONE;
+    enum { BYTES_PER_S_MIN = 500 /* A question and its answer may well have 1 kB. */ };
+    bool spoils = fault->kind == FAULT_CORRUPT || fault->kind == FAULT_RESET ||
+                  (fault->kind == FAULT_THROTTLE && fault->parameters.rate_bytes < BYTES_PER_S_MIN);
+
+    return (spoils && fault->parameters.of_ppm >= RATIO_ONE) || fault->kind == FAULT_ISOLATE ||
+           measure_harm_least_wait(fault) >= LOOKUP_LIMIT;
 }
 
 /* Our questions go past the relay, in which a fault may keep callers from that node for good. */
@@ -176,10 +181,10 @@ static bool is_out_of_reach(const struct engine *engine, uint16_t node)
 {
     for (uint32_t i = 0; engine->verify->keeps_faults && i < engine->scenario->fault_count; i++) {
         const struct fault *fault = &engine->scenario->faults[i];
-        bool hinders = spoils_answers(fault) || measure_harm_least_wait(fault) >= LOOKUP_LIMIT;
         if (engine_fault_has_struck(engine, i, node) && fault->hold == NANOS_NEVER &&
             fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS &&
-            (measure_harm_disables(fault) || (hinders && !is_serving(engine, node)))) {
+            (measure_harm_disables(fault) ||
+             (hinders_callers(fault) && !is_serving(engine, node)))) {
             return true;
         }
     }
