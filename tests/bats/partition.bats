@@ -228,3 +228,22 @@ YAML
     lost back "backup-1>backup-2" "backup-1>primary" "backup-2>backup-1" "primary>backup-1"
     report back.reports/back.json '.runs[-1].faults | map(.confirmed_by) == ["rule", "exit"]'
 }
+
+# A socket of UDP that connects sends nothing: it only asks for a route.
+@test "partition: a node need not wait for a name server outside, and still finds its own address" {
+    cat >routes <<'PYTHON'
+import errno, socket
+for place in ("192.0.2.1", 53), ("192.0.2.1", 80), ("10.77.0.0", 53):
+    print(errno.errorcode.get(socket.socket(type=socket.SOCK_DGRAM).connect_ex(place), "routed"))
+PYTHON
+    scenario asks <<YAML
+duration: 1s
+nodes:
+  - {name: a}
+  - name: b
+    command: [sh, -c, "$python $PWD/routes >$PWD/found; exec $root/tests/situations/server \$(address) \$(port)"]
+faults: [{at: 200ms, partition: b}]
+YAML
+    bascule run --isolate=always -o out asks.yaml || true
+    [ "$(xargs <found)" = 'ENETUNREACH routed routed' ]
+}

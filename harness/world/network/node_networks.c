@@ -11,9 +11,11 @@
 #include <unistd.h>
 
 /* Wires have addresses of 10.77.0.0/16: the even one of two is ours, the odd one the node's. */
-#define WIRE_ADDRESSES 0x0a4d0000U
-#define WIRE_PREFIX    31
-#define NODES_MAX      32768
+#define WIRE_ADDRESSES   0x0a4d0000U
+#define ALL_WIRES_PREFIX 16
+#define WIRE_PREFIX      31
+#define DNS_PORT         53
+#define NODES_MAX        32768
 
 /* We choose the numbers of interfaces instead of asking for them. They differ across a wire, as the
    kernel else takes its time to notice that the wire is there. */
@@ -62,6 +64,11 @@ static int configure_node_network(struct node_networks *networks, struct rtnetli
         rtnetlink_add_default_route(node_end, NODE_INTERFACE, home_address(node), reterr) < 0) {
         return -1;
     }
+    /* The machine's name servers are out of reach. A resolver may not hear our router say so, and
+       would add its timeout to each start of a server that looks itself up. The default route has
+       to stay, since programs find their address by it. A kernel without rules can do the rest. */
+    (void)rtnetlink_confine_port(node_end, DNS_PORT, WIRE_ADDRESSES, ALL_WIRES_PREFIX,
+                                 &(struct error){.text = ""});
     return rtnetlink_add_address(&networks->home, home_interface, home_address(node), WIRE_PREFIX,
                                  reterr);
 }

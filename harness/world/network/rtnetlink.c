@@ -6,6 +6,7 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <linux/fib_rules.h>
 #include <linux/if.h>
 #include <linux/if_link.h>
 #include <linux/ip.h>
@@ -208,6 +209,28 @@ int rtnetlink_add_default_route(struct rtnetlink *link, int interface, uint32_t 
     add_number(&request, RTA_GATEWAY, htonl(gateway));
     add_number(&request, RTA_OIF, (uint32_t)interface);
     return ask(link, &request, "set a route", reterr);
+}
+
+int rtnetlink_confine_port(struct rtnetlink *link, uint16_t port, uint32_t network,
+                           uint8_t prefix_bits, struct error *reterr)
+{
+    const struct fib_rule_hdr inside = {
+        .family = AF_INET, .dst_len = prefix_bits, .table = RT_TABLE_MAIN, .action = FR_ACT_TO_TBL};
+    const struct fib_rule_hdr outside = {.family = AF_INET, .action = FR_ACT_UNREACHABLE};
+    const struct fib_rule_port_range ports = {.start = port, .end = port};
+    struct netlink_request request = request_of(RTM_NEWRULE, NLM_F_CREATE);
+
+    add(&request, &inside, sizeof inside);
+    add_number(&request, FRA_PRIORITY, 1);
+    add_number(&request, FRA_DST, htonl(network));
+    if (ask(link, &request, "set a rule", reterr) < 0) {
+        return -1;
+    }
+    request = request_of(RTM_NEWRULE, NLM_F_CREATE);
+    add(&request, &outside, sizeof outside);
+    add_number(&request, FRA_PRIORITY, 2);
+    add_attribute(&request, FRA_DPORT_RANGE, &ports, sizeof ports);
+    return ask(link, &request, "set a rule", reterr);
 }
 
 /* Does what /proc/sys/net/ipv4/conf/.../forwarding would do, which may not be writable. */

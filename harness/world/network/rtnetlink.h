@@ -36,6 +36,9 @@ int rtnetlink_add_address(struct rtnetlink *link, int interface, uint32_t addres
                           uint8_t prefix_bits, struct error *reterr);
 int rtnetlink_add_default_route(struct rtnetlink *link, int interface, uint32_t gateway,
                                 struct error *reterr);
+/* Makes that port unreachable at once, but at local addresses and in that network. */
+int rtnetlink_confine_port(struct rtnetlink *link, uint16_t port, uint32_t network,
+                           uint8_t prefix_bits, struct error *reterr);
 /* Also passes on packets that come in there and are for somebody else. */
 int rtnetlink_raise_forwarding(struct rtnetlink *link, int interface, struct error *reterr);
 /* Waits until what is sent there goes out: after both ends of a wire are up, the kernel takes some
