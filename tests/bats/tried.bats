@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Attempts at a false pass that came to nothing. A model wrote and labelled them, from the manual alone.
+# Others are drawn by chance; FIRST_SEED and SEEDS search further.
 
 # shellcheck source=tests/bats/helpers.bash
 source "$BATS_TEST_DIRNAME/helpers.bash"
@@ -14,4 +15,18 @@ setup() {
 @test "tried: none of the attempts passes" {
     simulate_or_run "$situations/tried" reports
     judge "$situations/tried" reports
+}
+
+@test "tried: whatever meets by chance is judged, as the second opinion does, and no broken standby passes" {
+    local made judged=0
+    "$situations/combine" drawn "${FIRST_SEED:-41}" "${SEEDS:-50}"
+    run -1 bascule run -j 6 --seed 1 --journal -o reports drawn
+    for made in reports/{broken,sound}-*.json; do
+        report "$made" 'all(.reasons[]; .code != "harness")'
+        [[ $made != */broken-* ]] || report "$made" '.verdict != "pass"'
+        [ "$(jq -r .verdict "$made")" = skipped ] ||
+            "$python" "$root/tests/tools/recompute.py" "$made" "${made%.json}.journal.jsonl"
+        judged=$((judged + 1))
+    done
+    [ "$judged" -eq "${SEEDS:-50}" ]
 }
