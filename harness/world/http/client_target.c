@@ -67,7 +67,9 @@ const struct http_client_target *http_client_targets_own(const struct http_clien
 /* All names of this machine mean the same address. */
 static bool is_here(const char *host)
 {
-    return strcasecmp(host, "localhost") == 0 || strcmp(host, "[::1]") == 0;
+    const char *dot = strrchr(host, '.');
+
+    return strcasecmp(dot == NULL ? host : dot + 1, "localhost") == 0 || strcmp(host, "[::1]") == 0;
 }
 
 static uint32_t address_of(const char *host)
@@ -111,6 +113,15 @@ static bool has_other_scheme(const char *url, const struct node_place *place)
     return strncasecmp(url, other, strlen(other)) == 0;
 }
 
+/* Is it a host that no caller from elsewhere can reach? An unset variable leaves an empty label,
+   and what begins with "::" is the address of a socket, not of a site. */
+static bool is_inward(const char *host)
+{
+    return address_of(host) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET || strcmp(host, "0.0.0.0") == 0 ||
+           strncmp(host, "[::", 3) == 0 || strpbrk(host, ".:") == NULL || host[0] == '.' ||
+           strstr(host, "..") != NULL;
+}
+
 static void follow(const struct http_client_targets *targets, const char *host, unsigned long port,
                    const char *url, struct answer_facts *facts)
 {
@@ -125,9 +136,7 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     if (node >= targets->node_count && direct->authority != NULL && is_at(direct, host, port)) {
         facts->flags |= ANSWER_LEADS_BACK | (has_other_scheme(url, direct) ? ANSWER_LEADS_AWAY : 0);
     } else if (node == NODE_NONE) {
-        bool is_inward = address_of(host) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET ||
-                         strcmp(host, "0.0.0.0") == 0 || strpbrk(host, ".:") == NULL;
-        facts->flags |= ANSWER_LEADS_AWAY | (is_inward ? ANSWER_LEADS_INWARD : 0);
+        facts->flags |= ANSWER_LEADS_AWAY | (is_inward(host) ? ANSWER_LEADS_INWARD : 0);
     } else {
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;

@@ -164,4 +164,15 @@ TEST(redirects)
     }
 }
 
+TEST(redirects_that_nobody_from_elsewhere_can_follow)
+{
+    static const char *const hosts[] = {"[::]", "[::ffff:127.0.0.1]", "files.localhost",
+                                        ".example.org", "files..example.org"};
+
+    for (size_t i = 0; i < sizeof hosts / sizeof hosts[0]; i++) {
+        const char *member = arena_printf(&arena, ",\"location\":\"http://%s/f\"", hosts[i]);
+        assert_int_equal(told(PLAIN, 302, member).flags, ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD);
+    }
+}
+
 EACH_TEST(set_up, tear_down)
