@@ -24,6 +24,8 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
     }
     bool is_answer = end->request_end.outcome == OUTCOME_ANSWER;
     engine->was_any_unanswered |= !is_answer && end->at > engine->traffic_end - PATIENCE_MIN;
+    engine->was_any_error |=
+        end->request_end.status >= 500 && end->at > engine->traffic_end - PATIENCE_MIN;
     if (!is_answer && request < last->request) {
         return; /* Later callers were answered, so this one may have been a newcomer itself. */
     }
@@ -92,8 +94,14 @@ static const char *choose_path(const struct engine *engine, uint16_t process,
     return get->path;
 }
 
-/* Returns the last try. At the entrance any status will do, since the requests of callers show how
-   it answers. Another node has to give a 2xx. */
+/* The requests of callers show how the entrance answers, so any status will do, unless it tells
+   only the newcomer that there is no way in. Another node has to give a 2xx. */
+static bool lets_in(const struct engine *engine, uint16_t status, bool is_entrance)
+{
+    return is_entrance ? status < 502 || status > 504 || engine->was_any_error : status < 300;
+}
+
+/* Returns the last try. */
 static struct event try_to_get_in(struct engine *engine, const struct last_caller *last,
                                   uint16_t process, bool is_entrance)
 {
@@ -106,17 +114,18 @@ static struct event try_to_get_in(struct engine *engine, const struct last_calle
 
     for (int i = 0; i < TRIES && !event.asked.right; i++) {
         event = engine->ops->try_connection(engine->world, process, path, patience);
-        event.asked.right =
-            event.asked.outcome == OUTCOME_ANSWER && (is_entrance || event.asked.status < 300);
+        event.asked.right = event.asked.outcome == OUTCOME_ANSWER &&
+                            lets_in(engine, event.asked.status, is_entrance);
         engine_record(engine, event);
     }
     return event;
 }
 
-static bool would_fail_over(const struct scenario *scenario, enum outcome outcome)
+static bool would_fail_over(const struct scenario *scenario, const struct event *tried)
 {
     return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
-           (scenario->client.failover_on & policy_failure_kind(outcome, 0)) != 0;
+           (scenario->client.failover_on &
+            policy_failure_kind(tried->asked.outcome, tried->asked.status)) != 0;
 }
 
 static void follow_caller(struct engine *engine, const struct last_caller *last, uint16_t entrance)
@@ -131,11 +140,23 @@ static void follow_caller(struct engine *engine, const struct last_caller *last,
     }
     struct event first = try_to_get_in(engine, last, entrance, true);
     bool is_over = first.asked.right || first.asked.outcome == OUTCOME_UNSENT ||
-                   !would_fail_over(scenario, first.asked.outcome);
+                   !would_fail_over(scenario, &first);
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
         is_over = node != entrance && !is_kept_from_callers(engine, node) &&
                   try_to_get_in(engine, last, node, false).asked.right;
     }
+}
+
+/* Returns the node that sent the last event of a stream, or NODE_NONE. */
+static uint16_t find_last_feeder(const struct journal *journal)
+{
+    for (size_t i = journal->count; i > 0; i--) {
+        const struct event *event = journal_at(journal, i - 1);
+        if (event->kind == EVENT_STREAM_EVENT) {
+            return event->node;
+        }
+    }
+    return NODE_NONE;
 }
 
 void engine_last_newcomer(struct engine *engine)
@@ -143,6 +164,11 @@ void engine_last_newcomer(struct engine *engine)
     const struct scenario *scenario = engine->scenario;
 
     if (engine->ops->try_connection == NULL || !scenario->client.keepalive) {
+        return;
+    }
+    if (scenario_request_count(scenario) == 0 && scenario_client_is_seen(&scenario->client)) {
+        follow_caller(engine, &(struct last_caller){.was_answered = true},
+                      find_last_feeder(engine->settings->journal));
         return;
     }
     if (!scenario_names_nodes(&scenario->traffic)) {

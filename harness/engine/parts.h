@@ -128,6 +128,7 @@ struct engine {
     nanos fault_at;             /* the first fault or order came then; NANOS_NEVER: not yet */
     bool traffic_over;
     bool was_any_unanswered; /* in the last seconds of traffic */
+    bool was_any_error;      /* a 5xx, likewise */
     uint32_t refusals;       /* of the order that the clients were given last ... */
     const char *refusal;     /* ... and why the last of them refused */
     int signal;

@@ -168,7 +168,10 @@ static void find_closed_entrance(struct measure_state *m)
         if (!last->asked.right && first->asked.outcome != OUTCOME_UNSENT &&
             could_serve(m, first->node, last->asked.end)) {
             m->ret->closed_entrance = m->scenario->nodes[first->node].name;
-            m->ret->newcomer_outcome = outcome_word((enum outcome)first->asked.outcome);
+            m->ret->newcomer_outcome =
+                first->asked.outcome == OUTCOME_ANSWER
+                    ? arena_printf(m->arena, "status %u", first->asked.status)
+                    : outcome_word((enum outcome)first->asked.outcome);
         }
     }
 }
