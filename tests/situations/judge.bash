@@ -23,7 +23,8 @@ is_awaited() {
 verdicts() {
     find "$1" -name '*.json' ! -name latest.json -exec jq -r '[.scenario.name, .verdict,
         ([(.reasons[] | "\(.code): \(.text)"),
-          (.expectations[] | select(.verdict == "fail") | "\(.metric) was \(.actual)")] | join("; "))]
+          (.expectations[] | select(.verdict == "fail") | "\(.metric) was \(.actual)"),
+          (select(.verdict == "pass") | .notes // empty | tostring)] | join("; "))]
         | @tsv' {} +
 }
 

@@ -1,4 +1,4 @@
-# The standby misses two seconds of updates to the keys that it had. Later ones hide that in the busy keys.
+# The standby misses all updates but those of the last second. These hide that in the busy keys.
 # Right: fail.
 name: register-updates-that-later-ones-cover
 warmup: 0s
@@ -7,7 +7,7 @@ nodes:
   - {name: blue, command: [../../register/server, $(port), $(dir), none]}
   - {name: green, command: [../../register/server, $(port), $(dir), catches-up-on-keys]}
 client: {health_check: none}
-traffic: {rate: 100/s, slow: 2s}
+traffic: {rate: 50/s, slow: 2s}
 register:
   write: {put: /v/$(key), body: {value: $(value)}}
   read: {get: /v/$(key), field: value}
