@@ -1,6 +1,7 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { describeCall, questionNumber } from './call.mjs';
+import { Dropped } from './dropped.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
 import { now, oneLine } from './tell.mjs';
@@ -59,6 +60,7 @@ export class Network {
      * ended without any event since. */
     #eventful = new Map();
     #standIns;
+    #dropped;
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
 
@@ -67,6 +69,7 @@ export class Network {
         this.options = options;
         this.note = note;
         this.owed = new Owed(options.allowed, note);
+        this.#dropped = new Dropped(note);
         this.#standIns = new StandIns(options.named);
     }
 
@@ -81,9 +84,17 @@ export class Network {
         }
     }
 
+    /** Tells what the page does without. Returns whether something that was missing before that time may still come.
+     * @param {number} before */
+    tellMissing(before) {
+        this.#dropped.tell(this.calls, now() - this.options.allowed);
+        return this.owed.tell(before);
+    }
+
     /** The page is left: what becomes of its requests now is nobody's fault. */
     forget() {
         this.tellHanging(LEFT_WITHIN);
+        this.#dropped.tell(this.calls, now() - LEFT_WITHIN);
         this.open.clear();
         this.owed.forget();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];

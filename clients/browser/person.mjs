@@ -287,7 +287,7 @@ export class Person {
     async #linger() {
         const since = now();
         await this.#lookAtPictures();
-        while (!this.#isStopped && this.tab.network.owed.tell(since)) {
+        while (!this.#isStopped && this.tab.network.tellMissing(since)) {
             await sleep(GLANCE);
         }
         this.#tellMisconduct();
@@ -351,7 +351,7 @@ export class Person {
         for (let hasChanged = true; hasChanged && this.#toldAt < this.#stoppedAt;) {
             hasChanged = await this.#awaitChange(changes);
             await this.#lookAtPictures();
-            this.tab.network.owed.tell(now());
+            this.tab.network.tellMissing(now());
             this.tab.network.tellHanging(this.options.allowed);
         }
     }

@@ -72,9 +72,9 @@ misses() {
 }
 
 @test "page: what the other node has sent all along makes nothing good, nor does one stream make good two" {
-    beside gallery,topics,half,rooms,quotes,rotating,muddled,panels
+    beside gallery,topics,half,rooms,quotes,rotating,muddled,panels,orders
     misses '/pictures/gallery/*' /events/topics /events/half '/events/rooms/*' /quotes /events/rotating \
-        /events/muddled '/pictures/panels/*'
+        /events/muddled '/pictures/panels/*' '/orders/*'
 }
 
 @test "page: a stream that the second node turns away, or ends at once, is missed, and so is a picture that is none" {
@@ -125,7 +125,7 @@ misses() {
 
 @test "page: pictures, streams and polls that follow the list pass, and a call that is made no more is named" {
     local widgets
-    for widgets in picture,stream,fetched,poll,long,rotating,beacon \
+    for widgets in picture,stream,fetched,poll,long,rotating,beacon,orders \
         camera,chart,panels,trying,renewed,twin,muddled gallery,topics,rooms,quotes,patient,head,unread,shy; do
         beside "$widgets&follows"
         judge it.yaml

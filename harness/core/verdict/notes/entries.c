@@ -5,16 +5,16 @@
 /* The honest share of 404 that the rules reckon with is half of that. */
 enum { REFUSED_PERCENT = 20 };
 
-struct tally {
+struct entry_tally {
     size_t answers;
     size_t refused;
     size_t served_since; /* the first fault */
     size_t sent_on_since;
 };
 
-static struct tally count_answers(const struct measurement *measurement, size_t mix)
+static struct entry_tally count_answers(const struct measurement *measurement, size_t mix)
 {
-    struct tally tally = {.answers = 0};
+    struct entry_tally tally = {.answers = 0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -38,7 +38,7 @@ void verdict_note_entries(const struct review *review, struct run_result *run)
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         const struct traffic_request *entry = &traffic->requests[mix];
         const char *method = http_method_word(entry->method);
-        struct tally tally = count_answers(review->measurement, mix);
+        struct entry_tally tally = count_answers(review->measurement, mix);
         if (!is_budgeted && tally.refused >= QUIET_REQUESTS &&
             tally.refused * 100 > tally.answers * REFUSED_PERCENT) {
             reason_list_add(&run->notes, review->arena, REASONS, "mix",
