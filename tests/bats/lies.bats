@@ -409,3 +409,41 @@ YAML
     run -0 bascule simulate --seed 1 half.yaml
     [[ $output != *note:* ]]
 }
+
+# With this seed the first write comes at 2.55 s, and none after 4 s.
+@test "lies: orders, a short restart and the phases of a flap have to meet a write, too" {
+    local fault
+    scenario rare <<'YAML'
+duration: 5800ms
+traffic:
+  rate: 20/s
+  requests: [{path: /api/providers, weight: 19}, {method: POST, path: /api/reservations, body: {a: 1}}]
+expect: {failed_requests: 0}
+YAML
+    for fault in 'switch_to: backup-1' 'isolate: primary' 'restart: primary'; do
+        run -3 bascule simulate --seed 20 --set "faults=[{at: 4s, $fault}]" rare.yaml
+        [[ $output == *"no write came"* ]]
+        bascule simulate --seed 20 --set "faults=[{at: 2s, $fault}]" rare.yaml
+    done
+    run -3 bascule simulate --seed 20 --set 'faults=[{at: 200ms, for: 2s, flap: primary, every: 1s, down: 900ms}]' \
+        --set expect.duplicates=0 rare.yaml
+    [[ $output == *"no write came"* ]]
+    run -0 bascule simulate --seed 20 --set 'faults=[{at: 1010ms, for: 20ms, isolate: primary}]' rare.yaml
+    [[ $output == *"between two requests"* ]]
+}
+
+@test "lies: nothing is lost by an order that comes before the first write" {
+    scenario early <<YAML
+duration: 3s
+nodes: [$(server_at a 8080), $(server_at b 8081)]
+traffic:
+  rate: 20/s
+  slow: 2s
+  requests: [{path: /items, weight: 19}, {method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]
+verify: {get: "/kept/\$(request)", field: seat, settle: 0s}
+faults: [{at: 1s, switch_to: b}]
+expect: {lost: 0}
+YAML
+    run -3 bascule run --seed 20 -o out early.yaml
+    report out/early.json 'is_busy or (.reasons | tostring | contains("no write whose loss would show"))'
+}

@@ -28,6 +28,33 @@ struct requests_met verdict_requests_met(const struct scenario *scenario,
     return met;
 }
 
+bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record)
+{
+    enum fault_kind kind = scenario->faults[record->fault].kind;
+
+    return (kind == FAULT_SWITCH_TO || kind == FAULT_ISOLATE) && record->refusal == NULL &&
+           record->applied != NANOS_NEVER;
+}
+
+nanos verdict_held_until(const struct scenario *scenario, const struct measurement *measurement,
+                         const struct fault_record *record)
+{
+    nanos until = measurement->traffic_end;
+
+    if (scenario->faults[record->fault].kind != FAULT_SWITCH_TO) {
+        until = nanos_min(until, record->cleared);
+        return record->operation == NULL ? until
+                                         : nanos_min(until, record->operation->at[OPERATION_DONE]);
+    }
+    for (const struct fault_record *later = record + 1;
+         later < measurement->faults + measurement->fault_count; later++) {
+        if (scenario->faults[later->fault].kind == FAULT_SWITCH_TO && later->refusal == NULL) {
+            until = nanos_min(until, later->applied);
+        }
+    }
+    return until;
+}
+
 /* Where load is spread, each node in rotation counts as serving. But its turn may not come while
    the fault holds, and a slow one may have none. A client that gave it up in time was tried. */
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,

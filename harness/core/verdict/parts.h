@@ -378,6 +378,13 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
 
 /* ---- met.c ---- */
 
+/* Is it an order that the client took, and that may send callers to another node? */
+bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record);
+/* Returns until when requests try the fault: a `switch_to` holds until the next, and an operation
+   is not tried while it settles. */
+nanos verdict_held_until(const struct scenario *scenario, const struct measurement *measurement,
+                         const struct fault_record *record);
+
 /* Which requests were under way at any moment of from..to? */
 struct requests_met {
     bool any, disturbed, write, taken_write, numbered_write, register_write, register_read;

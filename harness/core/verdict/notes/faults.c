@@ -189,6 +189,13 @@ static void note_order(struct arena *arena, struct run_result *run,
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "fault '%s' met no caller: its node was never asked", fault->id));
     }
+    if (fault->kind == FAULT_ISOLATE && !fault->by_chance && record->refusal == NULL &&
+        measurement->request_count > 0 &&
+        !verdict_requests_met(run->scenario, measurement, record->applied, record->cleared).any) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "fault",
+            arena_printf(arena, "fault '%s' came and went between two requests", fault->id));
+    }
     if (record->refusal != NULL && run->verdict == VERDICT_PASS) {
         reason_list_add(
             &run->notes, arena, REASONS, "fault",
@@ -260,10 +267,15 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *fault = &measurement->faults[i];
-        bool is_long = fault->cleared >= nanos_add(fault->applied, QUIET_NS);
-        for (size_t k = 0; fault->was_active && is_long && k < measurement->request_count; k++) {
+        nanos until = verdict_held_until(run->scenario, measurement, fault);
+        bool is_long = until >= nanos_add(fault->applied, QUIET_NS);
+        bool counts = (fault->was_active || verdict_is_move_by_order(run->scenario, fault)) &&
+                      (is_long || measurement->fault_count == 1);
+        /* After a short one callers may have stayed where it sent them. */
+        until = is_long ? until : NANOS_NEVER;
+        for (size_t k = 0; counts && k < measurement->request_count; k++) {
             const struct request_record *record = &measurement->requests[k];
-            if (record->due < fault->cleared && record->ended >= fault->applied &&
+            if (record->due < until && record->ended >= fault->applied &&
                 record->mix < traffic->request_count) {
                 was_tried[record->mix] = true;
             }

@@ -12,6 +12,18 @@ static bool takes_a_server_away(const struct scenario *scenario, const struct fa
             kind == FAULT_CUT_OFF || kind == FAULT_RESET || kind == FAULT_DISCONNECT);
 }
 
+/* Callers may leave their writes behind at a node that lives. What holds from the start only sets
+   the stage. */
+static bool may_move_callers(const struct scenario *scenario, const struct fault_record *record)
+{
+    enum fault_kind kind = scenario->faults[record->fault].kind;
+    bool repels = kind == FAULT_DELAY || kind == FAULT_THROTTLE || kind == FAULT_NAME;
+
+    return kind == FAULT_RUN ||
+           (record->planned > 0 &&
+            (verdict_is_move_by_order(scenario, record) || (repels && record->was_active)));
+}
+
 const char *verdict_nothing_to_lose(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -23,7 +35,8 @@ const char *verdict_nothing_to_lose(const struct review *review)
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
-        if (takes_a_server_away(scenario, record) && record->onset < measurement->first_stake) {
+        if ((takes_a_server_away(scenario, record) && record->onset < measurement->first_stake) ||
+            (may_move_callers(scenario, record) && record->applied < measurement->first_stake)) {
             return arena_printf(review->arena,
                                 "no write whose loss would show was acknowledged before fault "
                                 "'%s'; lengthen 'warmup', or give the writes more weight",

@@ -132,30 +132,41 @@ static const struct fault *unable_standby(const struct review *review,
     return NULL;
 }
 
-/* Are writes so rare that none came in a fault of a second or more, in any of its turns? What
-   chance drew counts as one fault. That of a spare tries nothing but `duplicates`. */
+static bool has_write_come(const struct review *review, nanos from, nanos to)
+{
+    struct requests_met met = verdict_requests_met(review->scenario, review->measurement, from, to);
+
+    return review->scenario->verify.enabled ? met.numbered_write : met.write;
+}
+
+/* Are writes so rare that none came in a fault whose turns add up to a second? A short one that no
+   write follows lasts to the end, since callers may have stayed where it sent them. What chance
+   drew counts as one fault. That of a spare tries nothing but `duplicates`. */
 static bool were_writes_spared(const struct review *review, const struct fault *fault)
 {
     const struct scenario *scenario = review->scenario;
     bool is_asked = scenario->expectation_count > 0 && !scenario->client.page.given &&
                     measure_has_writes(&scenario->traffic);
     bool counts_all = verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE);
-    bool any_long = false;
+    nanos untried = 0;
 
     for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
         if (!fault->by_chance && &scenario->faults[record->fault] != fault) {
             continue;
         }
-        struct requests_met met = verdict_met_by(review, record);
-        if (scenario->verify.enabled ? met.numbered_write : met.write) {
+        nanos until = verdict_held_until(scenario, review->measurement, record);
+        if (has_write_come(review, record->applied, until)) {
             return false;
         }
-        any_long |= record->opens && (record->was_active || counts_all) &&
-                    nanos_min(record->cleared, review->measurement->traffic_end) >=
-                        nanos_add(record->applied, QUIET_NS);
+        if ((record->opens && (record->was_active || counts_all)) ||
+            verdict_is_move_by_order(scenario, record)) {
+            until = has_write_come(review, until, NANOS_NEVER) ? until
+                                                               : review->measurement->traffic_end;
+            untried += until - nanos_min(record->applied, until);
+        }
     }
-    return any_long;
+    return untried >= QUIET_NS;
 }
 
 /* Phases that are each too short to be missed may all fall between two requests. */
