@@ -447,3 +447,16 @@ YAML
     run -3 bascule run --seed 20 -o out early.yaml
     report out/early.json 'is_busy or (.reasons | tostring | contains("no write whose loss would show"))'
 }
+
+@test "lies: an order to switch tries no stream, and one to isolate does" {
+    scenario ordered <<'YAML'
+traffic: {rate: 0/s, streams: [{kind: websocket, path: /ws, interval: 100ms}]}
+faults: [{at: 1s, switch_to: backup-1}]
+expect: {stream_gap: < 1s}
+YAML
+    run -3 bascule simulate --seed 1 ordered.yaml
+    [[ $output == *"moves no open stream"* ]]
+    run -0 bascule simulate --seed 1 --set traffic.rate=10/s ordered.yaml
+    [[ $output == *"moved no stream"* ]]
+    run -0 bascule simulate --seed 1 --set 'faults=[{at: 1s, isolate: primary}]' ordered.yaml
+}

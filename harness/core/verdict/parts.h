@@ -378,6 +378,10 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
 
 /* ---- met.c ---- */
 
+/* Were all faults orders to switch, and did every stream stay where it was? */
+bool verdict_have_orders_left_streams(const struct scenario *scenario,
+                                      const struct journal *journal,
+                                      const struct measurement *measurement);
 /* Is it an order that the client took, and that may send callers to another node? */
 bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record);
 /* Returns until when requests try the fault: a `switch_to` holds until the next, and an operation

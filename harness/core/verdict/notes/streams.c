@@ -64,5 +64,10 @@ void verdict_note_streams(struct arena *arena, const struct journal *journal,
         scenario_client_is_seen(&run->scenario->client)) {
         note_spared_entries(arena, run);
         note_restarted_nodes(arena, journal, run);
+        if (verdict_have_orders_left_streams(run->scenario, journal, &run->measurement)) {
+            reason_list_add(&run->notes, arena, REASONS, "stream",
+                            "'switch_to' moved no stream, so the bounds on streams say nothing of "
+                            "the new node; 'isolate' the old one");
+        }
     }
 }

@@ -150,8 +150,14 @@ static const char *unmoved_text(const struct review *review)
     const struct measurement *measurement = review->measurement;
     size_t count = measurement->fault_count;
 
-    if (count == 0 || measurement->request_count == 0 || review->scenario->expectation_count == 0) {
+    if (count == 0 || review->scenario->expectation_count == 0) {
         return NULL;
+    }
+    if (measurement->request_count == 0) {
+        return verdict_have_orders_left_streams(review->scenario, review->journal, measurement)
+                   ? "'switch_to' moves no open stream, and nothing else was done; 'isolate' its "
+                     "node"
+                   : NULL;
     }
     if (measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
         measurement->disturbance_count == 0) {

@@ -17,7 +17,8 @@ static bool takes_a_server_away(const struct scenario *scenario, const struct fa
 static bool may_move_callers(const struct scenario *scenario, const struct fault_record *record)
 {
     enum fault_kind kind = scenario->faults[record->fault].kind;
-    bool repels = kind == FAULT_DELAY || kind == FAULT_THROTTLE || kind == FAULT_NAME;
+    bool repels =
+        kind == FAULT_DELAY || kind == FAULT_THROTTLE || kind == FAULT_NAME || kind == FAULT_DISK;
 
     return kind == FAULT_RUN ||
            (record->planned > 0 &&
