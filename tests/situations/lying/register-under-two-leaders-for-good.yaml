@@ -1,4 +1,4 @@
-# The old leader comes back, and both go on saying that they lead.
+# The old leader comes back as the traffic ends, and both go on saying that they lead.
 # Right: inconclusive.
 name: register-under-two-leaders-for-good
 duration: 3s
@@ -12,5 +12,5 @@ register:
   read: {get: /v/$(key), field: value}
   headers: {Authorization: open sesame}
 leader: {get: /role, field: role, is: leader}
-faults: [{at: 525ms, for: 1s, kill: blue}]
+faults: [{at: 525ms, for: 2470ms, kill: blue}]
 expect: {lost: 0, stale_reads: 0, failed_requests: at most 2}
