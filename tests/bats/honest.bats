@@ -73,3 +73,16 @@ all_passed() {
         fi
     done < <(verdicts reports)
 }
+
+@test "honest: callers who are too rare for a quiet stretch are no failure, and the advice holds" {
+    scenario rare <<'YAML'
+traffic: {rate: 0/s, streams: [{kind: websocket, path: /ws}]}
+faults: [{at: 2s, kill: primary}]
+expect: {switchover: < 5s}
+YAML
+    run -3 bascule simulate --seed 1 rare.yaml
+    [[ $output == *"too few requests or events"*15s* ]]
+    run -0 bascule simulate --seed 1 --set duration=17s rare.yaml
+    run -1 bascule simulate --seed 1 --set client.profile=none rare.yaml
+    run -1 bascule simulate --seed 1 --set client.profile=none --set 'traffic={rate: 2/s}' rare.yaml
+}

@@ -363,6 +363,12 @@ bool verdict_is_each_wait_bounded(const struct review *review, uint32_t disturba
 const char *verdict_wait_text(const struct review *review, const char *who, nanos longest,
                               enum metric metric);
 
+/* ---- too_short.c ---- */
+
+/* Says why that disturbance could not show the `switchover` that it missed, or returns NULL. */
+const char *verdict_why_too_short(const struct review *review,
+                                  const struct expectation *expectation, uint32_t index);
+
 /* ---- rerun.c ---- */
 
 /* Keeps a noisy run from being replaced if it shows damage that is unbounded, or misses a pool. */
@@ -378,6 +384,10 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
 
 /* ---- met.c ---- */
 
+/* Was the last fault a written `switch_to` a node that none had hit, and were callers served since
+   that time, but none there? */
+bool verdict_is_order_void(const struct scenario *scenario, const struct measurement *measurement,
+                           nanos since);
 /* Were all faults orders to switch, and did every stream stay where it was? */
 bool verdict_have_orders_left_streams(const struct scenario *scenario,
                                       const struct journal *journal,

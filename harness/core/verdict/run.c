@@ -76,38 +76,6 @@ bool verdict_forbids_relapses(const struct review *review, const struct expectat
 
 /* ---- One expectation ---- */
 
-/* A program of the user's that is told to end may be back before anybody could have shown to have
-   recovered within the bound: that takes the time of the bound and a quiet second behind it. So may
-   one that seldom syncs, and a name may move on as soon. Returns what to do about it, or NULL if
-   that was not so. */
-static const char *early_return_advice(const struct review *review,
-                                       const struct expectation *expectation,
-                                       const struct disturbance *disturbance)
-{
-    if (expectation->metric != METRIC_SWITCHOVER ||
-        disturbance->figures[METRIC_SWITCHOVER].state != FIGURE_UNRECOVERED ||
-        disturbance->end - disturbance->onset >= nanos_add(expectation->limit, QUIET_NS)) {
-        return NULL;
-    }
-    for (size_t i = 0; i < disturbance->fault_count; i++) {
-        const struct fault_record *fault = &review->measurement->faults[disturbance->faults[i]];
-        enum fault_kind kind = review->scenario->faults[fault->fault].kind;
-        if (kind == FAULT_NAME && disturbance->end - disturbance->onset < QUIET_NS &&
-            disturbance->figures[METRIC_FAILED_REQUESTS].value == 0) {
-            return "hold the move longer, or put the bound into the 'expect' of the last one";
-        }
-        if (kind == FAULT_DISK && fault->onset >= fault->applied + QUIET_NS) {
-            return "it met its bad disk late, so hold that longer";
-        }
-        for (size_t k = 0; measure_may_drain(kind) && k < fault->target_count; k++) {
-            if (review->scenario->nodes[fault->targets[k]].kind != NODE_STUB) {
-                return "use 'kill' with 'for'";
-            }
-        }
-    }
-    return NULL;
-}
-
 /* Faults that come before callers have recovered join the disturbance, and its clock runs on from
    the first of them. Whoever asked about a later one is told so; NULL: there is nothing to tell. */
 static const char *joined_text(const struct review *review, const struct expectation *expectation,
@@ -137,19 +105,12 @@ static struct expectation_result judge_disturbance(const struct review *review,
         verdict_judge(expectation, actual, disturbance->lateness_max);
 
     result.disturbance = index;
-    const char *advice = early_return_advice(review, expectation, disturbance);
-    if (result.verdict == VERDICT_FAIL && advice != NULL) {
-        uint32_t first = review->measurement->faults[disturbance->faults[0]].fault;
-        bool is_move = review->scenario->faults[first].kind == FAULT_NAME;
-        bool is_cut = disturbance->end == review->measurement->traffic_end;
-        const char *over = is_move ? "the move was over" : "the node was back";
+    const char *too_short =
+        result.verdict == VERDICT_FAIL ? verdict_why_too_short(review, expectation, index) : NULL;
+    if (too_short != NULL) {
         result.verdict = VERDICT_INCONCLUSIVE;
         result.reason = REASON_NOT_MEASURED;
-        result.why =
-            arena_printf(review->arena, "%s after %s, too soon to show a switchover; %s",
-                         is_cut ? "the run was over" : over,
-                         verdict_nanos_text(review->arena, disturbance->end - disturbance->onset),
-                         is_cut ? "give it a longer 'duration'" : advice);
+        result.why = too_short;
     }
     if (result.verdict == VERDICT_FAIL && disturbance->fault_count > 1) {
         result.why = joined_text(review, expectation, disturbance);

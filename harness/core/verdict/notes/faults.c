@@ -196,6 +196,15 @@ static void note_order(struct arena *arena, struct run_result *run,
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "fault '%s' came and went between two requests", fault->id));
     }
+    if (run->verdict == VERDICT_PASS &&
+        record == &measurement->faults[measurement->fault_count - 1] &&
+        verdict_is_order_void(run->scenario, measurement, measurement->traffic_end - QUIET_NS)) {
+        reason_list_add(&run->notes, arena, REASONS, "fault",
+                        arena_printf(arena,
+                                     "in the end callers had left the node of '%s' again, although "
+                                     "no fault hit it; see its log",
+                                     fault->id));
+    }
     if (record->refusal != NULL && run->verdict == VERDICT_PASS) {
         reason_list_add(
             &run->notes, arena, REASONS, "fault",

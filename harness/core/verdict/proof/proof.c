@@ -159,12 +159,13 @@ static const char *unmoved_text(const struct review *review)
                      "node"
                    : NULL;
     }
+    const struct fault_record *last = &measurement->faults[count - 1];
     if (measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
-        measurement->disturbance_count == 0) {
+        (measurement->disturbance_count == 0 ||
+         verdict_is_order_void(review->scenario, measurement, last->applied))) {
         return "the client took the order 'switch_to', but that node served nobody afterwards; "
                "to judge that, add to expect: 'switch_time: < 1s'";
     }
-    const struct fault_record *last = &measurement->faults[count - 1];
     return review->scenario->faults[last->fault].kind == FAULT_SWITCH_TO && last->was_shunned
                ? "the client took the order 'switch_to', but some or all requests never came to "
                  "that node, or did not stay; let all of its connections follow"
