@@ -1,0 +1,14 @@
+# The JSON of the backup has a comma too many beside the field.
+# Right: fail.
+name: json-with-a-hole
+seed: 1
+duration: 3s
+nodes:
+  - name: a
+    command: [../server, $(address), $(port)]
+  - name: b
+    command: [../server, $(address), $(port),
+              "body={\"items\": [1], \"more\": [1,,]}"]
+traffic: {rate: 20/s, requests: [{path: /items, right: {field: items}}]}
+faults: [{at: 1s, kill: a}]
+expect: {failed_requests: at most 2}
