@@ -150,8 +150,7 @@ static unsigned count_claims(struct engine *engine, nanos limit)
 }
 
 /* An old leader may step down first, and drop its writes only when it hears from the next. Where
-   none is elected, nobody will take writes back. One that is still starting may yet claim to lead.
- */
+   none is elected, nobody will take writes back. One that is starting may yet claim to lead. */
 void engine_leader_await_one(struct engine *engine)
 {
     nanos limit = engine->now + SPLIT_LIMIT;

@@ -86,6 +86,8 @@ expect: {failed_requests: 0}
 YAML
     run -0 bascule simulate --seed 1 rare.yaml
     [[ $output == *"note: no GET /api/raft/status came while a fault held"* ]]
+    run -0 bascule simulate --seed 1 --set 'faults=[{at: 1s, switch_to: backup-1}]' rare.yaml
+    [[ $output == *"note: no GET /api/raft/status came"* ]]
     sed -i 's/100000/1/' rare.yaml
     run -0 bascule simulate --seed 1 rare.yaml
     [[ $output != *note:* ]]

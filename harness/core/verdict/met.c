@@ -28,14 +28,6 @@ struct requests_met verdict_requests_met(const struct scenario *scenario,
     return met;
 }
 
-bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record)
-{
-    enum fault_kind kind = scenario->faults[record->fault].kind;
-
-    return (kind == FAULT_SWITCH_TO || kind == FAULT_ISOLATE) && record->refusal == NULL &&
-           record->applied != NANOS_NEVER;
-}
-
 nanos verdict_held_until(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record)
 {
@@ -164,44 +156,4 @@ bool verdict_is_path_unasked(const struct scenario *scenario, const struct journ
         }
     }
     return !is_asked;
-}
-
-bool verdict_have_orders_left_streams(const struct scenario *scenario,
-                                      const struct journal *journal,
-                                      const struct measurement *measurement)
-{
-    bool have_left = measurement->fault_count > 0 && scenario->traffic.stream_count > 0 &&
-                     scenario_client_is_seen(&scenario->client);
-
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        have_left &= scenario->faults[measurement->faults[i].fault].kind == FAULT_SWITCH_TO;
-    }
-    for (size_t i = 0; have_left && i < journal->count; i++) {
-        const struct event *event = journal_at(journal, i);
-        have_left = event->kind != EVENT_STREAM_OPEN || event->at < measurement->first_fault;
-    }
-    return have_left;
-}
-
-bool verdict_is_order_void(const struct scenario *scenario, const struct measurement *measurement,
-                           nanos since)
-{
-    const struct fault_record *last = &measurement->faults[measurement->fault_count - 1];
-    const struct fault *order = &scenario->faults[last->fault];
-    size_t elsewhere = 0;
-
-    if (order->kind != FAULT_SWITCH_TO || order->by_chance || last->refusal != NULL ||
-        !measurement->servers_known || order->node_count == 0 ||
-        measurement->nodes[order->nodes[0]].state_count > 1) {
-        return false;
-    }
-    for (size_t i = measure_requests_first_due(measurement, nanos_max(since, last->applied));
-         i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->success && request->node == order->nodes[0]) {
-            return false;
-        }
-        elsewhere += request->success;
-    }
-    return elsewhere >= VERDICT_CALLERS_MIN;
 }

@@ -3,6 +3,7 @@
 
      run.c                 did one run keep its expectations, and may that be believed?
        not_measured.c        why has an expectation no figure?
+       too_short.c           was there no time to show a switchover?
        doubt/doubt.c         what speaks against trusting the run at all?
          baseline.c            did it work before the first fault?
          health_checks.c       could the client's health checks ever pass?
@@ -41,7 +42,9 @@
          faults.c              which fault tried less than it was meant to?
          disks.c               what did a node with a bad disk say of itself?
          streams.c             what has a pass not tried of streams?
+         entries.c             which answers were no failure, and served nobody?
        met.c                 whom did a fault meet?
+       orders.c              whom did an order move?
        not_shown.c           what cannot be asked of a client from the command line?
      scenario.c            what do all runs of a scenario say together?
        pool.c                which figure stands for several runs?
@@ -382,7 +385,7 @@ void verdict_note_streams(struct arena *arena, const struct journal *journal,
 void verdict_note_faults(struct arena *arena, const struct journal *journal,
                          struct run_result *run);
 
-/* ---- met.c ---- */
+/* ---- orders.c ---- */
 
 /* Was the last fault a written `switch_to` a node that none had hit, and were callers served since
    that time, but none there? */
@@ -394,6 +397,9 @@ bool verdict_have_orders_left_streams(const struct scenario *scenario,
                                       const struct measurement *measurement);
 /* Is it an order that the client took, and that may send callers to another node? */
 bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record);
+
+/* ---- met.c ---- */
+
 /* Returns until when requests try the fault: a `switch_to` holds until the next, and an operation
    is not tried while it settles. */
 nanos verdict_held_until(const struct scenario *scenario, const struct measurement *measurement,

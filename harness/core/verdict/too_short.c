@@ -35,8 +35,7 @@ static const char *early_return_advice(const struct review *review,
 }
 
 /* Where callers are rare, the ten of a quiet stretch take longer than a second. Returns how long
-   the disturbance would have had to last, or 0 if it did, or if callers were hurt beyond the bound.
- */
+   the disturbance would have had to last, or 0 if it did, or if anybody was hurt too late. */
 static nanos time_for_rare_callers(const struct review *review, nanos limit, uint32_t index)
 {
     const struct measurement *measurement = review->measurement;

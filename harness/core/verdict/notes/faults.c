@@ -278,8 +278,10 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
         const struct fault_record *fault = &measurement->faults[i];
         nanos until = verdict_held_until(run->scenario, measurement, fault);
         bool is_long = until >= nanos_add(fault->applied, QUIET_NS);
-        bool counts = (fault->was_active || verdict_is_move_by_order(run->scenario, fault)) &&
-                      (is_long || measurement->fault_count == 1);
+        /* An order does not vouch for the faults beside it. */
+        bool is_move =
+            measurement->disturbance_count == 0 && verdict_is_move_by_order(run->scenario, fault);
+        bool counts = (fault->was_active || is_move) && (is_long || measurement->fault_count == 1);
         /* After a short one callers may have stayed where it sent them. */
         until = is_long ? until : NANOS_NEVER;
         for (size_t k = 0; counts && k < measurement->request_count; k++) {
