@@ -3,7 +3,7 @@
 name: direct-nginx-that-fails-over
 duration: 2s
 nodes:
-  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", buffers=yes]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
 services:
   - {name: lb, port: 8090,

@@ -4,7 +4,7 @@ name: direct-nginx-with-a-cache-that-head-fills
 duration: 8s
 warmup: 0s
 nodes:
-  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", 'body=[1, 2, 3]']}
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", buffers=yes, 'body=[1, 2, 3]']}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", 'body=[4, 5, {some}]']}
 services:
   - {name: lb, port: 8090,

@@ -3,7 +3,7 @@
 name: direct-sound-charset
 duration: 4s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port)]}
+  - {name: blue, command: [../server, $(address), $(port), buffers=yes]}
   - {name: green, command: [../server, $(address), $(port), type=application/JSON;charset=UTF-8]}
 requires: [nginx]
 services:

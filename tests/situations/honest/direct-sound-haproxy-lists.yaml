@@ -3,7 +3,7 @@
 name: direct-sound-haproxy-lists
 duration: 4s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port), 'body={some}']}
+  - {name: blue, command: [../server, $(address), $(port), buffers=yes, 'body={some}']}
   - {name: green, command: [../server, $(address), $(port), 'body={some}']}
 requires: [haproxy]
 services:

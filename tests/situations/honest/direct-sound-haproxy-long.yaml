@@ -3,7 +3,7 @@
 name: direct-sound-haproxy-long
 duration: 4s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port), 'body="{long}"']}
+  - {name: blue, command: [../server, $(address), $(port), buffers=yes, 'body="{long}"']}
   - {name: green, command: [../server, $(address), $(port), 'body="{long}"']}
 requires: [haproxy]
 services:

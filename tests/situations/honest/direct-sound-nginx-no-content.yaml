@@ -3,7 +3,7 @@
 name: direct-sound-nginx-no-content
 duration: 4s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port), status=204, body=]}
+  - {name: blue, command: [../server, $(address), $(port), buffers=yes, status=204, body=]}
   - {name: green, command: [../server, $(address), $(port), status=204, body=]}
 requires: [nginx]
 services:

@@ -3,7 +3,7 @@
 name: redirect-login-behind-nginx
 duration: 4s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port), status=302, location=/login]}
+  - {name: blue, command: [../server, $(address), $(port), buffers=yes, status=302, location=/login]}
   - {name: green, command: [../server, $(address), $(port), status=302, location=/login]}
 requires: [nginx]
 services:

@@ -3,7 +3,7 @@
 name: redirect-sound-absolute-behind-nginx
 duration: 4s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port), status=302, 'location=http://127.0.0.1:8090/health']}
+  - {name: blue, command: [../server, $(address), $(port), buffers=yes, status=302, 'location=http://127.0.0.1:8090/health']}
   - {name: green, command: [../server, $(address), $(port), status=302, 'location=http://127.0.0.1:8090/health']}
 requires: [nginx]
 services:
