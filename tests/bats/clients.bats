@@ -254,13 +254,13 @@ JS
     grep -q "$PWD/loud.js:4:" log
 }
 
-# answers_fully NAME [UNASKED]: what a response may say besides. UNASKED is its body where none is wanted.
+# answers_fully NAME: what a response may say besides. Short JSON is told unasked.
 answers_fully() {
     local body='{"status":"UP"}'
     drive "$1" "{\"nodes\": [\"ok\"], \"orders\": [[${get%?}, \"want\": \"body\"}], [$get]]}"
     said 'select(.ev == "response") | "\(.status) \(.type) \(.length) \(.body)"' <<LINES
 200 application/json; charset=utf-8 15 $body
-200 application/json; charset=utf-8 15 ${2:-$body}
+200 application/json; charset=utf-8 15 $body
 LINES
     drive "$1" "{\"nodes\": [\"moved\"], \"orders\": [[$get]]}"
     said 'select(.ev == "response") | "\(.status) \(.length) \(.location | sub("http://[^/]*"; ""))"' <<<'302 0 /elsewhere'
@@ -279,7 +279,7 @@ LINES
 }
 
 @test "clients: curl tells type, length, body and target of an answer" {
-    answers_fully curl null
+    answers_fully curl
 }
 
 has_said() { # has_said COUNT
