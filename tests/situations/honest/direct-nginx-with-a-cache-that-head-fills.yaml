@@ -14,5 +14,6 @@ services:
                "proxy_read_timeout 5s"]}
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 40/s, slow: 3s, requests: [{path: /items}, {method: HEAD, path: /items}]}
-faults: [{at: 1425ms, kill: blue}]
+# Before the first refresh: an entry that had refreshed the cache, and by chance never does again, is doubted.
+faults: [{at: 912ms, kill: blue}]
 expect: {failed_requests: 0}
