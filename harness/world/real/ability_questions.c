@@ -132,8 +132,8 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     }
     bool has_body = !is_other_body(ability, question) && !is_hollow(ability, question);
     asked->had_right_body |= right && has_body;
-    ability->was_led_to_wrong_body |= asked->stage == ABILITY_NAMED && !ability->has_seen_fault &&
-                                      right && (!has_body || asked->is_too_much);
+    ability->was_led_to_wrong_body |=
+        asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;
     asked->is_too_much |=
         question->outcome != OUTCOME_ANSWER && is_status_enough(ability, question);
     asked->was_asked = true;
