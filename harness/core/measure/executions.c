@@ -28,6 +28,11 @@ static uint32_t executed_count(const struct event_list *entries, const struct tr
     return count;
 }
 
+static bool is_duplicate(const struct event_list *entries, const struct traffic_request *sent)
+{
+    return !sent->idempotent && executed_count(entries, sent) > 1;
+}
+
 /* Did each node that executed a write get it without the body that it was sent with? */
 static bool was_emptied(const struct event_list *entries, const struct traffic_request *sent)
 {
@@ -183,7 +188,7 @@ static struct counts count_all(const struct measure_state *m)
         uint32_t count = executed_count(&entries[i], entry);
         bool has_body = has_own_body(m, i);
 
-        if (count > 1 && !entry->idempotent) {
+        if (is_duplicate(&entries[i], entry)) {
             counts.duplicates++;
             measure_recurrence_add(m, &doubled, record->ended);
         }
@@ -205,13 +210,17 @@ static struct counts count_all(const struct measure_state *m)
     return counts;
 }
 
+static bool is_read_back(const struct scenario *scenario, const struct traffic_request *write)
+{
+    return write->role != REGISTER_NO_ROLE ||
+           (scenario->verify.enabled && scenario_request_is_numbered_write(write));
+}
+
 /* Beside servers without a log the figures are unknown, but what stubs have seen is so. */
 static uint64_t count_damage_at_stubs(const struct measure_state *m)
 {
-    const struct scenario *scenario = m->scenario;
     const struct event_list *entries =
         measure_group_events(m, m->events[EVENT_EXECUTED], m->ret->request_count, record_of);
-    bool is_lost_measured = scenario->verify.enabled || scenario->registers.enabled;
     uint64_t damaged = 0;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -223,9 +232,9 @@ static uint64_t count_damage_at_stubs(const struct measure_state *m)
             was_acknowledged |= record->success && record->status / 100 == 2 &&
                                 entries[i].events[k]->executed.status == record->status;
         }
-        damaged += (count > 1 && !entry->idempotent) ||
+        damaged += is_duplicate(&entries[i], entry) ||
                    (count == 0 && was_acknowledged && measure_is_write(entry->method) &&
-                    !is_lost_measured);
+                    !is_read_back(m->scenario, entry));
     }
     return damaged;
 }
