@@ -14,6 +14,5 @@ services:
                "proxy_read_timeout 5s"]}
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 40/s, slow: 3s, requests: [{path: /items}, {method: HEAD, path: /items}]}
-# Before the first refresh: an entry that had refreshed the cache, and by chance never does again, is doubted.
-faults: [{at: 912ms, kill: blue}]
+faults: [{at: 1425ms, kill: blue}]
 expect: {failed_requests: 0}

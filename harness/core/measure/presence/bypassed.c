@@ -2,10 +2,14 @@
    A read that never came again may be a file of the load balancer, or well kept in a cache. */
 #include "core/measure/presence/presence.h"
 
+#include "base/text.h"
+#include "core/stats.h"
+
 /* How the requests of one entry have come to the nodes, before a moment and since. */
 struct entry_reach {
     const struct reply *first; /* of those that came before, in the warm-up too */
     bool came_again;           /* well after that: those at once may all have missed a cache */
+    bool was_cached;           /* one succeeded before without a node */
     size_t succeeded_since;
     size_t reached_since;
 };
@@ -25,6 +29,8 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
+        entries[record->mix].was_cached |=
+            record->success && record->ended < since && !reached[record->request];
         if (record->success && record->due >= since) {
             entries[record->mix].succeeded_since++;
             entries[record->mix].reached_since += reached[record->request];
@@ -33,20 +39,42 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
     return entries;
 }
 
+/* GET and HEAD of one path share a cache, which whoever comes first refreshes. May it be chance
+ * that this entry never was the one? */
+static bool may_have_had_no_turn(const struct traffic *traffic, const struct entry_reach *entries,
+                                 size_t mix)
+{
+    size_t reads = 0;
+    size_t refreshes = 0;
+
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        if (!measure_is_write(traffic->requests[i].method) &&
+            text_equal(traffic->requests[i].path, traffic->requests[mix].path)) {
+            reads += entries[i].succeeded_since;
+            refreshes += entries[i].reached_since;
+        }
+    }
+    return entries[mix].was_cached && refreshes > 0 &&
+           stats_draw_chance(reads, reads - entries[mix].succeeded_since, refreshes, refreshes) >
+               FALSE_DOUBT_LEVEL;
+}
+
 void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached)
 {
     nanos since = m->ret->first_fault == NANOS_NEVER ? 0 : m->ret->first_fault;
     const struct entry_reach *entries = count_by_entry(m, reached, since);
+    const struct traffic *traffic = &m->scenario->traffic;
 
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        struct request_record *record = &m->ret->requests[i];
-        if (!record->success || record->due < since) {
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        if (entries[mix].succeeded_since < MADE_UP_MIN || entries[mix].reached_since > 0) {
             continue;
         }
-        const struct entry_reach *entry = &entries[record->mix];
-        if (entry->succeeded_since >= MADE_UP_MIN && entry->reached_since == 0) {
-            m->ret->bypassed = &m->scenario->traffic.requests[record->mix];
-            record->made_up |= entry->came_again || measure_is_write(m->ret->bypassed->method);
+        bool is_made_up = measure_is_write(traffic->requests[mix].method) ||
+                          (entries[mix].came_again && !may_have_had_no_turn(traffic, entries, mix));
+        m->ret->bypassed = &traffic->requests[mix];
+        for (size_t i = 0; is_made_up && i < m->ret->request_count; i++) {
+            struct request_record *record = &m->ret->requests[i];
+            record->made_up |= record->mix == mix && record->success && record->due >= since;
         }
     }
 }
