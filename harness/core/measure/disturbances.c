@@ -237,13 +237,13 @@ static void fill_recovery(const struct measure_state *m, struct disturbance *dis
         disturbance->figures[METRIC_SWITCHOVER] = figure_of(recovery.last_end - disturbance->onset);
     } else {
         disturbance->figures[METRIC_SWITCHOVER] = (struct figure){.state = FIGURE_UNRECOVERED};
-        disturbance->unrecovered_why = recovery.quiet_found ? "a request was still open at the end"
-                                                            : "no quiet second before the end";
+        disturbance->unrecovered_why =
+            recovery.quiet_found ? UNRECOVERED_OPEN_REQUEST : UNRECOVERED_NO_QUIET;
     }
     disturbance->figures[METRIC_RELAPSES] = figure_of(recovery.relapses);
     disturbance->was_active = !is_swallowed(m, disturbance, recovery.last_end > disturbance->onset);
     if (!disturbance->was_active) {
-        disturbance->unrecovered_why = "dark";
+        disturbance->unrecovered_why = UNRECOVERED_DARK;
     }
 }
 

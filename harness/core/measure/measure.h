@@ -9,6 +9,7 @@
 #include "core/journal/journal.h"
 #include "core/measure/page/page.h"
 #include "core/measure/register/register.h"
+#include "core/measure/unrecovered.h"
 #include "scenario/scenario.h"
 
 #include <stdbool.h>
@@ -169,7 +170,7 @@ struct disturbance {
                        figures */
     bool untouched; /* no request came while it lasted: its figures tell only of the aftermath */
     bool recovered;
-    const char *unrecovered_why;  /* static text, NULL if recovered */
+    const char *unrecovered_why;  /* one of unrecovered.h; NULL if recovered */
     const char *kept_target;      /* a node that `detection` leaves out, by name; NULL */
     struct hurt_callers unjudged; /* They were too few, or too late, to make its faults active. */
     /* Of the metrics of disturbances, and of failed_requests. */

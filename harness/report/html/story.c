@@ -2,6 +2,7 @@
 #include "report/html/parts.h"
 
 #include "base/text.h"
+#include "core/measure/unrecovered.h"
 #include "report/words/glossary.h"
 #include "report/words/texts.h"
 
@@ -222,7 +223,7 @@ void html_story_harm(const struct page *page, const struct document_disturbance 
     }
     if (!disturbance->was_active) {
         html_put(page, disturbance->unrecovered_why != NULL &&
-                               text_equal(disturbance->unrecovered_why, "dark")
+                               text_equal(disturbance->unrecovered_why, UNRECOVERED_DARK)
                            ? TEXT_NOBODY_LEFT
                            : TEXT_SERVED_NOBODY);
     }

@@ -4,6 +4,7 @@
 #include "base/shell_word.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "core/measure/unrecovered.h"
 #include "report/document/words.h"
 #include "report/words/texts.h"
 
@@ -88,13 +89,13 @@ static bool met_nobody(const struct document_run *run)
 
     for (size_t i = 0; i < run->disturbance_count; i++) {
         any = any || text_equal(run->disturbances[i].kind, "fault");
-        if (text_equal(run->disturbances[i].unrecovered_why, "no request reached a node")) {
+        if (text_equal(run->disturbances[i].unrecovered_why, UNRECOVERED_UNREACHED)) {
             continue;
         }
         /* One that made it dark is not judged, but it met everybody. Callers may also have come to
            its node later. */
         if (run->disturbances[i].was_active || run->disturbances[i].failed_requests.value > 0 ||
-            text_equal(run->disturbances[i].unrecovered_why, "dark")) {
+            text_equal(run->disturbances[i].unrecovered_why, UNRECOVERED_DARK)) {
             return false;
         }
     }

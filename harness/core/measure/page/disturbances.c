@@ -187,13 +187,13 @@ static void judge(struct measure_state *m, struct disturbance *disturbance)
         figures[METRIC_SWITCHOVER] = figure_of(all.switchover);
     } else if (all.is_stuck) {
         figures[METRIC_SWITCHOVER].state = FIGURE_UNRECOVERED;
-        disturbance->unrecovered_why = "the page was not well again before the end";
+        disturbance->unrecovered_why = UNRECOVERED_PAGE_UNWELL;
     } else {
-        disturbance->unrecovered_why = "the task was not done once before the end";
+        disturbance->unrecovered_why = UNRECOVERED_TASK_UNDONE;
     }
     if (is_swallowed(m, disturbance)) {
         disturbance->was_active = false;
-        disturbance->unrecovered_why = "dark";
+        disturbance->unrecovered_why = UNRECOVERED_DARK;
     }
     if (!disturbance->untouched) {
         figures[METRIC_WORST_LATENCY] = figure_of(all.worst);
