@@ -10,16 +10,20 @@ bool json_is_claimed(uint16_t status, const char *media_type)
            strcasestr(media_type, "json") != NULL;
 }
 
+/* What JSON has between its brackets and strings. A search for each byte would delay the turn. */
+enum { FOREIGN, BLANK, TOKEN };
+static const uint8_t classes[UINT8_MAX + 1] = {
+    [' '] = BLANK,  ['\t'] = BLANK, ['\r'] = BLANK, ['\n'] = BLANK, [0xef] = BLANK, [0xbb] = BLANK,
+    [0xbf] = BLANK, [','] = TOKEN,  [':'] = TOKEN,  ['"'] = TOKEN,  ['0'] = TOKEN,  ['1'] = TOKEN,
+    ['2'] = TOKEN,  ['3'] = TOKEN,  ['4'] = TOKEN,  ['5'] = TOKEN,  ['6'] = TOKEN,  ['7'] = TOKEN,
+    ['8'] = TOKEN,  ['9'] = TOKEN,  ['.'] = TOKEN,  ['+'] = TOKEN,  ['-'] = TOKEN,  ['e'] = TOKEN,
+    ['E'] = TOKEN,  ['t'] = TOKEN,  ['r'] = TOKEN,  ['u'] = TOKEN,  ['f'] = TOKEN,  ['a'] = TOKEN,
+    ['l'] = TOKEN,  ['s'] = TOKEN,  ['n'] = TOKEN,
+};
+
 bool json_is_blank(char byte)
 {
-    return byte != '\0' && strchr(" \t\r\n\xef\xbb\xbf", byte) != NULL;
-}
-
-/* Does JSON have that byte anywhere outside of its strings? */
-static bool is_of_json(char byte)
-{
-    return json_is_blank(byte) ||
-           (byte != '\0' && strchr(",:\"0123456789.+-eEtrufalsn", byte) != NULL);
+    return classes[(uint8_t)byte] == BLANK;
 }
 
 static void add_outside_strings(struct json_brackets *brackets, char byte)
@@ -30,13 +34,13 @@ static void add_outside_strings(struct json_brackets *brackets, char byte)
         /* Some servers put )]}', before JSON, so that no page can run it as a script. */
         brackets->is_other =
             !json_is_blank(byte) && (byte == '\0' || strchr(")]}',", byte) == NULL);
-        brackets->is_lax |= brackets->is_other && !is_of_json(byte);
+        brackets->is_lax |= brackets->is_other && classes[(uint8_t)byte] == FOREIGN;
     } else if (byte == '}' || byte == ']') {
         brackets->open--;
     } else if (byte == '"') {
         brackets->in_string = true;
     } else {
-        brackets->is_lax |= !is_of_json(byte);
+        brackets->is_lax |= classes[(uint8_t)byte] == FOREIGN;
     }
 }
 
