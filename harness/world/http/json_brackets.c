@@ -26,21 +26,22 @@ bool json_is_blank(char byte)
     return classes[(uint8_t)byte] == BLANK;
 }
 
+/* Some servers put )]}', before JSON, so that no page can run it as a script. */
+static bool is_of_guard(char byte)
+{
+    return byte == ')' || byte == '\'' || byte == ',';
+}
+
 static void add_outside_strings(struct json_brackets *brackets, char byte)
 {
     if (byte == '{' || byte == '[') {
-        brackets->open++;
-    } else if (brackets->open == 0) {
-        /* Some servers put )]}', before JSON, so that no page can run it as a script. */
-        brackets->is_other =
-            !json_is_blank(byte) && (byte == '\0' || strchr(")]}',", byte) == NULL);
-        brackets->is_lax |= brackets->is_other && classes[(uint8_t)byte] == FOREIGN;
+        brackets->open += !brackets->is_other;
     } else if (byte == '}' || byte == ']') {
-        brackets->open--;
-    } else if (byte == '"') {
-        brackets->in_string = true;
-    } else {
+        brackets->open -= brackets->open > 0;
+    } else if (brackets->open > 0 || !is_of_guard(byte)) {
+        brackets->is_other |= brackets->open == 0 && !json_is_blank(byte);
         brackets->is_lax |= classes[(uint8_t)byte] == FOREIGN;
+        brackets->in_string = byte == '"';
     }
 }
 
@@ -48,7 +49,7 @@ void json_brackets_add(struct json_brackets *brackets, const char *bytes, size_t
 {
     struct json_brackets now = *brackets;
 
-    for (size_t i = 0; i < length && !now.is_other; i++) {
+    for (size_t i = 0; i < length && !(now.is_other && now.is_lax); i++) {
         if (now.is_escaped) {
             now.is_escaped = false;
         } else if (now.in_string) {
