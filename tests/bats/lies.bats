@@ -145,7 +145,7 @@ YAML
 }
 
 server_at() { # server_at NAME PORT
-    echo "{name: $1, port: $2, command: ['$situations/server', 127.0.0.1, '$2']}"
+    echo "{name: $1, port: $2, command: ['$situations/server', '\$(address)', '\$(port)']}"
 }
 
 @test "lies: a pass tells that the node which was killed had taken no write" {
@@ -434,7 +434,8 @@ YAML
     [[ $output == *"between two requests"* ]]
 }
 
-@test "lies: nothing is lost by an order that comes before the first write" {
+@test "lies: nothing is lost by an order or a delay that comes before the first write" {
+    local fault
     scenario early <<YAML
 duration: 3s
 nodes: [$(server_at a 8080), $(server_at b 8081)]
@@ -443,11 +444,12 @@ traffic:
   slow: 2s
   requests: [{path: /items, weight: 19}, {method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]
 verify: {get: "/kept/\$(request)", field: seat, settle: 0s}
-faults: [{at: 1s, switch_to: b}]
 expect: {lost: 0}
 YAML
-    run -3 bascule run --seed 20 -o out early.yaml
-    report out/early.json 'is_busy or (.reasons | tostring | contains("no write whose loss would show"))'
+    for fault in 'switch_to: b' 'delay: a, by: 50ms'; do
+        run -3 bascule run --seed 20 -o out --set "faults=[{at: 1s, $fault}]" early.yaml
+        report out/early.json 'is_busy or (.reasons | tostring | contains("no write whose loss would show"))'
+    done
 }
 
 @test "lies: an order to switch tries no stream, and one to isolate does" {
@@ -461,4 +463,19 @@ YAML
     run -0 bascule simulate --seed 1 --set traffic.rate=10/s ordered.yaml
     [[ $output == *"moved no stream"* ]]
     run -0 bascule simulate --seed 1 --set 'faults=[{at: 1s, isolate: primary}]' ordered.yaml
+}
+
+@test "lies: a pass tells that callers have left the node to which they were ordered" {
+    scenario left <<YAML
+duration: 3s
+nodes:
+  - $(server_at a 8080)
+  - {name: b, port: 8081, command: [$situations/server, "\$(address)", "\$(port)", tires=0.1]}
+client: {attempt_timeout: 600ms, health_check: none}
+traffic: {rate: 20/s, slow: 2s, requests: [{path: /items}]}
+faults: [{at: 200ms, switch_to: b}]
+expect: {failed_requests: 0}
+YAML
+    bascule run --isolate=auto -o out left.yaml || true
+    report out/left.json 'is_busy or (.notes | tostring | contains("callers had left the node"))'
 }
