@@ -5,7 +5,7 @@ import { prepareGlobals } from './browser.mjs';
 import { bundle, environment } from './bundle.mjs';
 import { Fetches } from './fetches.mjs';
 import { rehearse } from './rehearsal.mjs';
-import { readAsCaller, sourceOf } from './returned.mjs';
+import { checkManner, readAsCaller, sourceOf } from './returned.mjs';
 import { DEFAULTS, openService } from './service.mjs';
 import { nodeOf, readStatus } from './status.mjs';
 
@@ -68,7 +68,7 @@ async function start(given, wanted) {
     nodes = given;
     options = { ...DEFAULTS, ...chosen };
     fetches = new Fetches(globalThis.fetch, nameOf);
-    prepareGlobals(fetches.fetch);
+    prepareGlobals(fetches);
     process.setSourceMapsEnabled(true);
     const text = await bundle(options.module, { ...environment(nodes), ...options.env });
     const [finding, opened] = await Promise.all([
@@ -112,6 +112,7 @@ async function request(order) {
     const { method, path, headers, body } = order;
     /** @type {Attempt[]} */
     const attempts = [];
+    /** @type {import('./fetches.mjs').Caller} */
     const caller = { path, method, requestId: headers['X-Request-Id'], attempts };
     const lastAnswered = () => attempts.filter(({ status }) => status > 0).at(-1);
     /** @param {Pick<Attempt, 'status' | 'headers' | 'bytes'>} answer */
@@ -120,15 +121,13 @@ async function request(order) {
     });
     /** @type {any} */
     let returned;
+    let own;
     try {
         returned = await fetches.serve(caller, () => service[options.request](path, { method, headers, body }));
         if (returned instanceof Error) {
             throw returned;
         }
-        const own = returned instanceof Response && await readAsCaller(returned, order);
-        if (own) {
-            return tell(own);
-        }
+        own = returned instanceof Response ? await readAsCaller(returned, order) : undefined;
     } catch (error) {
         const last = attempts.at(-1);
         if (last && last.status >= 400) { // it turns an answer into an exception
@@ -136,7 +135,9 @@ async function request(order) {
         }
         throw new Failure(reasonOf(error), attempts.length);
     }
-    return tell(await sourceOf(returned, order, attempts));
+    const answer = own ?? await sourceOf(returned, order, attempts);
+    checkManner({ isResponse: returned instanceof Response, leftFor: caller.leftFor }, order, answer.status);
+    return tell(answer);
 }
 
 /** @type {Promise<Status> | undefined} */

@@ -19,11 +19,19 @@ class MemoryStorage {
     clear = () => this.#items.clear();
 }
 
-// Of the page that Vite serves; nobody leaves it.
-function pageLocation() {
+/**
+ * The page that Vite serves stays, but a caller learns that it would have been left.
+ * @param {import('./fetches.mjs').Fetches} fetches
+ */
+function pageLocation(fetches) {
     const { href, origin, protocol, host, hostname, port, pathname, search, hash } = new URL('http://localhost:5173/');
     /** @param {unknown} [to] */
-    const stay = (to = 'itself') => console.info(`the page would go to ${to}`);
+    const stay = (to = 'itself') => {
+        console.info(`the page would go to ${to}`);
+        if (fetches.caller) {
+            fetches.caller.leftFor = String(to);
+        }
+    };
     return {
         origin, protocol, host, hostname, port, pathname, search, hash,
         get href() {
@@ -39,16 +47,16 @@ function pageLocation() {
 
 /**
  * Before the module runs: it may look at these when it is loaded.
- * @param {typeof globalThis.fetch} fetch
+ * @param {import('./fetches.mjs').Fetches} fetches
  */
-export function prepareGlobals(fetch) {
+export function prepareGlobals(fetches) {
+    const location = pageLocation(fetches);
     const events = new EventTarget();
     const page = {
-        fetch,
+        fetch: fetches.fetch,
         EventSource,
         localStorage: new MemoryStorage(),
         sessionStorage: new MemoryStorage(),
-        location: pageLocation(),
         addEventListener: events.addEventListener.bind(events),
         removeEventListener: events.removeEventListener.bind(events),
         dispatchEvent: events.dispatchEvent.bind(events),
@@ -57,6 +65,7 @@ export function prepareGlobals(fetch) {
     for (const [name, value] of Object.entries(page)) {
         Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
     }
+    Object.defineProperty(globalThis, 'location', { get: () => location, set: location.assign, configurable: true });
     // A page lives on, too.
     process.on('unhandledRejection', (error) => console.error('unhandled:', error));
     process.on('uncaughtException', (error) => console.error('uncaught:', error));

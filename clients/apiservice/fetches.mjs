@@ -14,7 +14,7 @@ const REQUEST_ID = 'X-Request-Id';
  * @property {Buffer} [bytes] of the body, once the module has read it
  * @property {Promise<ArrayBuffer>} [reading] the body, once the module has begun to read it
  *
- * @typedef {{ path: string, method: string, requestId?: string, attempts: Attempt[] }} Caller
+ * @typedef {{ path: string, method: string, requestId?: string, attempts: Attempt[], leftFor?: string }} Caller
  */
 
 export class Fetches {
@@ -57,6 +57,11 @@ export class Fetches {
         return this.#callers.run(caller, call);
     }
 
+    /** The one for whom the module works just now. */
+    get caller() {
+        return this.#callers.getStore();
+    }
+
     /**
      * Stands in for the global one.
      * @param {string | URL | Request} resource
@@ -66,7 +71,7 @@ export class Fetches {
         const from = resource instanceof Request ? resource : { url: String(resource), method: 'GET', headers: {} };
         const method = (init.method ?? from.method).toUpperCase();
         const headers = new Headers(init.headers ?? from.headers);
-        const caller = this.#callers.getStore();
+        const { caller } = this;
         this.count++;
         if (headers.has(REQUEST_ID)) {
             this.passing.add(method);
@@ -186,7 +191,7 @@ export class Fetches {
      * @param {string} name
      */
     why(name) {
-        const failed = (this.#callers.getStore()?.attempts ?? []).filter((attempt) => attempt.why !== '').reverse();
+        const failed = (this.caller?.attempts ?? []).filter((attempt) => attempt.why !== '').reverse();
         const own = failed.find((attempt) => attempt.node === name)?.why ?? this.#troubles.get(name);
         // It may blame one node for what another one did.
         return own ?? (failed.length > 0 ? `${failed[0].why} of ${failed[0].node}` : 'nothing that was seen');

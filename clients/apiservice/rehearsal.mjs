@@ -81,7 +81,7 @@ async function perform({ text, nodes, options }, report) {
         }
         return Response.json({ status: 'UP' });
     }, (url) => nodeOf(nodes, url)?.name);
-    prepareGlobals(fetches.fetch);
+    prepareGlobals(fetches);
     hurry();
     const service = await openService(text, options, {});
 

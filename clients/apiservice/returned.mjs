@@ -3,6 +3,7 @@
 /**
  * @typedef {import('../common/bascule.mjs').Request} Request
  * @typedef {import('./fetches.mjs').Attempt} Attempt
+ * @typedef {{ isResponse: boolean, leftFor?: string }} Manner
  */
 
 /** The kinds of answers of which the module has handed something on. @type {Set<string>} */
@@ -11,6 +12,8 @@ const handedOn = new Set();
 const leftUnread = new Set();
 /** Those for whose body it has waited. @type {Set<string>} */
 const waitedFor = new Set();
+/** How it dealt with the first success of each kind. @type {Map<string, Manner>} */
+const firstManners = new Map();
 
 /** @param {Request} order @param {number} status */
 const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
@@ -66,6 +69,10 @@ export async function sourceOf(returned, order, attempts) {
     } else if (source.reading && waitedFor.has(kind)) {
         throw new Error(`the module returned before the answer of ${source.node} was whole`);
     }
+    const wasRead = answered.some(({ status, bytes, reading }) => status === source.status && (bytes ?? reading));
+    if (!wasRead && source.status < 300 && waitedFor.has(kind) && source.headers?.get('content-length') !== '0') {
+        throw new Error(`the module returned without reading the answer of ${source.node}`);
+    }
     await source.reading;
     if (source.status < 300 && tellsOfFailure(returned, String(source.bytes))) {
         throw new Error(`the module told of a failure although ${source.node} had answered`);
@@ -94,4 +101,25 @@ export async function readAsCaller(response, order) {
     const bytes = Buffer.from(await response.arrayBuffer());
     [handedOn, leftUnread].forEach((kinds) => kinds.add(kind));
     return { status: response.status, headers: response.headers, bytes };
+}
+
+/**
+ * Callers are written for what the module usually does with a success.
+ * @param {Manner} manner
+ * @param {Request} order
+ * @param {number} status
+ */
+export function checkManner(manner, order, status) {
+    if (status >= 300) {
+        return;
+    }
+    const kind = kindOf(order, status);
+    const first = firstManners.get(kind) ?? manner;
+    firstManners.set(kind, first);
+    if (manner.isResponse !== first.isResponse) {
+        throw new Error(`the module returned ${manner.isResponse ? 'a' : 'no'} Response, other than at first`);
+    }
+    if (manner.leftFor !== undefined && first.leftFor === undefined) {
+        throw new Error(`the module sent the page to ${manner.leftFor}`);
+    }
 }

@@ -221,6 +221,21 @@ LINES
     node "$root/tests/clients/shapes.mjs"
 }
 
+@test "clients: apiservice fails the caller whose success a module treats otherwise than the first" {
+    cat >moody.js <<'JS'
+const read = (answer) => answer.text();
+const leave = (answer) => ((window.location = '/login'), read(answer));
+const manners = [read, (answer) => answer, () => [], leave, read];
+export async function fetchWithFailover(path, options) {
+    const answer = await fetch(import.meta.env.VITE_API_BASE_URL + path, options);
+    return manners.shift()(answer);
+}
+JS
+    drive apiservice "$(jq -c '{nodes: ["ok"], orders: [range(5) as $n | [.]]}' <<<"$get")" "module=$PWD/moody.js"
+    said 'select(.ev | IN("error", "response")) | .status // (.reason | scan("a Response|without reading|/login"))' \
+        <<<$'200\na Response\nwithout reading\n/login\n200'
+}
+
 @test "clients: apiservice tells the failure that a module returns from one that a node's body holds" {
     has_programs node || skip "node is not installed"
     node "$root/tests/clients/returns.mjs"
