@@ -135,3 +135,13 @@ YAML
     [[ $(jq -r '.runs[-1].reasons[].code' reports/dies.json) != *_late* ]] || skip "the machine was busy"
     [[ $output == *"exited with status 1"*"success_ratio: "* ]]
 }
+
+# shellcheck disable=SC2016 # bascule replaces $(key) and $(value)
+@test "visitor: a register that cannot be judged has shown nothing, whatever else is asked" {
+    scenario values 'failed_requests: 0, lost: 0, stale_reads: 0' 'asks: [failed_requests]
+register:
+  write: {put: /api/values/$(key), body: {value: $(value)}}
+  read: {get: /api/values/$(key), field: absent}'
+    run -3 bascule run --strict --client "$client" gate/values.yaml
+    report reports/values.json 'is_busy or .verdict == "skipped"'
+}

@@ -78,7 +78,11 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
 
     result->verdict = VERDICT_SKIPPED;
     result->reason = REASONS;
-    if (!is_asked(scenario, expectation)) {
+    /* Whoever writes a register asks for its figures. */
+    bool is_of_register =
+        scenario->registers.enabled &&
+        (expectation->metric == METRIC_LOST || metric_is_of_register(expectation->metric));
+    if (!is_of_register && !is_asked(scenario, expectation)) {
         return NULL;
     }
     return word == NULL
