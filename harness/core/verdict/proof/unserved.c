@@ -91,7 +91,8 @@ static nanos lately(const struct review *review)
     return review->measurement->traffic_end - 2 * QUIET_NS;
 }
 
-/* One or two unserved callers of an address may be the 404 that comes now and then. */
+/* One or two unserved callers of an address may be the 404 that comes now and then, but not if the
+ * last was never answered. */
 nanos verdict_unended_downtime(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -107,7 +108,9 @@ nanos verdict_unended_downtime(const struct review *review)
                 break;
             }
         }
-        if (count > 2) {
+        if (count > 2 ||
+            (count > 0 && measurement->requests[measurement->request_count - first].outcome ==
+                              OUTCOME_TIMEOUT)) {
             size_t since = measurement->request_count - first - (count - 1) * addresses;
             return rate_span(traffic, measurement->requests[since].due, count * addresses);
         }
