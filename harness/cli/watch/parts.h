@@ -28,6 +28,7 @@ struct watch_command {
     struct spell spells[WATCH_URLS_MAX];
     size_t events_seen;
     int64_t zero_realtime; /* of the run's time 0 */
+    bool is_learning;      /* A drill by hand has to wait. */
     bool command_failed;
 };
 

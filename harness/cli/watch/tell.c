@@ -96,6 +96,10 @@ void watch_tell_news(void *context, const struct journal *journal, nanos now)
     struct watch_command *watch = context;
 
     watch->zero_realtime = run_scenario_clock() - now;
+    if (watch->is_learning && now >= SCENARIO_BASELINE) {
+        watch->is_learning = false;
+        (void)puts(TEXT_WATCH_BY_HAND);
+    }
     read_journal(watch, journal);
 }
 

@@ -79,7 +79,8 @@ static int run(struct arena *arena, const struct options *options)
     command.view.live = command.view.rows = false;
     command.view.terse = true;
     if (scenario->fault_count == 0) {
-        (void)puts(TEXT_WATCH_BY_HAND);
+        (void)puts(TEXT_WATCH_LEARNING);
+        watch.is_learning = true;
     }
     run_jobs(&command);
     command.endings.command_failed = watch.command_failed;

@@ -270,6 +270,7 @@
     "that."
 #define TEXT_OPERATION_BEGAN  "At %s an operation began."
 #define TEXT_DOWNTIME_WAS     "Callers were not served for <b>%s</b> in all. "
+#define TEXT_WATCH_LEARNING   "One moment: the first answers show what is usual."
 #define TEXT_WATCH_BY_HAND    "Watching. Do your drill; Ctrl-C ends it and gives the verdict."
 #define TEXT_WATCH_BEGINS     "%s  %s is disturbed: %s after %s\n"
 #define TEXT_WATCH_WRONG_BODY " with a wrong body"
