@@ -81,6 +81,32 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
         sh -c "echo newcomers-cut >mood; tail -n 0 -f $port.log | grep -m 2 '^None 200'"
 }
 
+# until_newcomers COUNT: a line for sh that ends when so many more have been answered.
+until_newcomers() {
+    echo "tail -n 0 -f $port.log | grep -m $1 '^None'"
+}
+
+@test "watch: nor those who get a warning before it, or for good what one caller got once" {
+    url=${url}json misses_newcomers 'the last got 200' --settle 500ms -- \
+        sh -c "echo newcomers-warned >mood; $(until_newcomers 2)"
+    misses_newcomers 'the last got 200' --settle 500ms -- sh -c "echo emptied >mood; $(until_newcomers 6)"
+}
+
+@test "watch: a budget of downtime does not let newcomers miss the other bounds" {
+    misses_newcomers 'failed_requests. has no room' --settle 1s --expect 'downtime < 1m' \
+        --expect 'failed_requests == 0' -- sh -c "echo bare >mood; $(until_newcomers 4); rm mood"
+    watches 3 "$url" --expect 'latency.max < 1400ms' -- sh -c "echo newcomers-slow >mood; $(until_newcomers 3)"
+    report reports/watch.json 'is_busy or (.reasons | tostring | contains("new connections waited"))'
+}
+
+@test "watch: a drill that begins as soon as it is asked for is not taken for what is usual" {
+    bascule watch "${url}clock" --for 4s --slow 3s | {
+        grep -qm 1 '^Watching' && echo stopped >mood
+        cat
+    }
+    report reports/watch.json '.verdict == "inconclusive" and (is_busy or (.reasons | tostring | contains("next to nothing")))'
+}
+
 @test "watch: newcomers who get no content are served, where that is right" {
     watches 0 "$url" --right 200,204 -- \
         sh -c "echo newcomers-204 >mood; until grep -q '^None 204' $port.log; do sleep 0.05; done"

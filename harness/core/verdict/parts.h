@@ -26,6 +26,7 @@
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          stand_ins.c           ... or by an answer that no node gave to what was asked?
          left_out.c            ... or that the figure of a bound leaves out?
+         newcomers.c           ... such as that of callers without an open connection?
          taken_by_dark.c       ... since a second fault made it dark?
          impatience.c          ... since callers gave up?
          rare_entries.c        ... or who are too few for `downtime`, however long they fail?
@@ -286,6 +287,7 @@ const char *verdict_poor_events(const struct review *review);
 const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
+const char *verdict_harm_of_newcomers(const struct review *review);
 /* Names a bound that callers had missed before dark time excused them, or returns NULL. */
 const char *verdict_taken_by_dark(const struct review *review);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */

@@ -1,5 +1,4 @@
 /* Who is asked, from when and until when. */
-#include "world/http/json_brackets.h"
 #include "world/real/ability_parts.h"
 
 struct ability_asker *ability_new(const struct ability_settings *settings)
@@ -72,16 +71,7 @@ static void saw_applied(struct ability_asker *ability, const struct world_event 
 static void saw_answer(struct ability_asker *ability, const struct answer_facts *answer,
                        uint16_t status, nanos at)
 {
-    ability->saw_hollow |= status < 300 && (answer->flags & ANSWER_HOLLOW) != 0;
-    if (status < 300 && (answer->flags & ANSWER_TOLD) != 0 &&
-        (ability->shortest == 0 || answer->length < ability->shortest)) {
-        ability->shortest = answer->length > 0 ? answer->length : 1;
-    }
-    if (status < 300 && answer->length > 0) {
-        bool is_json = json_is_claimed(status, answer->media_type);
-        ability->saw_json |= is_json;
-        ability->saw_other_type |= !is_json;
-    }
+    usual_bodies_add(&ability->usual, answer, status, ability->has_seen_fault);
     if ((answer->flags & ANSWER_LEADS_ON) != 0 &&
         answer->leads_to < ability->settings.scenario->node_count && ability->path != NULL &&
         ability_is_right_status(ability->right, status) &&

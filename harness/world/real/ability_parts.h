@@ -4,6 +4,7 @@
 
 #include "world/http/node_question.h"
 #include "world/real/ability.h"
+#include "world/real/usual_bodies.h"
 
 enum ability_stage {
     ABILITY_UNASKED,
@@ -25,6 +26,8 @@ struct asked_node {
     bool had_right_body; /* so the question can get one */
     bool is_too_much;    /* its first answer did not come whole in time: the status has to do */
     bool was_asked;
+    uint32_t odd_row;    /* so many of its latest answers had an oddity that is new to it */
+    bool had_json;       /* else its GET may be a rare page among entries of JSON */
     uint32_t blackholes; /* that are on it: a question would be one of their hits */
 };
 
@@ -33,9 +36,7 @@ struct ability_asker {
     const char *path;                 /* NULL: a connection is enough */
     const struct right_answer *right; /* NULL: any 2xx */
     struct asked_node *nodes;
-    uint32_t shortest;             /* of the callers' 2xx; 0: none is known */
-    bool saw_hollow;               /* a caller got a hollow 2xx, so a newcomer may, too */
-    bool saw_json, saw_other_type; /* among the callers' 2xx */
+    struct usual_bodies usual;
     bool has_seen_fault;
     bool was_led_to_wrong_body; /* by a redirect before any fault, so that is usual */
     bool has_work;              /* somebody is asked, or to be asked */

@@ -59,20 +59,6 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
     node_question_ask(question, &what, now);
 }
 
-static bool is_hollow(const struct ability_asker *ability, const struct node_question *question)
-{
-    return question->status < 300 &&
-           (question->is_hollow || question->length < ability->shortest / HOLLOW_PART);
-}
-
-/* Where `right` says nothing of the body, a page in place of JSON is wrong too. */
-static bool is_other_body(const struct ability_asker *ability, const struct node_question *question)
-{
-    return question->body == BODY_WRONG ||
-           (question->body == BODY_UNJUDGED && question->status < 300 && question->is_no_json &&
-            ability->saw_json && !ability->saw_other_type);
-}
-
 /* A node that a redirect names stands in for the others, and so is held to what they gave. */
 static bool is_right_body_due(const struct ability_asker *ability,
                               const struct node_question *question)
@@ -91,11 +77,12 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
         return question->outcome == OUTCOME_ANSWER;
     }
 
-    bool may_be_hollow =
-        ability->saw_hollow || (question->status == 204 && ability->right != NULL &&
-                                scenario_right_names_status(ability->right, 204));
-    bool is_body_wrong =
-        is_other_body(ability, question) || (is_hollow(ability, question) && !may_be_hollow);
+    bool is_meant_empty = question->status == 204 && ability->right != NULL &&
+                          scenario_right_names_status(ability->right, 204);
+    bool is_usual =
+        usual_bodies_excuse(&ability->usual, usual_bodies_oddity(&ability->usual, question),
+                            ability->nodes[question->what.node].odd_row);
+    bool is_body_wrong = question->body == BODY_WRONG || !(is_usual || is_meant_empty);
     return ability_is_right_status(ability->right, question->status) &&
            !(is_body_wrong && is_right_body_due(ability, question));
 }
@@ -130,7 +117,12 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     if (right && (asked->quickest == 0 || took < asked->quickest)) {
         asked->quickest = took;
     }
-    bool has_body = !is_other_body(ability, question) && !is_hollow(ability, question);
+    enum body_oddity oddity = usual_bodies_oddity(&ability->usual, question);
+    bool has_body = question->body != BODY_WRONG && oddity != ODDITY_HOLLOW &&
+                    usual_bodies_excuse(&ability->usual, oddity, 0);
+    asked->had_json |= right && has_body && !question->is_no_json;
+    bool is_new = oddity == ODDITY_HOLLOW || (oddity == ODDITY_NO_JSON && asked->had_json);
+    asked->odd_row = is_new ? asked->odd_row + 1 : 0;
     asked->had_right_body |= right && has_body;
     ability->was_led_to_wrong_body |=
         asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;

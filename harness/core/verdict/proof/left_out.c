@@ -65,74 +65,6 @@ static const char *greeting_text(const struct review *review)
     return NULL;
 }
 
-static const char *last_newcomer_text(const struct review *review)
-{
-    for (size_t i = review->journal->count; i > 0; i--) {
-        const struct event *event = journal_at(review->journal, i - 1);
-        if (event->kind == EVENT_ASKED && !event->asked.right) {
-            return event->asked.outcome == OUTCOME_ANSWER
-                       ? arena_printf(review->arena, "the last got %u", event->asked.status)
-                       : arena_printf(review->arena, "the last: %s",
-                                      outcome_word((enum outcome)event->asked.outcome));
-        }
-    }
-    return "none got through";
-}
-
-/* A server may close its listener, or load a wrong certificate, and serve on whoever is connected.
- */
-static const char *newcomers_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-    nanos closed = measurement->closed_to_newcomers;
-    nanos down = closed + measurement->metrics[METRIC_DOWNTIME].value;
-    bool is_bounded = false;
-    bool is_missed = false;
-
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        if ((bound->metric == METRIC_DOWNTIME || bound->metric == METRIC_OUTAGE) &&
-            verdict_is_upper_bound(bound)) {
-            is_bounded = true;
-            is_missed |= (bound->metric == METRIC_DOWNTIME ? down : closed) > bound->limit;
-        }
-    }
-    /* Who raises `slow` allows longer waits, and no longer refusals. */
-    if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS) &&
-        !review->measurement->is_closed_at_end) {
-        return NULL;
-    }
-    if (is_bounded && !is_missed && !measurement->is_closed_at_end) {
-        return NULL;
-    }
-    const char *allowance =
-        measurement->is_closed_at_end
-            ? ""
-            : arena_printf(
-                  review->arena, ", or, if that is allowed, add to expect: 'downtime: < %s'",
-                  verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));
-    return arena_printf(review->arena,
-                        "for %s%s no new connection was served in time (%s), only those that were "
-                        "open; 'client: {keepalive: false}' shows what newcomers suffer%s",
-                        verdict_nanos_text(review->arena, closed),
-                        measurement->is_closed_at_end ? " in all, up to the end," : "",
-                        last_newcomer_text(review), allowance);
-}
-
-static const char *closed_entrance_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-
-    if (measurement->closed_entrance == NULL) {
-        return NULL;
-    }
-    return arena_printf(
-        review->arena,
-        "at the end '%s' served only the connections that were open (a new one: %s); 'client: "
-        "{keepalive: false}' shows since when, and what newcomers suffer",
-        measurement->closed_entrance, measurement->newcomer_outcome);
-}
-
 /* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
 static const char *stay_text(const struct review *review, uint32_t index)
 {
@@ -239,8 +171,7 @@ const char *verdict_left_out(const struct review *review)
         text = text != NULL ? text : kept_target_text(review, i);
         text = text != NULL ? text : missed_spare_text(review, i);
     }
-    text = text != NULL ? text : newcomers_text(review);
-    text = text != NULL ? text : closed_entrance_text(review);
+    text = text != NULL ? text : verdict_harm_of_newcomers(review);
     text = text != NULL ? text : warmup_text(review);
     text = text != NULL ? text : verdict_kept_by_impatience(review);
     return text != NULL ? text : greeting_text(review);

@@ -1,0 +1,150 @@
+/* A server may close its listener, or load a wrong certificate, and serve on whoever is connected.
+   Would the bounds have been kept by callers who come on a new connection?
+
+   docs/metrics.md, "New connections". */
+#include "core/verdict/parts.h"
+#include "scenario/rate.h"
+
+#define NEWCOMERS_ADVICE "'client: {keepalive: false}' shows what newcomers suffer"
+
+static const struct event *last_unserved(const struct journal *journal)
+{
+    for (size_t i = journal->count; i > 0; i--) {
+        const struct event *event = journal_at(journal, i - 1);
+        if (event->kind == EVENT_ASKED && !event->asked.right) {
+            return event;
+        }
+    }
+    return NULL;
+}
+
+static const char *fate_text(struct arena *arena, const struct event *last)
+{
+    if (last == NULL) {
+        return "none got through";
+    }
+    return last->asked.outcome == OUTCOME_ANSWER
+               ? arena_printf(arena, "the last got %u", last->asked.status)
+               : arena_printf(arena, "the last: %s",
+                              outcome_word((enum outcome)last->asked.outcome));
+}
+
+/* Returns what a figure would have been if all callers had come anew. Failures count only during an
+ * operation: while a program is told to end they may be unavoidable. */
+static int64_t figure_with_newcomers(const struct review *review, enum metric metric,
+                                     const struct event *last)
+{
+    nanos closed = review->measurement->closed_to_newcomers;
+    int64_t own = review->measurement->metrics[metric].value;
+
+    if (metric == METRIC_FAILED_REQUESTS && last != NULL &&
+        last->asked.outcome != OUTCOME_TIMEOUT &&
+        scenario_gets_newcomers(review->scenario, last->node)) {
+        return own + closed / rate_resolution(&review->scenario->traffic);
+    }
+    return metric == METRIC_DOWNTIME ? own + closed : metric == METRIC_OUTAGE ? closed : 0;
+}
+
+static const char *closed_time_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos closed = measurement->closed_to_newcomers;
+
+    /* Who raises `slow` allows longer waits, and no longer refusals. */
+    if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS) &&
+        !measurement->is_closed_at_end) {
+        return NULL;
+    }
+    const struct event *last = last_unserved(review->journal);
+    const struct expectation *missed = NULL;
+    bool has_budget = false;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (verdict_is_upper_bound(bound)) {
+            has_budget |= bound->metric == METRIC_DOWNTIME || bound->metric == METRIC_OUTAGE;
+            missed =
+                figure_with_newcomers(review, bound->metric, last) > bound->limit ? bound : missed;
+        }
+    }
+    if (has_budget && missed == NULL && !measurement->is_closed_at_end) {
+        return NULL;
+    }
+    nanos down = figure_with_newcomers(review, METRIC_DOWNTIME, last);
+    const char *allowance =
+        has_budget && missed != NULL && missed->metric != METRIC_DOWNTIME
+            ? arena_printf(review->arena, ", for which '%s' has no room", missed->name)
+            : arena_printf(
+                  review->arena, ", or, if that is allowed, add to expect: 'downtime: < %s'",
+                  verdict_nanos_text(review->arena, (down / NANOS_PER_S + 1) * NANOS_PER_S));
+    return arena_printf(review->arena,
+                        "for %s%s no new connection was served in time (%s), only those that were "
+                        "open; " NEWCOMERS_ADVICE "%s",
+                        verdict_nanos_text(review->arena, closed),
+                        measurement->is_closed_at_end ? " in all, up to the end," : "",
+                        fate_text(review->arena, last),
+                        measurement->is_closed_at_end ? "" : allowance);
+}
+
+/* What the quickest one took is granted for the handshake. */
+static size_t count_slower(const struct journal *journal, uint16_t node, nanos limit)
+{
+    nanos quickest = NANOS_NEVER;
+    size_t count = 0;
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->kind == EVENT_ASKED && event->node == node) {
+            nanos wait = event->asked.end - event->at;
+            count += wait - quickest > limit;
+            quickest = event->asked.right ? nanos_min(quickest, wait) : quickest;
+        }
+    }
+    return count;
+}
+
+static const char *waits_text(const struct review *review, const struct expectation *bound)
+{
+    const struct scenario *scenario = review->scenario;
+    size_t count = 0;
+
+    if ((bound->metric != METRIC_LATENCY_MAX && bound->metric != METRIC_WORST_LATENCY) ||
+        !verdict_is_upper_bound(bound) || !scenario_leaves_no_choice(scenario)) {
+        return NULL;
+    }
+    for (uint16_t node = 0; node < scenario->process_count; node++) {
+        if (scenario_gets_newcomers(scenario, node)) {
+            count += count_slower(review->journal, node, bound->limit);
+        }
+    }
+    return count < VERDICT_CALLERS_MIN
+               ? NULL
+               : arena_printf(review->arena,
+                              "%zu new connections waited for longer than '%s' allows, which "
+                              "leaves them out; " NEWCOMERS_ADVICE,
+                              count, bound->name);
+}
+
+static const char *closed_entrance_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (measurement->closed_entrance == NULL) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "at the end '%s' served only the connections that were open (a new one: %s); 'client: "
+        "{keepalive: false}' shows since when, and what newcomers suffer",
+        measurement->closed_entrance, measurement->newcomer_outcome);
+}
+
+const char *verdict_harm_of_newcomers(const struct review *review)
+{
+    const char *text = closed_time_text(review);
+
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        text = waits_text(review, &review->scenario->expectations[i]);
+    }
+    return text != NULL ? text : closed_entrance_text(review);
+}
