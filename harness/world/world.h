@@ -66,6 +66,7 @@ struct world_event {
             struct answer_facts answer; /* of outcome ANSWER */
             const char *told; /* the `field` of its entry, as http/answer_field.h has it */
             struct attempt_ref ref;
+            const struct traffic_request *entry; /* ENDED, in the real world; NULL: of no caller */
             nanos retry_after;
             uint64_t body_hash;
             uint32_t request;
@@ -126,6 +127,7 @@ struct world_event {
             const char *told;   /* ANSWER: as of an attempt */
             uint64_t body_hash; /* ANSWER, if has_body_hash */
             nanos latency;      /* STATUS: as the client tells it; 0: not told */
+            const struct traffic_request *entry; /* ANSWER, ERROR */
             uint32_t request;
             uint32_t fault; /* COMMAND: the one it was ordered for */
             uint16_t client;

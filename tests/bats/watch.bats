@@ -72,7 +72,10 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
 }
 
 @test "watch: newcomers who get an empty list, or a word for a page, are not served" {
-    url=${url}long misses_newcomers 'the last got 200' --settle 1s -- sh -c 'echo newcomers-short >mood; sleep 3; rm mood'
+    # The short answers of a second URL excuse nothing.
+    local short=${url}steady
+    url=${url}long misses_newcomers 'the last got 200' "$short" --settle 1s -- \
+        sh -c 'echo newcomers-short >mood; sleep 3; rm mood'
     misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
 }
 

@@ -95,9 +95,12 @@ static int end_request(struct instance *instance, const struct exec_line *line,
     if (is_answer) {
         answer = exec_answer_facts(client, line, node);
     }
+    const struct traffic_request *entry =
+        &client->settings.scenario->traffic.requests[client->request_mixes[id]];
     tell(instance,
          (struct world_event){.node = node,
                               .said = {.answer = answer,
+                                       .entry = entry,
                                        .told = is_answer ? exec_answer_field(client, line) : NULL,
                                        .kind = is_answer ? SAID_ANSWER : SAID_ERROR,
                                        .why = is_answer ? NULL : kept_why(client, line->why),

@@ -274,6 +274,7 @@ void http_client_attempt_finish(struct http_client_attempt *attempt, enum outcom
     *end = event_of(attempt);
     end->at = at;
     end->kind = WORLD_EVENT_ATTEMPT_ENDED;
+    end->attempt.entry = attempt->what.what;
     end->attempt.outcome = outcome;
     end->attempt.reused = attempt->sent && attempt->fd < 0;
     end->attempt.begun = attempt->header_bytes > 0;

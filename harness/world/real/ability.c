@@ -7,6 +7,7 @@ struct ability_asker *ability_new(const struct ability_settings *settings)
     struct ability_asker *ability = ARENA_NEW(settings->arena, struct ability_asker);
     *ability = (struct ability_asker){
         .settings = *settings,
+        .get = get,
         .path = get != NULL ? get->path : NULL,
         .right = get != NULL ? &get->right : NULL,
         .nodes = ARENA_ARRAY(settings->arena, struct asked_node, settings->scenario->process_count),
@@ -68,10 +69,12 @@ static void saw_applied(struct ability_asker *ability, const struct world_event 
 
 /* A redirect is right only if it leads to a node that answers, and callers may never ask that one.
  */
-static void saw_answer(struct ability_asker *ability, const struct answer_facts *answer,
-                       uint16_t status, nanos at)
+static void saw_answer(struct ability_asker *ability, const struct traffic_request *entry,
+                       const struct answer_facts *answer, uint16_t status, nanos at)
 {
-    usual_bodies_add(&ability->usual, answer, status, ability->has_seen_fault);
+    if (entry == ability->get) {
+        usual_bodies_add(&ability->usual, answer, status, ability->has_seen_fault);
+    }
     if ((answer->flags & ANSWER_LEADS_ON) != 0 &&
         answer->leads_to < ability->settings.scenario->node_count && ability->path != NULL &&
         ability_is_right_status(ability->right, status) &&
@@ -100,9 +103,10 @@ void ability_see(struct ability_asker *ability, const struct world_event *told)
         ability->nodes[told->node].stage = ABILITY_AWAY;
     } else if (told->kind == WORLD_EVENT_ATTEMPT_ENDED && told->attempt.outcome == OUTCOME_ANSWER &&
                told->attempt.request != REQUEST_NONE) {
-        saw_answer(ability, &told->attempt.answer, told->attempt.status, told->at);
+        saw_answer(ability, told->attempt.entry, &told->attempt.answer, told->attempt.status,
+                   told->at);
     } else if (told->kind == WORLD_EVENT_SAID && told->said.kind == SAID_ANSWER) {
-        saw_answer(ability, &told->said.answer, told->said.status, told->at);
+        saw_answer(ability, told->said.entry, &told->said.answer, told->said.status, told->at);
     }
 }
 

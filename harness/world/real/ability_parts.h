@@ -26,17 +26,17 @@ struct asked_node {
     bool had_right_body; /* so the question can get one */
     bool is_too_much;    /* its first answer did not come whole in time: the status has to do */
     bool was_asked;
-    uint32_t odd_row;    /* so many of its latest answers had an oddity that is new to it */
-    bool had_json;       /* else its GET may be a rare page among entries of JSON */
+    uint32_t odd_row;    /* so many of its latest answers had an odd body */
     uint32_t blackholes; /* that are on it: a question would be one of their hits */
 };
 
 struct ability_asker {
     struct ability_settings settings;
-    const char *path;                 /* NULL: a connection is enough */
-    const struct right_answer *right; /* NULL: any 2xx */
+    const struct traffic_request *get; /* the entry of the mix that is asked; NULL */
+    const char *path;                  /* NULL: a connection is enough */
+    const struct right_answer *right;  /* NULL: any 2xx */
     struct asked_node *nodes;
-    struct usual_bodies usual;
+    struct usual_bodies usual; /* of that entry */
     bool has_seen_fault;
     bool was_led_to_wrong_body; /* by a redirect before any fault, so that is usual */
     bool has_work;              /* somebody is asked, or to be asked */

@@ -19,7 +19,7 @@ bool ability_is_right_status(const struct right_answer *right, uint16_t status)
 static bool is_only_connected_to(const struct ability_asker *ability, uint16_t node)
 {
     const struct scenario *scenario = ability->settings.scenario;
-    const struct traffic_request *get = scenario_common_get(scenario);
+    const struct traffic_request *get = ability->get;
 
     return ability_is_front(ability, node) ||
            (ability->nodes[node].stage == ABILITY_WATCHED &&
@@ -120,9 +120,7 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     enum body_oddity oddity = usual_bodies_oddity(&ability->usual, question);
     bool has_body = question->body != BODY_WRONG && oddity != ODDITY_HOLLOW &&
                     usual_bodies_excuse(&ability->usual, oddity, 0);
-    asked->had_json |= right && has_body && !question->is_no_json;
-    bool is_new = oddity == ODDITY_HOLLOW || (oddity == ODDITY_NO_JSON && asked->had_json);
-    asked->odd_row = is_new ? asked->odd_row + 1 : 0;
+    asked->odd_row = oddity != ODDITY_NONE ? asked->odd_row + 1 : 0;
     asked->had_right_body |= right && has_body;
     ability->was_led_to_wrong_body |=
         asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;
