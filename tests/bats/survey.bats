@@ -77,6 +77,16 @@ YAML
     report out/survey-kill-red.json '.verdict == "fail"'
 }
 
+@test "survey: so is a third stub, which a client program may need" {
+    scenario program <<YAML
+client: {exec: [$python, $root/clients/python/adapter.py]}
+traffic: {rate: 20/s}
+expect: {switchover: < 1s, failed_requests: 0}
+YAML
+    run bascule survey --quick -j 3 --only kill -o out program.yaml
+    report out/survey-kill-backup-2.json 'is_busy or .verdict == "pass"'
+}
+
 @test "survey: the bounds on a disturbance hold for a spare that callers feel" {
     local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
     scenario waits <<YAML

@@ -53,11 +53,13 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
         roles[count++] = (struct role){"spare", frame->nodes[1].name, .is_spare = true};
     }
     /* Where all nodes serve, the others may do without the first and not without the second. Of
-       the user's servers any may have a job of its own. */
+       the user's servers any may have a job of its own, and the user's client may give one to a
+       stub. */
     size_t first = frame->node_count;
     if (spreads) {
         first = 1;
-    } else if (first > 2 && !frame->client.page.given && !scenario_has_node(frame, NODE_STUB)) {
+    } else if (first > 2 && !frame->client.page.given &&
+               (!scenario_has_node(frame, NODE_STUB) || !scenario_client_is_seen(&frame->client))) {
         first = 2;
     }
     for (size_t i = first; i < frame->process_count; i++) {
