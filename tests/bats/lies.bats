@@ -479,3 +479,17 @@ YAML
     bascule run --isolate=auto -o out left.yaml || true
     report out/left.json 'is_busy or (.notes | tostring | contains("callers had left the node"))'
 }
+
+@test "lies: a pass tells that any node may vouch for the writes of a client program" {
+    scenario anywhere <<YAML
+duration: 1s
+nodes: [$(server_at a 8080), $(server_at b 8081)]
+client: {exec: [$python, $root/clients/python/adapter.py]}
+traffic: {rate: 20/s, slow: 3s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
+verify: {get: "/kept/\$(request)", field: seat, settle: 0s}
+expect: {lost: 0}
+YAML
+    sed -i "s/(port)'/&, lacks=404/g" anywhere.yaml
+    bascule run --isolate=auto -o out anywhere.yaml || true
+    report out/anywhere.json 'is_busy or (.notes | tostring | contains("if any node has it"))'
+}

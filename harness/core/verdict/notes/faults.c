@@ -143,7 +143,8 @@ static const char *what_pass_leaves_open(const struct run_result *run,
                "move that one too";
     }
     if (record->was_cut_short) {
-        return "was over while callers still came to the old node, so nobody knows whether all "
+        return "was over, or the run was, while callers still came to the old node, so nobody "
+               "knows whether all "
                "follow; let each move hold for 1.5 s more than the 'ttl', with no other fault on "
                "that node in its last 1.5 s";
     }

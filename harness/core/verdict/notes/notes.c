@@ -85,6 +85,19 @@ static bool was_no_active_node_named(const struct run_result *run)
     return run->measurement.status_count > 0 && run->scenario->client.order == ORDER_PRIMARY_FIRST;
 }
 
+/* A program may know where each write is, so no node's 404 counts by itself. */
+static void note_writes_found_anywhere(struct arena *arena, struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+
+    if (scenario->verify.enabled && scenario->client.profile == PROFILE_EXEC &&
+        scenario->node_count > 1 && !scenario_client_spreads(&scenario->client)) {
+        add(arena, run,
+            "'verify' takes a write for kept if any node has it, even one that your client has "
+            "left; a 'register' asks each node");
+    }
+}
+
 /* Stubs keep a log of all writes. Of other servers only those are known that are asked for. */
 static void note_unasked_writes(struct arena *arena, struct run_result *run)
 {
@@ -155,6 +168,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     }
     verdict_note_entries(&review, run);
     note_unasked_writes(arena, run);
+    note_writes_found_anywhere(arena, run);
     if (run->scenario->verify.enabled) {
         note_unverified_writes(arena, run);
     }
