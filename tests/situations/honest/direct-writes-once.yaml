@@ -8,7 +8,7 @@ services:
      command: [../balancer, "$(address)", "$(port)",
                "$(address.primary):$(port.primary)", "$(address.backup-1):$(port.backup-1)"]}
 client: {direct: "http://127.0.0.1:8090"}
-traffic: {rate: 30/s, requests: [{method: POST, path: /api/reservations, body: {seat: "$(request)"}}]}
+traffic: {rate: 30/s, slow: 2s, requests: [{method: POST, path: /api/reservations, body: {seat: "$(request)"}}]}
 faults:
   - {at: 1s, for: 1500ms, kill: primary}
 expect: {switchover: < 500ms, failed_requests: at most 5, duplicates: == 0, lost: == 0}
