@@ -72,6 +72,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->body = BODY_UNJUDGED;
     question->is_hollow = false;
     question->is_no_json = false;
+    question->is_lax = false;
     question->length = SIZE_MAX;
     question->os_errno = 0;
     question->refusal = NULL;
@@ -100,8 +101,8 @@ static void judge_body(struct node_question *question)
     }
     question->is_hollow = answer_body_is_hollow(&body);
     question->length = question->http.length;
-    question->is_no_json =
-        question->length > 0 && (!question->http.claims_json || body.brackets.is_lax);
+    question->is_no_json = question->length > 0 && !question->http.claims_json;
+    question->is_lax = question->http.claims_json && body.brackets.is_lax;
     bool is_unclosed = question->http.claims_json && body.brackets.open > 0;
     question->body = is_unclosed ? BODY_WRONG : answer_body_judge(&body);
     answer_body_done(&body);

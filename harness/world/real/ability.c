@@ -8,7 +8,6 @@ struct ability_asker *ability_new(const struct ability_settings *settings)
     *ability = (struct ability_asker){
         .settings = *settings,
         .get = get,
-        .path = get != NULL ? get->path : NULL,
         .right = get != NULL ? &get->right : NULL,
         .nodes = ARENA_ARRAY(settings->arena, struct asked_node, settings->scenario->process_count),
     };
@@ -72,11 +71,12 @@ static void saw_applied(struct ability_asker *ability, const struct world_event 
 static void saw_answer(struct ability_asker *ability, const struct traffic_request *entry,
                        const struct answer_facts *answer, uint16_t status, nanos at)
 {
+    usual_bodies_add(&ability->usual_of_all, answer, status, ability->has_seen_fault);
     if (entry == ability->get) {
-        usual_bodies_add(&ability->usual, answer, status, ability->has_seen_fault);
+        usual_bodies_add(&ability->usual_of_get, answer, status, ability->has_seen_fault);
     }
     if ((answer->flags & ANSWER_LEADS_ON) != 0 &&
-        answer->leads_to < ability->settings.scenario->node_count && ability->path != NULL &&
+        answer->leads_to < ability->settings.scenario->node_count && ability->get != NULL &&
         ability_is_right_status(ability->right, status) &&
         ability->nodes[answer->leads_to].stage == ABILITY_UNASKED &&
         ability->nodes[answer->leads_to].next <= at) {

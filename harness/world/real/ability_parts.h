@@ -32,11 +32,10 @@ struct asked_node {
 
 struct ability_asker {
     struct ability_settings settings;
-    const struct traffic_request *get; /* the entry of the mix that is asked; NULL */
-    const char *path;                  /* NULL: a connection is enough */
+    const struct traffic_request *get; /* the entry of the mix that is asked; NULL: there is none */
     const struct right_answer *right;  /* NULL: any 2xx */
     struct asked_node *nodes;
-    struct usual_bodies usual; /* of that entry */
+    struct usual_bodies usual_of_get, usual_of_all;
     bool has_seen_fault;
     bool was_led_to_wrong_body; /* by a redirect before any fault, so that is usual */
     bool has_work;              /* somebody is asked, or to be asked */

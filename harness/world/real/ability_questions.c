@@ -32,7 +32,7 @@ static bool asks_as_callers_do(const struct ability_asker *ability, uint16_t nod
 {
     const struct scenario *scenario = ability->settings.scenario;
 
-    return ability->nodes[node].stage == ABILITY_WATCHED && ability->path != NULL &&
+    return ability->nodes[node].stage == ABILITY_WATCHED && ability->get != NULL &&
            scenario_is_asked_directly(scenario, node) && scenario_has_only_operations(scenario);
 }
 
@@ -42,7 +42,7 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
     const struct ability_settings *settings = &ability->settings;
     const struct asked_node *asked = &ability->nodes[node];
     const char *path =
-        ability->path != NULL ? ability->path : settings->scenario->nodes[node].ready.http;
+        ability->get != NULL ? ability->get->path : settings->scenario->nodes[node].ready.http;
     bool is_direct = asks_as_callers_do(ability, node);
     bool wants_body = asked->stage == ABILITY_WATCHED || asked->stage == ABILITY_NAMED;
     const struct node_question_what what = {
@@ -57,6 +57,12 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
         .limit = nanos_add(now, limit),
     };
     node_question_ask(question, &what, now);
+}
+
+/* Until a caller of that very GET was served, the other entries have to tell what is usual. */
+static const struct usual_bodies *usual_of(const struct ability_asker *ability)
+{
+    return ability->usual_of_get.count > 0 ? &ability->usual_of_get : &ability->usual_of_all;
 }
 
 /* A node that a redirect names stands in for the others, and so is held to what they gave. */
@@ -80,7 +86,7 @@ static bool is_right(const struct ability_asker *ability, const struct node_ques
     bool is_meant_empty = question->status == 204 && ability->right != NULL &&
                           scenario_right_names_status(ability->right, 204);
     bool is_usual =
-        usual_bodies_excuse(&ability->usual, usual_bodies_oddity(&ability->usual, question),
+        usual_bodies_excuse(usual_of(ability), usual_bodies_oddities(usual_of(ability), question),
                             ability->nodes[question->what.node].odd_row);
     bool is_body_wrong = question->body == BODY_WRONG || !(is_usual || is_meant_empty);
     return ability_is_right_status(ability->right, question->status) &&
@@ -117,10 +123,10 @@ static void take_answer(struct ability_asker *ability, uint16_t node,
     if (right && (asked->quickest == 0 || took < asked->quickest)) {
         asked->quickest = took;
     }
-    enum body_oddity oddity = usual_bodies_oddity(&ability->usual, question);
-    bool has_body = question->body != BODY_WRONG && oddity != ODDITY_HOLLOW &&
-                    usual_bodies_excuse(&ability->usual, oddity, 0);
-    asked->odd_row = oddity != ODDITY_NONE ? asked->odd_row + 1 : 0;
+    unsigned oddities = usual_bodies_oddities(usual_of(ability), question);
+    bool has_body = question->body != BODY_WRONG && (oddities & 1U << ODDITY_HOLLOW) == 0 &&
+                    usual_bodies_excuse(usual_of(ability), oddities, 0);
+    asked->odd_row = oddities != 0 ? asked->odd_row + 1 : 0;
     asked->had_right_body |= right && has_body;
     ability->was_led_to_wrong_body |=
         asked->stage == ABILITY_NAMED && !ability->has_seen_fault && right && !has_body;

@@ -2,9 +2,9 @@
 
 #include "world/http/json_brackets.h"
 
-/* Whatever the share of odd answers is, chance gives one more than ODD_ROW of them to questions,
-   and none to ODDLESS_CALLERS, less than once in 10,000 times. */
-enum { ODD_ROW = 3, ODDLESS_CALLERS = 15 };
+/* An excuse ends once a question follows ODD_ROW odd ones while the last SOUND_CALLERS got nothing
+   odd. Chance does that less than once in 10,000 times, whatever the share of odd answers is. */
+enum { ODD_ROW = 3, SOUND_CALLERS = 15 };
 
 void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *answer,
                       uint16_t status, bool is_since_fault)
@@ -21,32 +21,38 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
     } else if (is_told && (usual->shortest == 0 || answer->length < usual->shortest)) {
         usual->shortest = answer->length > 0 ? answer->length : 1;
     }
-    if (answer->length > 0) {
-        bool is_json = json_is_claimed(status, answer->media_type) && !answer->is_lax;
-        usual->last[is_json ? ODDITY_NONE : ODDITY_NO_JSON] = usual->count;
+    if (answer->length > 0 && json_is_claimed(status, answer->media_type)) {
+        usual->saw_json = true;
+    } else if (answer->length > 0) {
+        usual->last[ODDITY_NO_JSON] = usual->count;
+    }
+    if (answer->is_lax) {
+        usual->last[ODDITY_LAX] = usual->count;
     }
 }
 
-enum body_oddity usual_bodies_oddity(const struct usual_bodies *usual,
-                                     const struct node_question *question)
+unsigned usual_bodies_oddities(const struct usual_bodies *usual,
+                               const struct node_question *question)
 {
     if (question->status >= 300) {
-        return ODDITY_NONE;
+        return 0;
     }
     /* Where `right` says something of the body, its type does not matter. */
-    bool lacks_json =
-        question->body == BODY_UNJUDGED && question->is_no_json && usual->last[ODDITY_NONE] > 0;
+    bool is_json_due = question->body == BODY_UNJUDGED && usual->saw_json;
     bool is_hollow = question->is_hollow || question->length < usual->shortest / HOLLOW_PART;
 
-    if (lacks_json && (!is_hollow || usual->last[ODDITY_NO_JSON] == 0)) {
-        return ODDITY_NO_JSON;
-    }
-    return is_hollow ? ODDITY_HOLLOW : ODDITY_NONE;
+    return (is_hollow ? 1U << ODDITY_HOLLOW : 0) |
+           (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
+           (is_json_due && question->is_lax ? 1U << ODDITY_LAX : 0);
 }
 
-bool usual_bodies_excuse(const struct usual_bodies *usual, enum body_oddity oddity, uint32_t row)
+bool usual_bodies_excuse(const struct usual_bodies *usual, unsigned oddities, uint32_t row)
 {
-    return oddity == ODDITY_NONE ||
-           (usual->last[oddity] > 0 &&
-            (row < ODD_ROW || usual->count - usual->last[oddity] < ODDLESS_CALLERS));
+    for (unsigned oddity = 0; oddity < ODDITIES; oddity++) {
+        bool has_ended = row >= ODD_ROW && usual->count - usual->last[oddity] >= SOUND_CALLERS;
+        if ((oddities & 1U << oddity) != 0 && (usual->last[oddity] == 0 || has_ended)) {
+            return false;
+        }
+    }
+    return true;
 }

@@ -40,7 +40,7 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
 }
 
 /* GET and HEAD of one path share a cache, which whoever comes first refreshes. May it be chance
- * that this entry never was the one? */
+   that this entry never was the one? */
 static bool may_have_had_no_turn(const struct traffic *traffic, const struct entry_reach *entries,
                                  size_t mix)
 {

@@ -92,7 +92,7 @@ static nanos lately(const struct review *review)
 }
 
 /* One or two unserved callers of an address may be the 404 that comes now and then, but not if the
- * last was never answered. */
+   last was never answered. */
 nanos verdict_unended_downtime(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
