@@ -12,6 +12,10 @@ setup() {
     avoid_wrappers
 }
 
+has_note() { # has_note REPORT WORDS
+    report "$1" "is_busy or (.notes | tostring | contains(\"$2\"))"
+}
+
 @test "lies: no situation passes in which callers are harmed or nothing is tested" {
     export MOOD=$PWD/mood # of ../situations/server
     simulate_or_run "$situations/lying" reports
@@ -127,7 +131,7 @@ YAML
 @test "lies: a pass tells that another name excuses the callers at the old node" {
     local name=presence-names-that-both-leave-callers-behind
     bascule run -o out --set 'faults=[{at: 500ms, name: a.local, to: new}]' "$situations/lying/$name.yaml" || true
-    report "out/$name.json" 'is_busy or (.notes | tostring | contains("left another name"))'
+    has_note "out/$name.json" 'left another name'
 }
 
 @test "lies: a pass names the fault that met no stream" {
@@ -162,7 +166,7 @@ faults: [{at: 500ms, kill: b}]
 expect: {lost: 0, failed_requests: at least 1}
 YAML
     run bascule run --seed 1 -o out reader.yaml
-    report out/reader.json 'is_busy or (.notes | tostring | contains("to which no caller wrote"))'
+    has_note out/reader.json 'to which no caller wrote'
 }
 
 @test "lies: an entry without a past is said to be compared with the others" {
@@ -208,7 +212,7 @@ faults: [{at: 500ms, kill: green}]
 expect: {switchover: < 1s}
 YAML
     bascule run -o out checked.yaml || true
-    report out/checked.json 'is_busy or (.notes | tostring | contains("more than health checks"))'
+    has_note out/checked.json 'more than health checks'
 }
 
 @test "lies: a pass tells that the node which was isolated was never asked" {
@@ -329,7 +333,7 @@ faults: [{at: 500ms, kill: green}]
 expect: {lost: 0}
 YAML
     bascule run --isolate=auto -o out unverified.yaml || true
-    report out/unverified.json 'is_busy or (.notes | tostring | contains("leaves out POST /cart"))'
+    has_note out/unverified.json 'leaves out POST /cart'
 }
 
 @test "lies: a write that is sent on is not taken, and a circle is not cured by the status that is right already" {
@@ -348,8 +352,8 @@ faults: [{at: 1050ms, switch_to: green}]
 expect: {lost: 0}
 YAML
     bascule run --isolate=auto -o out sent-on.yaml || true
-    report out/sent-on.json 'is_busy or (.notes | tostring | contains("no write was taken since"))'
-    report out/sent-on.json 'is_busy or (.notes | tostring | contains("each POST /kept was redirected"))'
+    has_note out/sent-on.json 'no write was taken since'
+    has_note out/sent-on.json 'each POST /kept was redirected'
     sed -i 's|lacks=404|takes=307, "location=http://127.0.0.1:8081/kept"|' sent-on.yaml
     run -3 bascule run --isolate=auto -o out --set client.order=round-robin \
         --set 'faults=[{at: 1500ms, kill: blue}]' sent-on.yaml
@@ -376,7 +380,7 @@ YAML
 @test "lies: a pass tells that no stream tried a restarted server" {
     local name=streams-of-errors-that-stay-rare
     bascule run -o out --set 'faults=[{at: 500ms, restart: blue}]' "$situations/honest/$name.yaml" || true
-    report "out/$name.json" 'is_busy or (.notes | tostring | contains("from a node that was restarted"))'
+    has_note "out/$name.json" 'from a node that was restarted'
 }
 
 @test "lies: a pass tells that chaos drew far fewer faults than it seems to ask for" {
@@ -477,7 +481,7 @@ faults: [{at: 200ms, switch_to: b}]
 expect: {failed_requests: 0}
 YAML
     bascule run --isolate=auto -o out left.yaml || true
-    report out/left.json 'is_busy or (.notes | tostring | contains("callers had left the node"))'
+    has_note out/left.json 'callers had left the node'
 }
 
 @test "lies: a pass tells that any node may vouch for the writes of a client program" {
@@ -491,5 +495,5 @@ expect: {lost: 0}
 YAML
     sed -i "s/(port)'/&, lacks=404/g" anywhere.yaml
     bascule run --isolate=auto -o out anywhere.yaml || true
-    report out/anywhere.json 'is_busy or (.notes | tostring | contains("if any node has it"))'
+    has_note out/anywhere.json 'if any node has it'
 }

@@ -56,6 +56,11 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     witness_agrees watch
 }
 
+# until_newcomers COUNT: a line for sh that ends when so many more have been answered.
+until_newcomers() {
+    echo "tail -n 0 -f $port.log | grep -m $1 '^None'"
+}
+
 # On a busy machine the caller needs a second connection, and fails itself.
 misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     run bascule watch --journal --slow 1s "$url" "${@:2}"
@@ -75,18 +80,14 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     # The short answers of a second URL excuse nothing.
     local short=${url}steady
     url=${url}long misses_newcomers 'the last got 200' "$short" --settle 1s -- \
-        sh -c 'echo newcomers-short >mood; sleep 3; rm mood'
-    misses_newcomers 'no new connection was served' --settle 1s -- sh -c 'echo bare >mood; sleep 3; rm mood'
+        sh -c "echo newcomers-short >mood; $(until_newcomers 5); rm mood"
+    misses_newcomers 'no new connection was served' --settle 1s -- \
+        sh -c "echo bare >mood; $(until_newcomers 5); rm mood"
 }
 
 @test "watch: nor are those whose JSON breaks off" {
     url=${url}json misses_newcomers 'the last got 200' --settle 1s -- \
-        sh -c "echo newcomers-cut >mood; tail -n 0 -f $port.log | grep -m 2 '^None 200'"
-}
-
-# until_newcomers COUNT: a line for sh that ends when so many more have been answered.
-until_newcomers() {
-    echo "tail -n 0 -f $port.log | grep -m $1 '^None'"
+        sh -c "echo newcomers-cut >mood; $(until_newcomers 2)"
 }
 
 @test "watch: nor those who get a warning before it, or for good what one caller got once" {
