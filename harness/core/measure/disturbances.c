@@ -238,12 +238,12 @@ static void fill_recovery(const struct measure_state *m, struct disturbance *dis
     } else {
         disturbance->figures[METRIC_SWITCHOVER] = (struct figure){.state = FIGURE_UNRECOVERED};
         disturbance->unrecovered_why =
-            recovery.quiet_found ? UNRECOVERED_OPEN_REQUEST : UNRECOVERED_NO_QUIET;
+            recovery.quiet_found ? unrecovered_open_request : unrecovered_no_quiet;
     }
     disturbance->figures[METRIC_RELAPSES] = figure_of(recovery.relapses);
     disturbance->was_active = !is_swallowed(m, disturbance, recovery.last_end > disturbance->onset);
     if (!disturbance->was_active) {
-        disturbance->unrecovered_why = UNRECOVERED_DARK;
+        disturbance->unrecovered_why = unrecovered_dark;
     }
 }
 

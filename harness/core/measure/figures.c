@@ -246,7 +246,7 @@ static void demand_first_success(const struct measure_state *m, struct disturban
     }
     if (first_success.state == FIGURE_ABSENT) {
         disturbance->recovered = false;
-        disturbance->unrecovered_why = UNRECOVERED_NOBODY_ELSE;
+        disturbance->unrecovered_why = unrecovered_nobody_else;
         *switchover = (struct figure){.state = FIGURE_UNRECOVERED};
     } else {
         nanos served = disturbance->onset + first_success.value;

@@ -137,7 +137,7 @@ void measure_operations_fill(struct measure_state *m)
             figures[METRIC_SWITCHOVER] = figures[METRIC_FIRST_SUCCESS] = figures[METRIC_RELAPSES] =
                 (struct figure){.state = FIGURE_ABSENT};
             disturbance->recovered = fault->cleared != NANOS_NEVER;
-            disturbance->unrecovered_why = disturbance->recovered ? NULL : UNRECOVERED_OPERATION;
+            disturbance->unrecovered_why = disturbance->recovered ? NULL : unrecovered_operation;
         }
     }
 }

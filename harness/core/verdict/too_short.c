@@ -47,7 +47,7 @@ static nanos time_for_rare_callers(const struct review *review, nanos limit, uin
     if (QUIET_REQUESTS * spacing <= QUIET_NS || disturbance->end - disturbance->onset >= needed ||
         review->scenario->client.page.given ||
         measurement->metrics[METRIC_STREAM_GAP].value >= limit ||
-        !text_equal(disturbance->unrecovered_why, UNRECOVERED_NO_QUIET)) {
+        !text_equal(disturbance->unrecovered_why, unrecovered_no_quiet)) {
         return 0;
     }
     return verdict_requests_met(review->scenario, measurement, nanos_add(disturbance->onset, limit),

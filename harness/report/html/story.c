@@ -223,7 +223,7 @@ void html_story_harm(const struct page *page, const struct document_disturbance 
     }
     if (!disturbance->was_active) {
         html_put(page, disturbance->unrecovered_why != NULL &&
-                               text_equal(disturbance->unrecovered_why, UNRECOVERED_DARK)
+                               text_equal(disturbance->unrecovered_why, unrecovered_dark)
                            ? TEXT_NOBODY_LEFT
                            : TEXT_SERVED_NOBODY);
     }

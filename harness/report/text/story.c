@@ -89,13 +89,13 @@ static bool met_nobody(const struct document_run *run)
 
     for (size_t i = 0; i < run->disturbance_count; i++) {
         any = any || text_equal(run->disturbances[i].kind, "fault");
-        if (text_equal(run->disturbances[i].unrecovered_why, UNRECOVERED_UNREACHED)) {
+        if (text_equal(run->disturbances[i].unrecovered_why, unrecovered_unreached)) {
             continue;
         }
         /* One that made it dark is not judged, but it met everybody. Callers may also have come to
            its node later. */
         if (run->disturbances[i].was_active || run->disturbances[i].failed_requests.value > 0 ||
-            text_equal(run->disturbances[i].unrecovered_why, UNRECOVERED_DARK)) {
+            text_equal(run->disturbances[i].unrecovered_why, unrecovered_dark)) {
             return false;
         }
     }

@@ -187,13 +187,13 @@ static void judge(struct measure_state *m, struct disturbance *disturbance)
         figures[METRIC_SWITCHOVER] = figure_of(all.switchover);
     } else if (all.is_stuck) {
         figures[METRIC_SWITCHOVER].state = FIGURE_UNRECOVERED;
-        disturbance->unrecovered_why = UNRECOVERED_PAGE_UNWELL;
+        disturbance->unrecovered_why = unrecovered_page_unwell;
     } else {
-        disturbance->unrecovered_why = UNRECOVERED_TASK_UNDONE;
+        disturbance->unrecovered_why = unrecovered_task_undone;
     }
     if (is_swallowed(m, disturbance)) {
         disturbance->was_active = false;
-        disturbance->unrecovered_why = UNRECOVERED_DARK;
+        disturbance->unrecovered_why = unrecovered_dark;
     }
     if (!disturbance->untouched) {
         figures[METRIC_WORST_LATENCY] = figure_of(all.worst);

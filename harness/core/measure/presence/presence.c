@@ -338,7 +338,7 @@ static void forget_figures(struct disturbance *disturbance)
 
     disturbance->unreached = true;
     disturbance->recovered = false;
-    disturbance->unrecovered_why = UNRECOVERED_UNREACHED;
+    disturbance->unrecovered_why = unrecovered_unreached;
     disturbance->figures[METRIC_SWITCHOVER] = absent;
     disturbance->figures[METRIC_RELAPSES] = absent;
 }

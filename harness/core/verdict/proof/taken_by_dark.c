@@ -40,7 +40,7 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
     nanos longest = 0;
     nanos hurt_for = 0;
 
-    if (disturbance->was_active || !text_equal(disturbance->unrecovered_why, UNRECOVERED_DARK) ||
+    if (disturbance->was_active || !text_equal(disturbance->unrecovered_why, unrecovered_dark) ||
         disturbance->kind != DISTURBANCE_FAULT ||
         !measurement->faults[disturbance->faults[0]].was_active) {
         return NULL;

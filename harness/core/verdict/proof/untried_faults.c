@@ -13,7 +13,7 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
         return false;
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];
-    return text_equal(dark->unrecovered_why, UNRECOVERED_DARK) &&
+    return text_equal(dark->unrecovered_why, unrecovered_dark) &&
            record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
            !verdict_requests_met(review->scenario, measurement, record->onset, record->cleared).any;
 }
