@@ -70,11 +70,11 @@ export class Person {
         sight.since = this.#triedAt = now();
     }
 
-    /** @param {Sight} sight @param {boolean} isOpen */
-    async #doSteps(sight, isOpen) {
+    /** @param {Sight} sight @param {Promise<boolean>} [opening] whether a load that began earlier succeeds */
+    async #doSteps(sight, opening) {
         const { page } = this.tab;
         const { open, fill, click } = this.options;
-        if (!isOpen && (open !== undefined || !this.task)) {
+        if (!await opening && (open !== undefined || !this.task)) {
             await page.goto(open ?? '/', { waitUntil: 'domcontentloaded' });
         }
         sight.step = 'the task to end';
@@ -97,13 +97,14 @@ export class Person {
         sight.step = undefined;
     }
 
-    /** The steps go on beside the looking, since an error may come during any of them. */
-    #load(isOpen = false) {
+    /** The steps go on beside the looking, since an error may come during any of them.
+     * @param {Promise<boolean>} [opening] */
+    #load(opening) {
         /** @type {Sight} */
         const sight = { since: now(), changes: 0, isWatching: false, step: 'the page to load' };
         this.#sight = sight;
         this.#hasToldLoop = false;
-        this.#doSteps(sight, isOpen).catch((error) => (sight.thrown = error ?? 'nothing'));
+        this.#doSteps(sight, opening).catch((error) => (sight.thrown = error ?? 'nothing'));
     }
 
     /** @param {string} click */
@@ -293,22 +294,24 @@ export class Person {
         this.#tellMisconduct();
     }
 
-    /** @param {boolean} isOpen */
-    #doTask(isOpen) {
-        this.#load(isOpen);
-        this.#tell('began', this.#sight.since);
-        return this.#persist(this.#sight.since);
+    /** @param {Promise<boolean>} [opening] */
+    #doTask(opening, began = now()) {
+        this.#load(opening);
+        this.#tell('began', began);
+        return this.#persist(began);
     }
 
-    /** People do not click the moment that a page has loaded: it may have chosen its node before the fault. */
+    /** People do not click the moment that a page has loaded: it may have chosen its node before the fault.
+     * If it still loads after the pause, they have waited all that time. */
     async #actOnOpenPage() {
         const { open, every } = this.options;
         await this.tab.reset(this.#triedAt === Infinity);
+        const opened = now();
         const loaded = this.tab.page.goto(open ?? '/', { waitUntil: 'domcontentloaded' }).then(() => true, () => false);
         await sleep(every);
-        const isOpen = await within(GLANCE, loaded);
+        const isLoading = await within(GLANCE, loaded) === undefined;
         if (!this.#isStopped) {
-            await this.#doTask(isOpen === true);
+            await this.#doTask(loaded, isLoading ? opened : now());
         }
     }
 
@@ -318,7 +321,7 @@ export class Person {
         await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
         // The first pause is on a page whose task is done, and every second one on a page that waits for its click.
         for (let isFirst = true; !this.#isStopped; isFirst = false) {
-            this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask(false));
+            this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask());
             await this.#repetition;
             if (alternates && !isFirst) {
                 await this.#linger();

@@ -212,6 +212,16 @@ YAML
     fails_for page_invents
 }
 
+@test "page: one that loads for longer than the pause is not opened twice, and all of that wait counts" {
+    page "open: '/sly.html?sly=sluggish', click: Load, see: Loaded, not: role=alert, every: 200ms" \
+        < <(fed event=tick | sed 's/^expect: .*/traffic: {slow: 5s}/')
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.runs[-1].metrics.failed_requests == 0'
+    jq -se 'map(select(.page | IN("began", "done"))) | [.[:-1], .[1:]] | transpose |
+        map(select(map(.page) == ["began", "done"] and .[1].at > .[0].at) | .[1].at - .[0].at) | min > 0.8e9' "$journal"
+}
+
 @test "page: a window that the page opens keeps nobody waiting" {
     page "open: '/sly.html?sly=window', click: Load, see: Loaded, every: 200ms" < <(fed event=tick)
     judge it.yaml
