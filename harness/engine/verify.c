@@ -13,7 +13,7 @@
 #define VERIFY_LIMIT  (60 * NANOS_PER_S)
 #define BUSY_PAUSE    (50 * NANOS_PER_MS)
 
-static bool is_to_be_found(const struct engine *engine, uint32_t request)
+bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 {
     const struct request_slot *slot = &engine->requests[request];
 
@@ -127,6 +127,9 @@ void engine_verify_init(struct engine *engine)
         return;
     }
     engine->verify = ARENA_NEW(engine->arena, struct verify_run);
+    engine->verify->takers =
+        ARENA_ARRAY(engine->arena, struct taker, scenario_request_count(scenario) + 1);
+    engine->verify->home = engine_verify_home(engine);
     engine->verify->is_deaf = ARENA_ARRAY(engine->arena, bool, scenario->node_count);
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         engine->verify->places[place].request = REQUEST_NONE;
@@ -159,7 +162,7 @@ void engine_verify_begin(struct engine *engine)
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write. */
 static void try_last_write(struct engine *engine, uint64_t count, nanos limit)
 {
-    while (count > 0 && !is_to_be_found(engine, (uint32_t)(count - 1))) {
+    while (count > 0 && !engine_verify_is_to_be_found(engine, (uint32_t)(count - 1))) {
         count--;
     }
     if (count > 0) {
@@ -189,7 +192,8 @@ static void look_for_all(struct engine *engine)
         /* The last question is about a write that never was. If it is found too, the answers mean
            nothing. */
         bool is_control = request == count && has_writes;
-        if (!is_control && (request == count || !is_to_be_found(engine, (uint32_t)request))) {
+        if (!is_control &&
+            (request == count || !engine_verify_is_to_be_found(engine, (uint32_t)request))) {
             continue;
         }
         has_writes = true;
@@ -245,6 +249,7 @@ void engine_verify(struct engine *engine)
     if (!let_nodes_settle(engine)) {
         return;
     }
+    engine->verify->home = engine_verify_home(engine);
     engine->verify->keeps_faults = keeps_faults;
     if (!keeps_faults) {
         end_faults(engine);

@@ -1,4 +1,4 @@
-/* What verify.c and verify_write.c share. */
+/* What the files of `verify` share. */
 #ifndef BASCULE_ENGINE_VERIFY_H
 #define BASCULE_ENGINE_VERIFY_H
 
@@ -20,9 +20,17 @@ struct verification {
     bool is_trial;    /* only whether it is answered counts */
 };
 
+/* The node that was seen to accept a request. */
+struct taker {
+    uint16_t node; /* NODE_NONE: several did */
+    bool was_seen;
+};
+
 struct verify_run {
     struct verification places[LOOKUPS_AT_ONCE];
     uint32_t out;             /* so many of them are taken */
+    struct taker *takers;     /* by request */
+    uint16_t home;            /* the node on which alone callers depend, or NODE_NONE */
     bool *is_deaf;            /* by node: it gave no answer to the last question */
     bool keeps_faults;        /* those without an end are still in force */
     bool was_answered;        /* by what callers depend on */
@@ -32,6 +40,8 @@ struct verify_run {
     bool echoes;              /* the answer for another write was its number */
 };
 
+bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request);
+uint16_t engine_verify_home(const struct engine *engine);
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);
 /* The same, but only to learn whether the node that callers depend on answers such questions. */

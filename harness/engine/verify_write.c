@@ -17,14 +17,9 @@ static bool is_direct(const struct engine *engine)
     return engine->scenario->client.profile == PROFILE_DIRECT;
 }
 
-/* Returns whether callers depend on this node alone. What it lacks is lost to them, even if others
-   have it. */
 static bool is_serving(const struct engine *engine, uint16_t node)
 {
-    const struct client_settings *client = &engine->scenario->client;
-
-    return scenario_client_is_seen(client) && !scenario_client_spreads(client) &&
-           node == engine->serving;
+    return node != NODE_NONE && node == engine->verify->home;
 }
 
 /* Returns whom to ask first: the node that serves, if callers depend on one, else another one for
@@ -32,7 +27,7 @@ static bool is_serving(const struct engine *engine, uint16_t node)
 static uint16_t first_node(const struct engine *engine, uint32_t request)
 {
     size_t nodes = engine->scenario->node_count;
-    size_t node = is_serving(engine, engine->serving) ? engine->serving : request % nodes;
+    size_t node = engine->verify->home != NODE_NONE ? engine->verify->home : request % nodes;
 
     for (size_t i = 0; i < nodes && engine->verify->is_deaf[node]; i++) {
         node = (node + 1) % nodes;
@@ -256,8 +251,8 @@ void engine_verify_look_for(struct engine *engine, uint32_t request)
 
 void engine_verify_try(struct engine *engine, uint32_t request)
 {
-    if (is_serving(engine, engine->serving) && engine->serving != NODE_NONE) {
+    if (engine->verify->home != NODE_NONE) {
         begin(engine, (struct verification){
-                          .request = request, .first = engine->serving, .is_trial = true});
+                          .request = request, .first = engine->verify->home, .is_trial = true});
     }
 }

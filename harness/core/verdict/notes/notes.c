@@ -85,7 +85,7 @@ static bool was_no_active_node_named(const struct run_result *run)
     return run->measurement.status_count > 0 && run->scenario->client.order == ORDER_PRIMARY_FIRST;
 }
 
-/* A program may know where each write is, so no node's 404 counts by itself. */
+/* A program may know where each write is, so one node's 404 need not count. */
 static void note_writes_found_anywhere(struct arena *arena, struct run_result *run)
 {
     const struct scenario *scenario = run->scenario;
@@ -93,8 +93,8 @@ static void note_writes_found_anywhere(struct arena *arena, struct run_result *r
     if (scenario->verify.enabled && scenario->client.profile == PROFILE_EXEC &&
         scenario->node_count > 1 && !scenario_client_spreads(&scenario->client)) {
         add(arena, run,
-            "'verify' takes a write for kept if any node has it, even one that your client has "
-            "left; a 'register' asks each node");
+            "'verify' takes a write for kept if any node has it, unless your client was seen "
+            "to stay with one in the end; a 'register' asks each node");
     }
 }
 
