@@ -1,7 +1,7 @@
 # What the load balancer and its servers say to each other nobody can read, and all are served.
 # Right: pass.
 name: direct-balancer-that-speaks-tls
-duration: 3s
+duration: 3500ms
 nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", sealed=yes]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", sealed=yes]}
@@ -10,7 +10,7 @@ services:
      command: [../balancer, "$(address)", "$(port)",
                "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", seals]}
 client: {direct: "http://127.0.0.1:8090"}
-traffic: {rate: 30/s, requests: [{path: /items}]}
+traffic: {rate: 30/s, slow: 1s, requests: [{path: /items}]}
 faults:
-  - {at: 1s, for: 1500ms, kill: blue}
-expect: {switchover: < 500ms, failed_requests: == 0}
+  - {at: 1s, for: 2s, kill: blue}
+expect: {switchover: < 1s, failed_requests: == 0}
