@@ -89,8 +89,7 @@ static void add_body(struct answer_facts *facts, const struct exec_line *line,
 
 const char *exec_answer_field(struct exec_client *client, const struct exec_line *line)
 {
-    const char *field =
-        client->settings.scenario->traffic.requests[client->request_mixes[line->id]].field;
+    const char *field = exec_entry_of(client, line->id)->field;
     const char *text = text_of(line);
     return text == NULL ? NULL : answer_field(client->settings.arena, text, strlen(text), field);
 }
@@ -119,8 +118,7 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
         facts->leads_to = node;
         facts->flags |= ANSWER_LEADS_ON;
     }
-    const struct traffic_request *entry =
-        &client->settings.scenario->traffic.requests[client->request_mixes[line->id]];
+    const struct traffic_request *entry = exec_entry_of(client, line->id);
     http_client_mark_circle(entry->path, scenario_header(entry, "Host"), node, line->location,
                             facts);
 }
@@ -128,11 +126,10 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
 struct answer_facts exec_answer_facts(struct exec_client *client, const struct exec_line *line,
                                       uint16_t node)
 {
-    uint16_t mix = client->request_mixes[line->id];
     struct answer_facts facts = {
         .media_type = http_client_media_type(&client->media_types, line->type),
     };
-    add_body(&facts, line, &client->settings.scenario->traffic.requests[mix]);
+    add_body(&facts, line, exec_entry_of(client, line->id));
     add_location(&facts, client, line, node);
     if (line->encoding != NULL && line->encoding[0] != '\0' &&
         !text_equal_caseless(line->encoding, "identity")) {

@@ -95,8 +95,7 @@ static int end_request(struct instance *instance, const struct exec_line *line,
     if (is_answer) {
         answer = exec_answer_facts(client, line, node);
     }
-    const struct traffic_request *entry =
-        &client->settings.scenario->traffic.requests[client->request_mixes[id]];
+    const struct traffic_request *entry = exec_entry_of(client, id);
     tell(instance,
          (struct world_event){.node = node,
                               .said = {.answer = answer,

@@ -90,6 +90,12 @@ struct exec_client {
     uint32_t why_count;
 };
 
+static inline const struct traffic_request *exec_entry_of(const struct exec_client *client,
+                                                          uint32_t request)
+{
+    return &client->settings.scenario->traffic.requests[client->request_mixes[request]];
+}
+
 /* client.c */
 void instance_report(struct instance *instance, struct world_event event);
 /* Reports a problem, once, and kills the process. The text is used as it is. */
