@@ -175,6 +175,7 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
                 event->at) {
             move->followed_after = nanos_max(move->followed_after, event->at - from);
             move->was_cut_short |= event->at >= time.to - QUIET_NS / 2;
+            move->is_unfinished |= event->at >= m->ret->traffic_end - QUIET_NS / 2;
             return;
         }
     }

@@ -71,6 +71,7 @@ static const char *stay_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     struct figure first = disturbance->figures[METRIC_FIRST_SUCCESS];
     bool is_figure = first.state == FIGURE_VALUE;
+    bool is_unfinished = false;
     nanos stay = 0;
 
     for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
@@ -80,10 +81,17 @@ static const char *stay_text(const struct review *review, uint32_t index)
             stay = first.value;
         }
         stay = nanos_max(stay, move->followed_after);
+        is_unfinished |= move->is_unfinished;
     }
     const struct expectation *own = verdict_tightest_bound(review, METRIC_FIRST_SUCCESS, index);
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
     bound = bound != NULL ? bound : own;
+    if (bound != NULL && is_unfinished) {
+        return arena_printf(review->arena,
+                            "callers still came to the old node when the run ended, so '%s' does "
+                            "not tell how soon all follow the name; make 'duration' longer",
+                            bound->name);
+    }
     if (bound == NULL || stay <= bound->limit || (own != NULL && stay <= own->limit)) {
         return NULL;
     }
