@@ -5,8 +5,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Big-endian, so that it reads like the start of the hex digest. data may be NULL if length is 0.
- */
+/* Big-endian, so that it reads like the start of the hex digest. data may be NULL if length is
+   0. */
 uint64_t digest_first8(const void *data, size_t length);
 
 #endif

@@ -49,8 +49,8 @@ void http_pump(struct http *http);
 /* Until http_pump must be called anyway, for idle connections; -1: no limit. */
 int http_timeout_ms(const struct http *http);
 
-/* Delayed answers and events: the next moment that http_expire is wanted, NANOS_NEVER if none is.
- */
+/* Delayed answers and events: the next moment that http_expire is wanted, NANOS_NEVER if none
+   is. */
 nanos http_deadline(const struct http *http);
 void http_expire(struct http *http, nanos now);
 

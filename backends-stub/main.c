@@ -17,9 +17,9 @@ static const char usage[] =
     "example: bascule run scenarios/gate/kill-primary.yaml     starts three of them\n";
 
 /* libmicrohttpd closes a connection that was reset without reading what had come before. Most
- * servers execute such a request, and a stub that did not would hide the duplicates of a load
- * balancer that gives up by a reset. The library has no option for it, so this takes the place of
- * the system's function, and lets it find the error by reading or writing. */
+   servers execute such a request, and a stub that did not would hide the duplicates of a load
+   balancer that gives up by a reset. The library has no option for it, so this takes the place of
+   the system's function, and lets it find the error by reading or writing. */
 int epoll_wait(int epfd, struct epoll_event *events, int maxevents, int timeout)
 {
     int count = epoll_pwait(epfd, events, maxevents, timeout, NULL);

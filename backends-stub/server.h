@@ -11,8 +11,8 @@
 #define SERVER_CONNECTIONS_MAX 65536
 
 /* Serves until the harness is gone, SIGTERM comes or the settings say so: 0. -1: it could not
-   listen (then the harness has been told), or an order made no sense. Takes over both descriptors.
- */
+   listen (then the harness has been told), or an order made no sense. Takes over both
+   descriptors. */
 int server_run(int control_fd, int log_fd, uint32_t descriptor_max, struct error *reterr);
 
 #endif

@@ -1,5 +1,5 @@
 /* The tables of the scenario language, as the program has them, for its manual and its JSON
- * Schemas. */
+   Schemas. */
 #ifndef BASCULE_TOOLS_TABLES_H
 #define BASCULE_TOOLS_TABLES_H
 

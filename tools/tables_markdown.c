@@ -125,8 +125,8 @@ static void put_key(struct arena *arena, const char *before, const struct settin
     }
 }
 
-/* Some keys are of some variants only: those of these are told, but for what the others take too.
- */
+/* Some keys are of some variants only: those of these are told, but for what the others take
+   too. */
 struct section_table {
     const char *name;
     const struct setting *keys;

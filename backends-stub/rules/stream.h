@@ -61,7 +61,7 @@ enum stream_turn stream_turn(struct stub_stream *stream, nanos now);
 nanos stream_wake(const struct stub_stream *stream);
 
 /* The number of the event, or STREAM_EVENT_NONE for a sign of life; -1 if the fault ends the
- * stream. */
+   stream. */
 int stream_decide(struct stub_stream *stream, const struct decision *decision, nanos now,
                   uint64_t *ret_event);
 /* The bytes of the item that was decided, or others that go between items. */

@@ -38,7 +38,7 @@ char *arena_printf(struct arena *arena, const char *format, ...)
 #define ARENA_ARRAY(arena, type, count) ((type *)arena_array((arena), (count), sizeof(type)))
 
 /* Makes room for one more item in an array that holds `count`: when it is full the items move to
- * one of twice the size. An array begins as NULL with capacity 0. */
+   one of twice the size. An array begins as NULL with capacity 0. */
 #define ARENA_GROW(arena, items, count, capacity)                                                  \
     ((items) = arena_grow((arena), (items), (count), &(capacity), sizeof *(items)))
 

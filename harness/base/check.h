@@ -4,7 +4,7 @@
 #define BASCULE_BASE_CHECK_H
 
 /* Prints place and condition to stderr and aborts. Users' mistakes are `struct error`, never a
- * CHECK. */
+   CHECK. */
 #define CHECK(condition)                                                                           \
     do {                                                                                           \
         if (!(condition)) {                                                                        \

@@ -12,7 +12,7 @@
 #define DIAGNOSTICS_MAX 1000 /* past it only a count is kept */
 
 /* A place in a file; line and column count from 1, line 0 means "no place". width is in characters,
- * for the caret. */
+   for the caret. */
 struct source_at {
     const char *file;
     uint32_t line;
@@ -27,7 +27,7 @@ struct error {
 };
 
 /* Fill *reterr (the first error wins: a filled one is left alone) and return -1, for `return
- * error_...(...)`. */
+   error_...(...)`. */
 int error_at(struct error *reterr, struct source_at at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 int error_plain(struct error *reterr, const char *format, ...)

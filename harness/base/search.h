@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 /* Each item has `size` bytes, and its time after `offset` of them. items: may be NULL if there are
- * none. */
+   none. */
 static inline size_t search_before(const void *items, size_t size, size_t offset, size_t count,
                                    nanos at)
 {

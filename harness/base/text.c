@@ -89,8 +89,8 @@ static size_t smaller(size_t a, size_t b)
     return a < b ? a : b;
 }
 
-/* Rows of the table: `before` is two above `row`, `above` one; cell j compares b's first j bytes.
- */
+/* Rows of the table: `before` is two above `row`, `above` one; cell j compares b's first j
+   bytes. */
 static void fill_row(const char *a, const char *b, size_t i, size_t *const rows[3])
 {
     const size_t *before = rows[0];

@@ -140,8 +140,8 @@ static int settle(struct replaying *replay, struct error *reterr)
 
 /* ---- Programs ---- */
 
-/* The very scenario of the report, as the user has it; a checkout may have changed the line ends.
- */
+/* The very scenario of the report, as the user has it; a checkout may have changed the line
+   ends. */
 static bool is_same_file(const struct replaying *replay, const struct scenario *local)
 {
     char *told = arena_alloc(replay->command->arena, replay->report.text_length + 1);

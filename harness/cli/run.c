@@ -1,5 +1,5 @@
-/* `bascule run`: runs scenarios for real. What it does alike with simulate and replay is in run/.
- */
+/* `bascule run`: runs scenarios for real. What it does alike with simulate and replay is in
+   run/. */
 #include "base/utf8.h"
 #include "cli/arguments/command.h"
 #include "cli/run/all.h"

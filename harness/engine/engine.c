@@ -26,7 +26,7 @@
 #include "engine/register.h"
 
 /* Traffic must be able to begin on time: the first request is due this long after everything is
- * ready. */
+   ready. */
 #define LEAD               (5 * NANOS_PER_MS)
 #define STALL_MIN          (250 * NANOS_PER_MS)
 #define PROGRESS_EVERY     (100 * NANOS_PER_MS)

@@ -53,7 +53,7 @@ static uint16_t find_entrance(const struct engine *engine)
 }
 
 /* The newcomer goes past relays and orders, and the kernel accepts for a frozen process. So it must
- * not try a node under such a fault. A dead process refuses by itself. */
+   not try a node under such a fault. A dead process refuses by itself. */
 static bool is_kept_from_callers(const struct engine *engine, uint16_t node)
 {
     for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
@@ -84,7 +84,7 @@ static const char *choose_path(const struct engine *engine, uint16_t process,
         return NULL;
     }
     /* Behind a load balancer a request might be the only hit of a fault, and so confirm it, or fail
-     * as some on open connections do. */
+       as some on open connections do. */
     for (uint16_t i = 0; scenario->client.profile == PROFILE_DIRECT && i < scenario->process_count;
          i++) {
         if (engine->was_any_unanswered || is_kept_from_callers(engine, i)) {

@@ -223,8 +223,8 @@ void engine_leader_init(struct engine *engine);
 nanos engine_leader_deadline(const struct engine *engine);
 /* Asks, if it is time to. */
 void engine_leader_ask(struct engine *engine);
-/* Of two leaders one will drop its writes when it steps down. Waits for that, or records a doubt.
- */
+/* Of two leaders one will drop its writes when it steps down. Waits for that, or records a
+   doubt. */
 void engine_leader_await_one(struct engine *engine);
 void engine_leader_hear(struct engine *engine, const struct world_event *seen);
 /* Returns the node that said so last, recorded as the reason for that fault, or NODE_NONE. */

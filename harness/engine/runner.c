@@ -11,7 +11,7 @@
 #include <time.h>
 
 /* Events of a run: enough for 20 million requests with a few attempts each; past it the run is
- * log_full. */
+   log_full. */
 #define JOURNAL_EVENTS_MAX (UINT64_C(256) * 1024 * 1024)
 /* Noise may be cured by another run, but not for ever: at most 2 + repeat / 4 reruns a scenario. */
 #define RERUNS_MIN         2

@@ -41,7 +41,7 @@ struct runner_options {
     /* Called about ten times a second; must not block. May be NULL. */
     void (*progress)(void *context, const struct progress *progress);
     /* Called after each run with its whole journal, for --journal; may be NULL. -1 ends the
-     * scenario. */
+       scenario. */
     int (*journal)(void *context, const struct scenario_result *result,
                    const struct run_result *run, const struct journal *journal,
                    struct error *reterr);

@@ -81,8 +81,8 @@ static bool is_echo(uint32_t request, const struct world_event *seen)
 }
 
 /* Many a server makes an error of what it does not find, or sends people back to the list. One that
-   is busy, names another node for it, or takes no such question at all, says nothing of the write.
- */
+   is busy, names another node for it, or takes no such question at all, says nothing of the
+   write. */
 static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
 {
     uint16_t status = seen->looked_up.status;

@@ -1,5 +1,5 @@
-/* The text goes into a hidden file in the same folder, which then takes the place of the old one.
- */
+/* The text goes into a hidden file in the same folder, which then takes the place of the old
+   one. */
 #include "file/atomic_file.h"
 
 #include "base/check.h"

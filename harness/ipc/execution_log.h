@@ -68,16 +68,16 @@ struct execution_log {
     size_t bytes;
 };
 
-/* Harness: a new log. Gives a close-on-exec descriptor (ownership to the caller) and the mapping.
- */
+/* Harness: a new log. Gives a close-on-exec descriptor (ownership to the caller) and the
+   mapping. */
 int execution_log_create(struct execution_log *log, uint32_t capacity, uint16_t node,
                          uint16_t incarnation, int *ret_fd, struct error *reterr);
 /* Stub: maps an inherited descriptor, after checking size, version and seal. */
 int execution_log_open(struct execution_log *log, int fd, struct error *reterr);
 void execution_log_close(struct execution_log *log);
 
-/* Stub: a fresh record, NULL when full (and `full` is set). The caller fills it and calls commit.
- */
+/* Stub: a fresh record, NULL when full (and `full` is set). The caller fills it and calls
+   commit. */
 struct execution_record *execution_log_begin(struct execution_log *log);
 void execution_record_commit(struct execution_record *record);
 

@@ -134,7 +134,7 @@ static void remove_watch(struct loop *loop, struct loop_watch *watch)
 {
     loop_forget(loop, watch);
     /* libcurl closes a socket that never connected before it says so: then it has left epoll by
-     * itself. */
+       itself. */
     if (epoll_ctl(loop->epoll, EPOLL_CTL_DEL, watch->fd, NULL) != 0) {
         CHECK(errno == EBADF || errno == ENOENT);
     }
@@ -192,8 +192,8 @@ int loop_take_signals(struct loop *loop, const int *signals, int count, struct e
         return 0;
     }
     loop->signal_watch = (struct loop_watch){.fd = fd, .ready = signals_ready};
-    /* Edge-triggered: a signal that nobody has asked for yet must not keep the loop from waiting.
-     */
+    /* Edge-triggered: a signal that nobody has asked for yet must not keep the loop from
+       waiting. */
     struct epoll_event event = {.events = EPOLLIN | EPOLLET, .data.ptr = &loop->signal_watch};
     if (epoll_ctl(loop->epoll, EPOLL_CTL_ADD, fd, &event) != 0) {
         return error_os(reterr, errno, "cannot watch for signals");

@@ -1,5 +1,5 @@
-/* The web server of the monitor, on loopback. It knows who may ask, and nothing of what it tells.
- */
+/* The web server of the monitor, on loopback. It knows who may ask, and nothing of what it
+   tells. */
 #ifndef BASCULE_MONITOR_SERVER_H
 #define BASCULE_MONITOR_SERVER_H
 

@@ -85,8 +85,7 @@ enum flow_state flow_wake(struct flow *flow, nanos now);
 /* The sender was reset, and nothing that it sent is left to be read. */
 enum flow_state flow_sender_reset(struct flow *flow, nanos now);
 /* The sender was reset after its end, which slow_close may still hold back: a reset is never held
- * back.
- */
+   back. */
 enum flow_state flow_stop_holding(struct flow *flow);
 /* The faults on the connection changed. */
 enum flow_state flow_follow(struct flow *flow, struct grip *grips, nanos now);

@@ -1,5 +1,5 @@
-/* bascule-proxy: the wire between clients and nodes of a scenario, started and steered by bascule.
- */
+/* bascule-proxy: the wire between clients and nodes of a scenario, started and steered by
+   bascule. */
 #include "ipc/helper.h"
 #include "ipc/proxy_control.h"
 #include "proxy/proxy.h"

@@ -1,5 +1,5 @@
 /* One line of a terminal that tells how a run goes, written over and over; it refuses to wait for
- * the terminal. */
+   the terminal. */
 #ifndef BASCULE_REPORT_PROGRESS_H
 #define BASCULE_REPORT_PROGRESS_H
 
@@ -38,7 +38,7 @@ struct progress_line {
 
 void progress_init(struct progress_line *line, int fd);
 /* Writes the line, unless one was written less than PROGRESS_PERIOD ago or the terminal would make
- * us wait. */
+   us wait. */
 void progress_show(struct progress_line *line, const struct progress_status *status);
 /* The same for any other line; the caller minds the period. */
 void progress_show_text(struct progress_line *line, const char *text);

@@ -16,7 +16,7 @@ enum render_format {
 };
 
 /* The name of the files that list all reports of a folder, "index.html" and "index.md". No scenario
- * can have it. */
+   can have it. */
 #define RENDER_INDEX_NAME "index"
 
 const char *render_format_word(enum render_format format);   /* "html" */

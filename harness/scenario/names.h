@@ -1,5 +1,5 @@
 /* The words of the scenario language as enums, made from the .def lists; pure tables, no file is
- * read here. */
+   read here. */
 #ifndef BASCULE_SCENARIO_NAMES_H
 #define BASCULE_SCENARIO_NAMES_H
 

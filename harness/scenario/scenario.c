@@ -177,8 +177,8 @@ bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t proces
 
 /* An idle connection may die at the moment it is used, and then nobody can tell whether the request
    was executed. So a client that fails over pays for a new one for what must not run twice: a
-   refusal of that is proof. Plain callers do no such thing, and stay where their connection leads.
- */
+   refusal of that is proof. Plain callers do no such thing, and stay where their connection
+   leads. */
 bool scenario_keeps_connection(const struct scenario *scenario,
                                const struct traffic_request *request)
 {

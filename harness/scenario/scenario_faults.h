@@ -140,8 +140,8 @@ struct fault {
     struct source_at source;
 };
 
-/* The keys that some kinds take, by enum fault_key, and an end; their offsets are in struct fault.
- */
+/* The keys that some kinds take, by enum fault_key, and an end; their offsets are in struct
+   fault. */
 extern const struct setting fault_keys[FAULT_KEYS + 1];
 /* Likewise those that all kinds but `run` take in place of `at`. */
 extern const struct setting cue_keys[];

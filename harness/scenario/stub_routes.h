@@ -1,5 +1,5 @@
-/* Answers that a scenario writes for its stubs, as plain data: routes, and the body of `respond`.
- */
+/* Answers that a scenario writes for its stubs, as plain data: routes, and the body of
+   `respond`. */
 #ifndef BASCULE_SCENARIO_STUB_ROUTES_H
 #define BASCULE_SCENARIO_STUB_ROUTES_H
 

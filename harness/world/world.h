@@ -252,12 +252,12 @@ struct world_ops {
        descriptor, so that no deadline is judged before an answer that was there in time. */
     bool (*next)(struct world *world, struct world_event *ret);
     /* Returns when it really started. Each attempt ends by one ATTEMPT_ENDED or by cancel, never
-     * both. */
+       both. */
     nanos (*start_attempt)(struct world *world, const struct world_attempt *attempt);
     /* Returns whether the request may have reached the node. */
     bool (*cancel_attempt)(struct world *world, uint16_t client, struct attempt_ref ref);
     /* Returns when it really started. Each opening ends by one STREAM_ENDED or by close_stream,
-     * never both; nothing is told of it afterwards. */
+       never both; nothing is told of it afterwards. */
     nanos (*start_stream)(struct world *world, const struct world_stream *stream);
     void (*close_stream)(struct world *world, struct stream_ref ref);
     void (*drop_connections)(struct world *world, uint16_t client, uint16_t node);

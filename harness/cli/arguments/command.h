@@ -1,5 +1,5 @@
 /* What a command of the program is, and the exit statuses that all of them share. Commands and
- * cli.c alone print. */
+   cli.c alone print. */
 #ifndef BASCULE_CLI_ARGUMENTS_COMMAND_H
 #define BASCULE_CLI_ARGUMENTS_COMMAND_H
 

@@ -1,5 +1,5 @@
 /* How each scenario of a `bascule run` ended, and the one exit status that follows from all of
- * them. */
+   them. */
 #ifndef BASCULE_CLI_ARGUMENTS_ENDING_H
 #define BASCULE_CLI_ARGUMENTS_ENDING_H
 
@@ -40,7 +40,7 @@ struct ending_list {
 size_t ending_count(const struct ending_list *endings, enum verdict verdict);
 
 /* docs/guide.md, "In CI": an interruption wins over 1, 1 over 3, 3 over 0; 77 only if everything
- * was skipped. */
+   was skipped. */
 int ending_exit_status(const struct ending_list *endings);
 
 #endif

@@ -22,8 +22,8 @@ struct files_wanted {
 #define FILES_LOOKED_AT_MAX 100000
 
 /* Folders are walked on their own file system, over so many entries at the most. A file that comes
-   twice counts once. False, after complaints on stderr, where a folder cannot be read or has none.
- */
+   twice counts once. False, after complaints on stderr, where a folder cannot be read or has
+   none. */
 bool files_find(struct files *ret, struct arena *arena, const char *const *paths, size_t path_count,
                 const struct files_wanted *wanted);
 

@@ -9,12 +9,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The words of --format LIST are "json", which is written anyway, and then by enum render_format.
- */
+/* The words of --format LIST are "json", which is written anyway, and then by enum
+   render_format. */
 #define FORMAT_BIT(format) (2U << (format))
 
 /* formats: a FORMAT_BIT of each. From FOLDER/NAME.json, as it stands there now, FOLDER/NAME.html
- * and its like. */
+   and its like. */
 int formats_render(unsigned formats, const char *folder, const char *name, struct error *reterr);
 
 /* index.html and index.md of these reports, files in the folder. */

@@ -1,5 +1,5 @@
-/* The two halves of what `bascule plan` prints, which nobody else asks for. The arena is scratch.
- */
+/* The two halves of what `bascule plan` prints, which nobody else asks for. The arena is
+   scratch. */
 #ifndef BASCULE_CLI_PLAN_PARTS_H
 #define BASCULE_CLI_PLAN_PARTS_H
 

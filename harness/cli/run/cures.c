@@ -237,7 +237,7 @@ static struct document_cure try_settings(struct clinic *clinic, size_t row, unsi
 }
 
 /* A fifth of the target leaves time for two silent nodes; two fifths spare nodes that are slow by
- * nature. */
+   nature. */
 static struct document_cure search(struct clinic *clinic, size_t row)
 {
     static const struct remedy other_design = {.settings = {"client.profile=resilient"},

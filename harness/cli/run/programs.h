@@ -20,7 +20,7 @@ const char *programs_find(struct arena *arena, const char *name, const char *fol
 const char *programs_beside_ourselves(struct arena *arena, const char *name);
 
 /* bascule-stub: what BASCULE_STUB names, else the one beside this very program. NULL and an error
- * if there is none. */
+   if there is none. */
 const char *programs_find_stub(struct arena *arena, struct error *reterr);
 
 /* bascule-proxy likewise, by BASCULE_PROXY. */

@@ -1,5 +1,5 @@
 /* One scenario of a `bascule run`, for real or simulated: required programs, the runs themselves,
- * journal, report, and what to show of it. */
+   journal, report, and what to show of it. */
 #ifndef BASCULE_CLI_RUN_SCENARIO_H
 #define BASCULE_CLI_RUN_SCENARIO_H
 

@@ -30,8 +30,7 @@ void seed_tally_init(struct seed_tally *tally, struct arena *arena, const struct
                      uint64_t planned);
 void seed_tally_add(struct seed_tally *tally, const struct seed_outcome *outcome);
 
-/* Of all seeds together. strict: one that proved nothing is in doubt even beside others.
- */
+/* Of all seeds together. strict: one that proved nothing is in doubt even beside others. */
 enum verdict seed_tally_verdict(const struct seed_tally *tally, bool strict);
 
 /* "kill-primary: 1000 seeds, all passed (412 runs/s, 6,180 x real time)", with a line break. wall:

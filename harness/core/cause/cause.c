@@ -61,8 +61,8 @@ static bool is_victim(const struct inquest *q, const struct request_record *reco
     }
     if (counts_from_onset(metric) && is_in_disturbance && record->disturbed) {
         const struct disturbance *disturbance = &measurement->disturbances[record->disturbance];
-        /* A fault that is over sooner than the target is missed by all who never got away from it.
-         */
+        /* A fault that is over sooner than the target is missed by all who never got away from
+           it. */
         return !disturbance->recovered || record->ended - disturbance->onset >= q->target;
     }
     if (metric == METRIC_FAILED_REQUESTS || metric == METRIC_SUCCESSES ||

@@ -77,8 +77,8 @@ static bool tell_limit(struct inquest *q, const struct trip *trip)
     bool had_limit =
         q->sees_attempts ? waited - CAUSE_MOMENT <= q->scenario->client.attempt_timeout : !stayed;
 
-    /* A busy program is late with its next attempt, but it has said when the first one timed out.
-     */
+    /* A busy program is late with its next attempt, but it has said when the first one timed
+       out. */
     nanos out = cause_believed_from(q, blow->node, BELIEF_FAILED, record->due);
     const struct event *belief = cause_belief_at(q, record->client, blow->node, out);
     if (!q->sees_attempts && !stayed && belief != NULL && belief->at == out &&

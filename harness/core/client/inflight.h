@@ -85,8 +85,8 @@ void inflight_init(struct inflight *inflight, struct arena *arena, uint32_t capa
 /* CHECKs that there is room. */
 uint32_t inflight_open(struct inflight *inflight, uint32_t request, nanos deadline, bool retryable);
 void inflight_close(struct inflight *inflight, uint32_t slot);
-/* The slot of an open request, by looking through all that were ever used; CHECKs that it is there.
- */
+/* The slot of an open request, by looking through all that were ever used; CHECKs that it is
+   there. */
 uint32_t inflight_find(const struct inflight *inflight, uint32_t request);
 
 /* The other leg takes the place of the first, with its timer and list; the first goes aside. */

@@ -129,8 +129,8 @@ bool resilient_evacuate(struct policy *policy);
 /* Was it reset over a connection that had carried an attempt before, without a byte of an answer?
    Then the node may only have closed an idle connection in the instant of its use, and is well. */
 bool resilient_is_stale(const struct ending *ending);
-/* Nobody is blamed; no kept connection to the node is used again, and the request may ask it anew.
- */
+/* Nobody is blamed; no kept connection to the node is used again, and the request may ask it
+   anew. */
 void resilient_forgive(struct policy *policy, uint32_t slot);
 
 /* resilient_probe.c */

@@ -422,7 +422,7 @@ struct event {
 #define JOURNAL_CHUNK_EVENTS 4096
 
 /* Grows by chunks from the arena, up to count_max; past it events are dropped and `full` is set
- * (REASON_LOG_FULL). */
+   (REASON_LOG_FULL). */
 struct journal {
     struct arena *arena;
     struct event **chunks;
@@ -443,7 +443,7 @@ const struct event *journal_at(const struct journal *journal, size_t index);
    anew, and the memory is used again. */
 void journal_thin(struct journal *journal, const bool *keeps);
 /* Sorts by time; events of one time keep their order, which for events in order of the journal is
- * the sequence. */
+   the sequence. */
 void journal_sort_events(const struct event **events, size_t count, struct arena *scratch);
 /* All events in the order in which they were appended; in the given arena. */
 const struct event **journal_events(const struct journal *journal, struct arena *arena);

@@ -152,7 +152,7 @@ static bool could_serve(const struct measure_state *m, uint16_t node, nanos unti
 }
 
 /* The first try of a newcomer goes where callers were served, and its tries end with one that gets
- * in. */
+   in. */
 static void find_closed_entrance(struct measure_state *m)
 {
     const struct event_list *tries = &m->events[EVENT_NEWCOMER];

@@ -331,7 +331,7 @@ void measure_answers_judge_redirects(struct measure_state *m);
 void measure_answers_judge_unclosed(struct measure_state *m);
 const struct traffic_request *measure_answers_find_lax(const struct measure_state *m);
 /* Returns the name of a node or service that right redirects led to while it answered badly, or
- * NULL. */
+   NULL. */
 const char *measure_answers_find_ailing(const struct measure_state *m);
 void measure_answers_judge_cut(struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);

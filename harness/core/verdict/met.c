@@ -95,8 +95,8 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct measur
     return false;
 }
 
-/* Returns whether another phase of that flap, or another fault of chaos, has a `stream_switchover`.
- */
+/* Returns whether another phase of that flap, or another fault of chaos, has a
+   `stream_switchover`. */
 static bool has_sibling_met_stream(const struct review *review, uint32_t fault)
 {
     const struct measurement *measurement = review->measurement;

@@ -11,7 +11,7 @@ void verdict_page_doubt(const struct review *review);
    data, or asked in a loop. */
 bool verdict_page_misbehaved(const struct review *review, bool is_in_doubt);
 /* Adds the reason for which a pass would prove nothing. Returns false if there is none. Of a run
- * that has failed as announced, a wait that the end cut is no such reason. */
+   that has failed as announced, a wait that the end cut is no such reason. */
 bool verdict_page_find_hollow(const struct review *review, bool has_failed);
 /* Adds why people were disturbed. */
 void verdict_page_explain(const struct review *review);

@@ -236,7 +236,7 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct measur
 bool verdict_is_path_unasked(const struct scenario *scenario, const struct journal *journal,
                              const struct fault_record *record);
 /* A stream stays where a fault has sent it, while requests return. So a later phase of a flap, or
- * another fault of chaos, may find none, and nobody can aim these better. */
+   another fault of chaos, may find none, and nobody can aim these better. */
 bool verdict_had_no_stream_to_move(const struct review *review,
                                    const struct disturbance *disturbance);
 

@@ -338,7 +338,7 @@ static const char *why_chance_missed(const struct scenario_result *result)
 }
 
 /* One run may ask whether a spare is missed. Who repeats it, or writes `chaos`, wants chance to
- * find the callers. */
+   find the callers. */
 static void doubt_chance(struct arena *arena, struct scenario_result *result)
 {
     if (result->verdict == VERDICT_PASS && result->scenario->expectation_count > 0 &&

@@ -1,5 +1,5 @@
 /* Which bytes of a connection pass, when, and how are they changed by its faults? shaper.h has the
- * rules. */
+   rules. */
 #include "proxy/rules/shaper.h"
 
 #include "base/figure.h"

@@ -64,8 +64,8 @@ struct shaper_answer {
 /* Whether the numbers of an order make sense. */
 bool shaper_knows(const struct proxy_fault *order);
 
-/* Whether a fault hits a connection: always the same for the same seed, node, connection and fault.
- */
+/* Whether a fault hits a connection: always the same for the same seed, node, connection and
+   fault. */
 bool shaper_chooses(const struct proxy_fault *order, uint64_t seed, uint64_t connection);
 
 void shaper_init(struct shaper *shaper, enum proxy_direction direction, uint64_t seed);

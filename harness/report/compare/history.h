@@ -14,15 +14,15 @@
 
 enum history_figure { HISTORY_SWITCHOVER, HISTORY_OUTAGE, HISTORY_FIGURES };
 
-/* The reports of one scenario, in order of their start; simulated ones make a series of their own.
- */
+/* The reports of one scenario, in order of their start; simulated ones make a series of their
+   own. */
 struct history_series {
     const struct archive_report *reports;
     size_t count;
 };
 
-/* The next one of a sorted archive after *series, which is all zero at first; false: that was all.
- */
+/* The next one of a sorted archive after *series, which is all zero at first; false: that was
+   all. */
 bool history_next(const struct archive *archive, struct history_series *series);
 
 struct document_figure history_figure_of(const struct archive_report *report,

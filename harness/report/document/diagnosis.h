@@ -1,5 +1,5 @@
-/* Reads the members `causes` and `cure` of a report, which are there only if something was found.
- */
+/* Reads the members `causes` and `cure` of a report, which are there only if something was
+   found. */
 #ifndef BASCULE_REPORT_DOCUMENT_DIAGNOSIS_H
 #define BASCULE_REPORT_DOCUMENT_DIAGNOSIS_H
 

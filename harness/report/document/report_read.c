@@ -1,5 +1,5 @@
 /* Only the members that a replay needs, so that an older report can be replayed although it lacks
- * others. */
+   others. */
 #include "report/document/report_read.h"
 
 #include "base/text.h"

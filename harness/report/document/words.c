@@ -115,8 +115,8 @@ const char *document_words_expectation(struct arena *arena, const struct documen
                         why != NULL ? why : "");
 }
 
-/* Reports have no member for `must`, but the reason that says how it ended tells what was demanded.
- */
+/* Reports have no member for `must`, but the reason that says how it ended tells what was
+   demanded. */
 const char *document_words_note(const struct document *document)
 {
     for (size_t i = 0; i < document->reasons.count; i++) {
@@ -136,7 +136,7 @@ bool document_words_simulated(const struct document *document)
 }
 
 /* Whoever names the scenario's file agrees to the programs that it starts. Programs from the
- * command line are in no file, so they need the option. */
+   command line are in no file, so they need the option. */
 static const char *consent_option(struct arena *arena, const struct document *document)
 {
     bool is_in_no_file = document->client != NULL || document->settings.count > 0 ||

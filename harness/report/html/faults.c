@@ -1,5 +1,5 @@
 /* The upper rows of a timeline: a row for each fault and its targets, and a bracket for each
- * switchover. */
+   switchover. */
 #include "report/html/timeline.h"
 
 #include "base/text.h"
@@ -21,7 +21,7 @@
 /* ---- Room ---- */
 
 /* The time that a thing takes in a drawing together with its words, which in the right half stand
- * on its left. */
+   on its left. */
 struct extent {
     double from_ms, to_ms;
 };

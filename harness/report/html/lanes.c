@@ -82,7 +82,7 @@ static enum lane_belief belief_of(const char *state)
 #define HAIRLINES   1000 /* that many would fill the width */
 
 /* The height of a block is the share of clients that believe it. A belief that lasted no time is
- * drawn as a hairline. */
+   drawn as a hairline. */
 static void put_beliefs(const struct timeline *timeline, const struct document_node *node,
                         int64_t clients, enum lane_belief wanted)
 {

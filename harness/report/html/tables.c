@@ -1,5 +1,5 @@
-/* The lower half of a page: its nodes, how exact bascule itself was, the scenario and where it ran.
- */
+/* The lower half of a page: its nodes, how exact bascule itself was, the scenario and where it
+   ran. */
 #include "report/html/parts.h"
 
 #include "base/text.h"

@@ -1,5 +1,5 @@
 /* The head of a page: the verdict, its reasons and the figure that decides. Below it the
- * expectations. */
+   expectations. */
 #include "report/html/expectation.h"
 #include "report/html/parts.h"
 #include "report/text/story.h"

@@ -1,5 +1,5 @@
-/* Tells reports from other files, whole ones from those cut short, and originals from edited ones.
- */
+/* Tells reports from other files, whole ones from those cut short, and originals from edited
+   ones. */
 #include "report/json/report_file.h"
 
 #include "base/text.h"

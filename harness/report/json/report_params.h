@@ -1,6 +1,5 @@
 /* What a scenario says about a fault, as the value of `params` in a report: only what its kind
- * reads.
- */
+   reads. */
 #ifndef BASCULE_REPORT_JSON_REPORT_PARAMS_H
 #define BASCULE_REPORT_JSON_REPORT_PARAMS_H
 
@@ -11,8 +10,8 @@
 
 json_t *report_params_value(const struct scenario *scenario, const struct fault *fault);
 
-/* A text that is equal for equal values only, to compare what was read with what a scenario says.
- */
+/* A text that is equal for equal values only, to compare what was read with what a scenario
+   says. */
 const char *report_params_dump(struct arena *arena, const json_t *params);
 const char *report_params_text(struct arena *arena, const struct scenario *scenario,
                                const struct fault *fault);

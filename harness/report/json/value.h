@@ -10,8 +10,8 @@
 #include <jansson.h>
 #include <stdint.h>
 
-/* Three digits after the point of a millisecond, and six of a ratio, come out as written by hand.
- */
+/* Three digits after the point of a millisecond, and six of a ratio, come out as written by
+   hand. */
 #define VALUE_DUMP_FLAGS (JSON_ENCODE_ANY | JSON_REAL_PRECISION(15))
 
 #define VALUE_TIME_MAX 32

@@ -140,7 +140,7 @@ static const char *reasons_text(struct arena *arena, const struct document *docu
 }
 
 /* Adds a case for the scenario as a whole if no expectation shows how it ended: it must fail,
- * expects nothing, was not run, or a reason decided. */
+   expects nothing, was not run, or a reason decided. */
 static void add_verdict(struct suite *suite)
 {
     enum junit_ending ending = ending_of(suite->document);

@@ -173,7 +173,7 @@ void report_text_line(FILE *out, const struct headline *headline, bool colour)
 /* ---- Details ---- */
 
 /* Returns the end of the next word. A quotation counts as one word, so that it can be copied,
- * unless it is longer than a line. */
+   unless it is longer than a line. */
 static const char *word_end(const char *word)
 {
     size_t quoted = quoted_length(word);

@@ -3,7 +3,7 @@
 #define BASCULE_REPORT_WORDS_ADVICE_H
 
 /* For a code of struct reason_text; NULL where there is nothing better to say than the reason
- * itself. */
+   itself. */
 const char *advice_for(const char *code);
 
 #endif

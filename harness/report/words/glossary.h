@@ -13,8 +13,8 @@ const char *glossary_fault(const char *kind);
 /* How a fault was seen to hold, after "confirmed:". NULL: unknown. */
 const char *glossary_confirmation(const char *confirmed_by);
 
-/* What made a client believe that a node failed, after "by": "a refused connection". NULL: unknown.
- */
+/* What made a client believe that a node failed, after "by": "a refused connection". NULL:
+   unknown. */
 const char *glossary_suspicion(const char *why);
 
 /* Who the client under test is, after "by": "the built-in client resilient". NULL: unknown. */

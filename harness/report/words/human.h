@@ -1,5 +1,5 @@
 /* Figures for a person's eyes, rounded: "1.501 s", "4.2 ms", "never", "-"; no program should read
- * them. */
+   them. */
 #ifndef BASCULE_REPORT_WORDS_HUMAN_H
 #define BASCULE_REPORT_WORDS_HUMAN_H
 

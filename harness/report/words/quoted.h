@@ -1,5 +1,5 @@
-/* What stands in quotes within a text for people: names and lines of YAML, which they copy whole.
- */
+/* What stands in quotes within a text for people: names and lines of YAML, which they copy
+   whole. */
 #ifndef BASCULE_REPORT_WORDS_QUOTED_H
 #define BASCULE_REPORT_WORDS_QUOTED_H
 

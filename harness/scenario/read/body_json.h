@@ -1,5 +1,5 @@
-/* A request's body, or the options of a client: text as it stands, anything else as compact JSON.
- */
+/* A request's body, or the options of a client: text as it stands, anything else as compact
+   JSON. */
 #ifndef BASCULE_SCENARIO_READ_BODY_JSON_H
 #define BASCULE_SCENARIO_READ_BODY_JSON_H
 

@@ -70,7 +70,7 @@ static nanos rest_of_last_phase(const struct fault *fault, nanos window)
 }
 
 /* The shortest of its down phases. Where the first one is drawn from a range, the last may begin at
- * the very end. */
+   the very end. */
 static struct check_hold flap_hold(const struct scenario *scenario, const struct fault *fault)
 {
     const struct fault_parameters *parameters = &fault->parameters;

@@ -1,5 +1,5 @@
-/* Rules about operations (`run`), and about requests that name their node, as those of `watch` do.
- */
+/* Rules about operations (`run`), and about requests that name their node, as those of `watch`
+   do. */
 #include "scenario/read/reader.h"
 
 #include <string.h>

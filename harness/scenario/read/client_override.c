@@ -35,7 +35,7 @@ static const char *take_word(const char *at, char **end)
 }
 
 /* Parted by blanks; '...' and "..." keep theirs together. NULL: no word, or a quote without its
- * end. */
+   end. */
 static const char *const *words_of(struct arena *arena, const char *line, size_t *ret_count)
 {
     const char **words = ARENA_ARRAY(arena, const char *, strlen(line) / 2 + 2);

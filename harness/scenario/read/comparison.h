@@ -12,8 +12,8 @@
 /* Returns the limit as it is written there, or NULL if the text is no comparison: a limit alone. */
 const char *comparison_split(struct arena *arena, const char *text, enum comparison *ret);
 
-/* The text as it is, if it is a comparison in a usual form, else the usual form of what is meant.
- */
+/* The text as it is, if it is a comparison in a usual form, else the usual form of what is
+   meant. */
 const char *comparison_usual(struct arena *arena, const char *text, enum comparison comparison,
                              enum quantity quantity, const char *limit);
 

@@ -1,5 +1,5 @@
 /* Mistakes as a person reads them: place, sentence, the source line and a caret under the word that
- * is meant. */
+   is meant. */
 #include "base/check.h"
 #include "base/encoding.h"
 #include "base/text.h"
@@ -21,7 +21,7 @@ struct glyph {
 };
 
 /* A moving place in the source. Diagnostics come sorted, so each search starts where the last one
- * ended. */
+   ended. */
 struct cursor {
     const char *source;
     size_t length;

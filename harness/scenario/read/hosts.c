@@ -141,8 +141,8 @@ static const uint16_t *leads_before(const struct scenario *scenario, const struc
     return last != NULL ? &last->parameters.to : &fault->parameters.host->node;
 }
 
-/* The target of a move is the node that the name leaves: its callers are those who have to follow.
- */
+/* The target of a move is the node that the name leaves: its callers are those who have to
+   follow. */
 static void aim_move(struct reader *reader, struct fault *fault)
 {
     const struct scenario *scenario = reader->scenario;

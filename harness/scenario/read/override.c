@@ -101,7 +101,7 @@ static const struct yaml_value **enter(struct override *override, const struct y
 }
 
 /* Metrics have dots in their names: what follows `expect` is one key, and so is a key that exists
- * as it is. */
+   as it is. */
 static bool is_whole_key(const struct yaml_value *map, const char *before, const char *rest)
 {
     bool exists = map != NULL && map->kind == VALUE_MAP && yaml_value_pair(map, rest) != NULL;

@@ -1,5 +1,5 @@
 /* The keys of a scenario that stand alone: its name, its times, and what is demanded of its
- * outcome. */
+   outcome. */
 #include "base/text.h"
 #include "scenario/defaults.h"
 #include "scenario/own_writers.h"

@@ -1,5 +1,5 @@
 /* Rules that need more than one section: the limits of a run, and what is demanded of its
- * outcome. */
+   outcome. */
 #include "base/text.h"
 #include "scenario/read/load.h"
 #include "scenario/read/reader.h"

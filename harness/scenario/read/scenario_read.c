@@ -212,7 +212,7 @@ int scenario_read(struct arena *arena, const struct scenario_source *source,
 }
 
 /* Reads one byte more than is allowed, to tell a full file from one that is too large. Returns the
- * length or -1. */
+   length or -1. */
 static ssize_t read_bytes(int fd, char *buffer, size_t capacity)
 {
     size_t length = 0;

@@ -1,5 +1,5 @@
 /* From a file's bytes to a checked scenario, or to every mistake in it with its place; it starts
- * nothing. */
+   nothing. */
 #ifndef BASCULE_SCENARIO_READ_SCENARIO_READ_H
 #define BASCULE_SCENARIO_READ_SCENARIO_READ_H
 
@@ -10,7 +10,7 @@
 #include <stddef.h>
 
 /* Overrides from the command line, applied to the tree before it is read: "traffic.rate=50/s",
- * "seed=7". */
+   "seed=7". */
 struct scenario_overrides {
     const char *const *settings; /* KEY=VALUE, VALUE is read as YAML */
     size_t setting_count;

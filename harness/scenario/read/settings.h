@@ -23,8 +23,8 @@ struct section {
     bool first;               /* only the settings that are read first are looked at */
 };
 
-/* False if value is no mapping. Mistakes inside it are complained about and do not make it false.
- */
+/* False if value is no mapping. Mistakes inside it are complained about and do not make it
+   false. */
 bool read_settings(struct reader *reader, const struct section *section,
                    const struct yaml_value *value, void *ret);
 
@@ -67,7 +67,7 @@ bool reader_take_count(struct reader *reader, const struct setting *setting,
 bool reader_take_word(struct reader *reader, const struct yaml_value *value, const char *key,
                       const char *const *words, size_t count, size_t *ret);
 /* True for a list of at most max items. What is none becomes the list that is meant: "gate" is
- * [gate]. */
+   [gate]. */
 bool reader_take_list(struct reader *reader, const struct yaml_value **value, const char *key,
                       const char *expected, size_t max);
 

@@ -1,5 +1,5 @@
 /* The anchors of one YAML document by name; a name given twice means the later value from there on,
- * as YAML has it. */
+   as YAML has it. */
 #ifndef BASCULE_SCENARIO_READ_YAML_ANCHORS_H
 #define BASCULE_SCENARIO_READ_YAML_ANCHORS_H
 

@@ -1,5 +1,5 @@
 /* Advice for YAML syntax errors that scenarios run into; it refuses to know libyaml, only its
- * sentences. */
+   sentences. */
 #ifndef BASCULE_SCENARIO_READ_YAML_HINT_H
 #define BASCULE_SCENARIO_READ_YAML_HINT_H
 

@@ -28,7 +28,7 @@ static void complain_about_merge(const struct yaml_value *value, struct diagnost
 }
 
 /* The mappings that one merge key names: a mapping is a list of one. NULL items are mistakes,
- * already complained about. */
+   already complained about. */
 static size_t merged_maps(const struct yaml_value *value, const struct yaml_value *const **ret_maps,
                           const struct yaml_value **single)
 {

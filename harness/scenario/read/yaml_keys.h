@@ -1,5 +1,5 @@
 /* The keys of one YAML mapping: duplicates refused, merge keys (<<) resolved; it refuses to know
- * events and files. */
+   events and files. */
 #ifndef BASCULE_SCENARIO_READ_YAML_KEYS_H
 #define BASCULE_SCENARIO_READ_YAML_KEYS_H
 

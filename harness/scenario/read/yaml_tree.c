@@ -46,8 +46,8 @@ struct builder {
     struct yaml_anchors anchors;
 };
 
-/* libyaml counts from 0 and places the end of a file on a line of its own, which no editor shows.
- */
+/* libyaml counts from 0 and places the end of a file on a line of its own, which no editor
+   shows. */
 static struct source_at mark_place(const struct builder *builder, yaml_mark_t mark)
 {
     struct source_at at = {

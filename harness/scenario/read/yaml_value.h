@@ -45,7 +45,7 @@ struct yaml_value {
 };
 
 /* The type of a scalar by the core rules of YAML 1.2; 010 is text here, being read differently by
- * different readers. */
+   different readers. */
 enum core_type {
     CORE_TEXT,
     CORE_NULL,
@@ -68,12 +68,11 @@ bool yaml_value_unsigned(const struct yaml_value *scalar, uint64_t *ret);
 /* Of a CORE_BOOL. */
 bool yaml_value_bool(const struct yaml_value *scalar);
 /* Where nothing but a truth is wanted "yes", "off" and 0 are one, too, quoted or not. False for
- * what is none. */
+   what is none. */
 bool yaml_value_truth(const struct yaml_value *value, bool *ret);
 
 /* A list as it is; anything else as the list that is meant: of itself, or of the words that commas
- * part.
- */
+   part. */
 const struct yaml_value *yaml_value_as_list(struct arena *arena, const struct yaml_value *value);
 
 /* NULL if it is no map, or has no such key, nor one that is the same word in other letters. */
@@ -81,7 +80,7 @@ const struct yaml_pair *yaml_value_pair(const struct yaml_value *map, const char
 const struct yaml_value *yaml_value_get(const struct yaml_value *map, const char *key);
 
 /* How a complaint speaks of a value: "a list", "'abc'", "the number 5"; long texts are clipped,
- * control characters shown. */
+   control characters shown. */
 const char *yaml_value_describe(struct arena *arena, const struct yaml_value *value);
 const char *yaml_text_quote(struct arena *arena, const char *text);
 

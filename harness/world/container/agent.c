@@ -56,7 +56,7 @@ static bool has_its_port(const struct agent *agent)
 }
 
 /* A published port takes connections before the server does, so the container itself is looked
- * into. */
+   into. */
 static int look_for_listener(struct agent *agent)
 {
     const struct container *container = &agent->container;

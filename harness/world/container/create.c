@@ -162,7 +162,7 @@ static void rename_limits(json_t *limits)
 }
 
 /* It gets all mounts of the model, also volumes without a name, and the ports that the engine
- * chose. */
+   chose. */
 static json_t *body_like(const json_t *model, json_t *old_image, const char *image, bool is_pinned)
 {
     json_t *body = json_deep_copy(api_get(model, "Config"));

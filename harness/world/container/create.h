@@ -1,5 +1,5 @@
-/* Containers that we make ourselves: of an image, and in place of another one. No image is pulled.
- */
+/* Containers that we make ourselves: of an image, and in place of another one. No image is
+   pulled. */
 #ifndef BASCULE_WORLD_CONTAINER_CREATE_H
 #define BASCULE_WORLD_CONTAINER_CREATE_H
 

@@ -44,8 +44,8 @@ static bool is_interrupted(void)
             sigismember(&pending, SIGHUP));
 }
 
-/* Compose gets all of our environment, of which its file may speak. Returns whether it succeeded.
- */
+/* Compose gets all of our environment, of which its file may speak. Returns whether it
+   succeeded. */
 static bool run_compose(struct engine_api *api, const char *const *compose,
                         const char *const *arguments, int fd, struct guardian *guardian)
 {

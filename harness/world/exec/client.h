@@ -37,8 +37,7 @@ struct exec_client_settings {
     /* For what it writes to stderr, client-N.log from 1; NULL: it goes where ours goes. */
     const char *logs_folder;
     uint32_t run;
-    /* Called for SAID, STREAM_EVENT, STREAM_ENDED and PROBLEM; event->at is CLOCK_MONOTONIC.
-     */
+    /* Called for SAID, STREAM_EVENT, STREAM_ENDED and PROBLEM; event->at is CLOCK_MONOTONIC. */
     void (*report)(void *context, const struct world_event *event);
     void *context;
 };

@@ -57,8 +57,8 @@ uint64_t injector_node_order(const struct injector *injector, uint16_t node,
 /* Returns the kind of what is really done: a flap is the kill or the pause of its phases. */
 enum fault_kind injection_kind(const struct injector *injector, const struct injection *injection);
 bool injection_is_answer(const struct injector *injector, const struct injection *injection);
-/* Returns whether the fault is one of the network or the disk, which outlasts the node's process.
- */
+/* Returns whether the fault is one of the network or the disk, which outlasts the node's
+   process. */
 bool injection_is_between(const struct injector *injector, const struct injection *injection);
 /* Returns the hits so far of a fault of the answer, else 0. */
 uint64_t injection_hits(const struct injector *injector, const struct injection *injection);

@@ -118,7 +118,7 @@ const char *http_client_refusal(const struct http_client_attempt *attempt);
 void http_client_close(struct http_client *client, struct http_client_attempt *attempt);
 
 /* Earliest time at which poll must be called, NANOS_NEVER if none (curl's timers, results known at
- * once). */
+   once). */
 nanos http_client_deadline(const struct http_client *client);
 /* Runs what is due and reports what ended. Call it after every loop_wait. */
 void http_client_poll(struct http_client *client, nanos now);
@@ -126,7 +126,7 @@ void http_client_poll(struct http_client *client, nanos now);
 /* Attempts started, and neither reported as ended nor cancelled. */
 uint32_t http_client_in_flight(const struct http_client *client);
 /* Attempts that ended REFUSED only because this process or host ran out of descriptors, ports or
- * memory. */
+   memory. */
 uint32_t http_client_starved(const struct http_client *client);
 
 /* Attempts that began from then on (CLOCK_MONOTONIC) are counted if they wait longer than

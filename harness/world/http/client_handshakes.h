@@ -24,8 +24,8 @@ bool http_client_handshakes_hold(struct http_client_handshakes *handshakes, size
 /* Returns an attempt of the pair that is to be started now, or NULL. */
 struct http_client_attempt *
 http_client_handshakes_release(struct http_client_handshakes *handshakes, size_t pair, nanos now);
-/* An attempt failed before it was sent. Those behind it shall learn that as soon as callers would.
- */
+/* An attempt failed before it was sent. Those behind it shall learn that as soon as callers
+   would. */
 void http_client_handshakes_failed(struct http_client_handshakes *handshakes, size_t pair);
 
 #endif

@@ -93,7 +93,7 @@ static void add_lines(struct http_client_message *message, struct arena *arena,
     for (size_t i = 0; i < own; i++) {
         const struct http_header *header = &request->headers[i];
         /* libcurl's way to write a header without a value; with a colon it would leave the header
-         * out. */
+           out. */
         lines[count++] = is_blank(header->value)
                              ? arena_printf(arena, "%s;", header->name)
                              : arena_printf(arena, "%s: %s", header->name, header->value);

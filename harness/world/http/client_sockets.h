@@ -48,7 +48,7 @@ void http_client_sockets_watch(struct http_client_sockets *sockets, int fd, unsi
 void http_client_sockets_connected(struct http_client_sockets *sockets, int fd,
                                    struct http_client_socket **chain);
 /* Ends the connections that wait for nothing; their descriptors stay open until libcurl closes
- * them. */
+   them. */
 void http_client_sockets_end_idle(struct http_client_socket *chain);
 void http_client_sockets_close(struct http_client_sockets *sockets, int fd);
 

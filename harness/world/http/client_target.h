@@ -34,11 +34,11 @@ int http_client_targets_init(struct http_client_targets *targets, const struct s
 const struct http_client_target *http_client_targets_seen(const struct http_client_targets *targets,
                                                           uint16_t node);
 /* Adds to the facts of a redirect where that address leads: to a node or service, or out of the
- * scenario, as one does that cannot be read. */
+   scenario, as one does that cannot be read. */
 void http_client_targets_follow(const struct http_client_targets *targets, const char *url,
                                 struct answer_facts *facts);
 /* Adds then whether it leads to just what that node was asked, under whichever of its names. `host`
- * is that of the request, or NULL. */
+   is that of the request, or NULL. */
 void http_client_mark_circle(const char *asked, const char *host, uint16_t node,
                              const char *location, struct answer_facts *facts);
 /* Where the process listens. NODE_NONE: client.direct. */

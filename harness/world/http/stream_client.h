@@ -33,7 +33,7 @@ struct stream_client *stream_client_new(const struct stream_client_settings *set
 struct stream_client *stream_client_free(struct stream_client *client);
 
 /* Starts at once; returns the CLOCK_MONOTONIC time of it. what->connect_limit is CLOCK_MONOTONIC
- * here. A stream has one opening at most. */
+   here. A stream has one opening at most. */
 nanos stream_client_start(struct stream_client *client, const struct world_stream *what);
 /* Nothing more is reported of the stream, which must not have ended. */
 void stream_client_close(struct stream_client *client, struct stream_ref ref);

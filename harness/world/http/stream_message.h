@@ -19,7 +19,7 @@ struct stream_message {
 /* type: of a Server-Sent Event; "" for a message of a WebSocket. */
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length);
 /* Many servers send their JSON in binary frames, which is another kind to a browser. Of other bytes
- * only a heartbeat is known. */
+   only a heartbeat is known. */
 struct stream_message stream_message_read_binary(const char *bytes, size_t length);
 
 /* The words by which a message says no more than that its server lives, and a NULL. */

@@ -130,8 +130,8 @@ static void name_again(struct node_place *place, enum node_kind kind, struct are
     complete(place, arena);
 }
 
-/* Where a name leads clients: to the node's own address, 10.77.0.1, or to the proxy at 127.77.0.1.
- */
+/* Where a name leads clients: to the node's own address, 10.77.0.1, or to the proxy at
+   127.77.0.1. */
 static void set_apart(struct node_place *seen, uint32_t own, bool behind_proxy, struct arena *arena)
 {
     seen->address = behind_proxy ? (INADDR_LOOPBACK & IN_CLASSA_NET) | (own & IN_CLASSA_HOST) : own;

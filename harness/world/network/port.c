@@ -60,7 +60,7 @@ enum port_answer port_ask(uint32_t address, uint16_t port)
 #define TCP_LISTEN_STATE 0x0a
 
 /* Columns of /proc/net/tcp: "sl local_address rem_address st tx:rx tr:when retrnsmt uid timeout
- * inode ...". */
+   inode ...". */
 enum { COLUMN_LOCAL = 1, COLUMN_STATE = 3, COLUMN_INODE = 9, COLUMNS };
 
 static bool columns_of(char *line, char *ret_columns[COLUMNS + 1])

@@ -17,8 +17,8 @@
 #define OPEN_STATES (1U << 1 | CLOSE_WAIT)
 #define TIME_WAIT   (1U << 6)
 
-/* For so long the kernel remembers a connection that has ended, and so lately one has been of use.
- */
+/* For so long the kernel remembers a connection that has ended, and so lately one has been of
+   use. */
 enum { REMEMBERED_MS = 60000, LATELY_MS = 1000 };
 
 struct inquiry {

@@ -27,8 +27,8 @@ struct resolver {
     struct host_state *states; /* by host */
 };
 
-/* Nodes reach each other over their wires. All others are clients, and may have to pass the proxy.
- */
+/* Nodes reach each other over their wires. All others are clients, and may have to pass the
+   proxy. */
 static uint32_t address_for(const struct node_places *places, uint32_t asker, uint16_t node)
 {
     for (size_t i = 0; i < places->node_count; i++) {
@@ -98,7 +98,7 @@ static void answer(struct resolver *resolver, const ldns_pkt *query,
 }
 
 /* Takes one packet a call, so that a flood holds nothing else back. What is not one question gets
- * no answer. */
+   no answer. */
 static void question_came(struct loop_watch *watch, unsigned events)
 {
     (void)events;

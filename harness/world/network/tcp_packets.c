@@ -70,8 +70,8 @@ static void add_is_full(struct filter *filter)
     add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
 }
 
-/* The packet is taken if that field of its header of TCP is one of the ports: so many bytes of it.
- */
+/* The packet is taken if that field of its header of TCP is one of the ports: so many bytes of
+   it. */
 static void add_ports(struct filter *filter, uint32_t field, const uint16_t *ports, size_t count,
                       uint32_t bytes)
 {

@@ -1,6 +1,6 @@
 /* The system calls that a bad disk hits. Makes the seccomp filter for them, starts programs under
-   it, and reads and answers what it hands over. world/fault/injector_disk.c names them to the user.
- */
+   it, and reads and answers what it hands over. world/fault/injector_disk.c names them to the
+   user. */
 #include "world/process/disk_calls.h"
 
 #include "base/text.h"

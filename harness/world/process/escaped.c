@@ -88,7 +88,7 @@ static bool goes_on(pid_t pid, pid_t group)
 }
 
 /* Where its descriptors may not be looked at, as of programs with rights of their own, it may be
- * the one. */
+   the one. */
 static bool may_hold(pid_t pid, const char *socket_link)
 {
     char path[64];

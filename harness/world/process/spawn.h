@@ -1,5 +1,5 @@
 /* Starts programs as processes of their own group with clean signals and just the descriptors they
- * shall have. */
+   shall have. */
 #ifndef BASCULE_WORLD_PROCESS_SPAWN_H
 #define BASCULE_WORLD_PROCESS_SPAWN_H
 

@@ -153,7 +153,7 @@ void supervisor_poll(struct supervisor *supervisor, nanos now);
 uint64_t supervisor_hits(const struct supervisor *supervisor, uint16_t node, uint32_t fault);
 
 /* Calls visit for each execution log of each node, oldest incarnation first; *ret_full is set if
- * one ran full. */
+   one ran full. */
 void supervisor_visit_logs(const struct supervisor *supervisor,
                            void (*visit)(void *context, const struct execution_log *log),
                            void *context, bool *ret_full);

@@ -117,7 +117,7 @@ void process_look_for_group(struct process *process, nanos now)
 void process_ended(struct process *process, const siginfo_t *info)
 {
     /* A member of the group that outlives its leader still is the node: end it before the node
-     * counts as down. */
+       counts as down. */
     kill(-process->pid, SIGKILL);
     process_close_watch(process, &process->pidfd);
     process_close_watch(process, &process->control);

@@ -56,7 +56,7 @@ static void send_settings(struct process *process)
                        process->supervisor->settings.programs.private_folder);
     }
     /* Cannot block: the socket is new and its buffer is empty. A stub that has ended already is
-     * told by the pidfd. */
+       told by the pidfd. */
     ssize_t sent = send(process->control.fd, &order, sizeof order, MSG_NOSIGNAL);
     CHECK(sent == (ssize_t)sizeof order || errno == EPIPE || errno == ECONNRESET);
 }

@@ -66,8 +66,8 @@ static void saw_applied(struct ability_asker *ability, const struct world_event 
     }
 }
 
-/* A redirect is right only if it leads to a node that answers, and callers may never ask that one.
- */
+/* A redirect is right only if it leads to a node that answers, and callers may never ask that
+   one. */
 static void saw_answer(struct ability_asker *ability, const struct traffic_request *entry,
                        const struct answer_facts *answer, uint16_t status, nanos at)
 {

@@ -46,8 +46,8 @@ void ability_see(struct ability_asker *ability, const struct world_event *told);
 void ability_started(struct ability_asker *ability, uint16_t node, nanos now);
 /* Ends the question that is under way, so that no server waits for it before it ends. */
 void ability_let_go(struct ability_asker *ability, uint16_t node);
-/* Returns whether a fault drops packets to the node, so that a question would be one of its hits.
- */
+/* Returns whether a fault drops packets to the node, so that a question would be one of its
+   hits. */
 bool ability_loses_questions(const struct ability_asker *ability, uint16_t node);
 /* Stops asking. */
 void ability_stop(struct ability_asker *ability);

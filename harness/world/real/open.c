@@ -82,7 +82,7 @@ static void open_proxy(struct real *real)
 }
 
 /* What stands between client and node, and between nodes, if the scenario has a fault for it.
- * Behind the proxy nodes hide on other ports, or have networks of their own. */
+   Behind the proxy nodes hide on other ports, or have networks of their own. */
 static int open_between(struct real *real, struct error *reterr)
 {
     const struct scenario *scenario = real->settings.scenario;

@@ -21,7 +21,7 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
 unsigned usual_bodies_oddities(const struct usual_bodies *usual,
                                const struct node_question *question);
 /* Returns whether callers get all of these oddities too. `row` counts the odd answers that came
- * right before this one. */
+   right before this one. */
 bool usual_bodies_excuse(const struct usual_bodies *usual, unsigned oddities, uint32_t row);
 
 #endif

@@ -1,5 +1,5 @@
-/* What a node says: the stub's own API runs, with its state, and of each body the length is kept.
- */
+/* What a node says: the stub's own API runs, with its state, and of each body the length is
+   kept. */
 #include "world/sim/parts.h"
 
 #include "ipc/shared_values.h"

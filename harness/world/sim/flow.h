@@ -77,8 +77,8 @@ uint64_t sim_relay_clear(struct sim_relay *relay, uint32_t fault);
 struct sim_pair *sim_pair_new(struct sim_relay *relay, void *owner,
                               void (*flipped)(void *owner, uint64_t place, unsigned char bit));
 void sim_pair_free(struct sim_pair *pair);
-/* Lets the flows of a stale pair know its grips. Returns false if a fault resets both ends at once.
- */
+/* Lets the flows of a stale pair know its grips. Returns false if a fault resets both ends at
+   once. */
 bool sim_pair_follow(struct sim_pair *pair, nanos now);
 
 void sim_pair_add(struct sim_pair *pair, enum proxy_direction way, struct sim_yield came);

@@ -1,6 +1,6 @@
 /* The inside of the simulated world, shared by its files. All times in it count from the moment at
-   which the world was opened; only what goes out through world_ops counts from time 0 of the run.
- */
+   which the world was opened; only what goes out through world_ops counts from time 0 of the
+   run. */
 #ifndef BASCULE_WORLD_SIM_PARTS_H
 #define BASCULE_WORLD_SIM_PARTS_H
 

@@ -98,8 +98,8 @@ void violated(struct invariants *invariants, const char *rule, int64_t client, i
     text_printf(&text, ": %s", what);
 }
 
-/* The clients' own words follow. One that knows the node to be in rotation is bound to it from now.
- */
+/* The clients' own words follow. One that knows the node to be in rotation is bound to it from
+   now. */
 static void order_told(struct invariants *invariants, const struct event *event, bool reset)
 {
     for (uint16_t i = 0; i < invariants->settings->instances; i++) {

@@ -15,8 +15,8 @@
 
 struct invariants;
 
-/* unharmed: a node that no fault ever touches, NODE_NONE: none is known. Everything in the arena.
- */
+/* unharmed: a node that no fault ever touches, NODE_NONE: none is known. Everything in the
+   arena. */
 struct invariants *invariants_new(struct arena *arena, const struct scenario *scenario,
                                   uint16_t unharmed);
 

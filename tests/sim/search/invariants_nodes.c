@@ -54,8 +54,8 @@ static void blame(struct invariants *invariants, struct view *view, uint32_t gen
     }
 }
 
-/* Will another node be in rotation once this turn is over, which has answered since the suspicion?
- */
+/* Will another node be in rotation once this turn is over, which has answered since the
+   suspicion? */
 static bool has_better(const struct invariants *invariants, const struct tried_model *tried,
                        uint16_t client, uint16_t answered)
 {

@@ -205,7 +205,7 @@ static void draw_weights(struct draw *draw)
     for (uint32_t kind = 0; kind < FAULT_KINDS; kind++) {
         bool partition_of_one = kind == FAULT_PARTITION && draw->scenario->node_count == 1;
         /* Stubs have no versions, disks, names or containers, and no client can keep a promise
-         * against the chance of loss. */
+           against the chance of loss. */
         if (kind == FAULT_UPGRADE || kind == FAULT_DISK || kind == FAULT_NAME ||
             kind == FAULT_LOSS || kind == FAULT_DISCONNECT) {
             continue;

@@ -79,8 +79,8 @@ TEST(what_ties_leave_without_a_chance_weighs_on_nobody)
     assert_int_equal(total.runs_needed, 0);
 }
 
-/* Base has 2 failures in 3 runs, head none in 9: 1 of 22 ways. The other way round it would be 12.
- */
+/* Base has 2 failures in 3 runs, head none in 9: 1 of 22 ways. The other way round it would be
+   12. */
 TEST(what_can_get_better_may_not_be_able_to_get_worse)
 {
     struct compare_answer answer = ask((struct compare_question){

@@ -99,8 +99,8 @@ TEST(before_the_first_fault_it_is_nobodys)
     assert_int_equal(measured->disturbances[0].aftermath_end, 6 * S);
 }
 
-/* The harness stands still for 200 ms at 8 s: the error of the figures only if they are about then.
- */
+/* The harness stands still for 200 ms at 8 s: the error of the figures only if they are about
+   then. */
 TEST(lateness_in_the_aftermath_is_an_error)
 {
     for (int harmed = 0; harmed < 2; harmed++) {

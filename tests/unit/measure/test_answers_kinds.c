@@ -160,7 +160,7 @@ TEST(refusals_count_together)
 }
 
 /* What is true of one entry says nothing of another one; what the scenario calls right is not
- * asked. */
+   asked. */
 TEST(each_entry_is_for_itself)
 {
     static const struct right_answer right = {.given = true, .statuses = {404}, .status_count = 1};

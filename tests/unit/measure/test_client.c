@@ -1,5 +1,5 @@
 /* What a run tells of its client: switches, ejections, what it paid for knowing better, rushes at a
- * return. */
+   return. */
 #include "unit/measure/figure_asserts.h"
 #include "unit/measure/journal_builder.h"
 
@@ -7,7 +7,7 @@ static const struct rule ok = {
     .node = PRIMARY, .status = 200, .outcome = OUTCOME_ANSWER, .after = 2 * MS};
 
 /* primary, backup-1, backup-1, primary by due time, although the third was answered last; failures
- * change nothing. */
+   change nothing. */
 TEST(switches_go_by_due_time)
 {
     static const uint16_t nodes[] = {PRIMARY, BACKUP_1, BACKUP_1, PRIMARY, PRIMARY};
@@ -191,7 +191,7 @@ TEST(herd_is_the_largest_rush_at_a_return)
             ASSERT_ABSENT(measured->metrics[METRIC_HERD]);
         } else {
             /* From 4.800000001 s on to 4.810 s: 29 of the rush and the one that follows; as many as
-             * the rush. */
+               the rush. */
             ASSERT_VALUE(measured->metrics[METRIC_HERD], 500000);
         }
     }

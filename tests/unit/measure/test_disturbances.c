@@ -78,7 +78,7 @@ TEST(an_open_request_denies_recovery)
 }
 
 /* Requests held from 3.0 s until just before, exactly at, and just after the fault is cleared at 8
- * s. */
+   s. */
 TEST(a_request_must_have_ended_before_the_disturbance_did)
 {
     static const nanos ends[] = {8 * S - 1, 8 * S, 8 * S + 1};
@@ -137,7 +137,7 @@ TEST(a_cut_disturbance_keeps_only_what_it_disturbed)
 }
 
 /* A request that was hanging since the first disturbance, which ended without recovery, is not the
- * second one's. */
+   second one's. */
 TEST(a_request_belongs_to_the_first_it_touches)
 {
     builder_init(200, 10 * S);
@@ -176,7 +176,7 @@ TEST(relapses_without_quiet_between_are_one)
 }
 
 /* Down again at the very moment at which it was back: the first disturbance is over, so the second
- * is another one. */
+   is another one. */
 TEST(a_fault_at_the_end_does_not_join)
 {
     builder_init(200, 10 * S);
@@ -193,7 +193,7 @@ TEST(a_fault_at_the_end_does_not_join)
 }
 
 /* Each node goes down once, in one disturbance, though never all at a time: no node is left that
- * could be "another". */
+   could be "another". */
 TEST(where_all_are_targets_nobody_else_must_serve)
 {
     builder_init(200, 10 * S);

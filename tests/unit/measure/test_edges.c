@@ -1,5 +1,5 @@
 /* Detection, first success, failback and outage at their edges. 200 requests a second, slow after
- * 500 ms. */
+   500 ms. */
 #include "unit/measure/figure_asserts.h"
 #include "unit/measure/journal_builder.h"
 
@@ -59,7 +59,7 @@ TEST(first_success_needs_a_request_of_the_target)
 }
 
 /* A node that 4xx answers come from answers: it is no worse than impaired, and nobody else has to
- * serve. */
+   serve. */
 TEST(client_errors_are_answers)
 {
     builder_init(200, 10 * S);
@@ -102,7 +102,7 @@ TEST(failback_is_measured_per_return)
 }
 
 /* Back from 5 s to 6.5 s and never asked: that it serves after its second return, at 8 s, is that
- * one's failback. */
+   one's failback. */
 TEST(failback_ends_at_the_next_fault)
 {
     builder_init(200, 10 * S);
@@ -117,7 +117,7 @@ TEST(failback_ends_at_the_next_fault)
 }
 
 /* The primary freezes at 3 s and thaws at 5 s, when it answers what it was asked before; new
- * requests stay elsewhere until 6 s. */
+   requests stay elsewhere until 6 s. */
 TEST(thawed_answers_are_no_failback)
 {
     builder_init(200, 10 * S);
@@ -141,7 +141,7 @@ TEST(too_short_a_return_is_no_failback)
 }
 
 /* The longest gap may begin long before the disturbance, as long as they overlap; one that only
- * touches does not. */
+   touches does not. */
 TEST(outage_overlaps_the_disturbance)
 {
     builder_init(200, 10 * S);

@@ -1,10 +1,10 @@
-/* Records of faults, and what nodes could do meanwhile. 200 requests a second, slow after 500 ms.
- */
+/* Records of faults, and what nodes could do meanwhile. 200 requests a second, slow after 500
+   ms. */
 #include "unit/measure/figure_asserts.h"
 #include "unit/measure/journal_builder.h"
 
 /* A kill counts from `applied`, a pause from `effective`; without the latter, harm is possible from
- * `applied` on. */
+   `applied` on. */
 TEST(onset_by_kind)
 {
     static const struct {
@@ -49,7 +49,7 @@ TEST(onset_by_kind)
 }
 
 /* The usual pair in a scenario: `kill` without `for`, later `restart`. The journal shows the node
- * ready again. */
+   ready again. */
 TEST(a_restart_clears_a_kill)
 {
     builder_init(200, 14 * S);
@@ -124,8 +124,8 @@ static void node_event(nanos at, uint16_t node, enum node_state state)
                                  .node_change = {.why = "", .state = (uint8_t)state}});
 }
 
-/* The stop is the pause's own: it is over when the pause is, whether or not anybody says "ready".
- */
+/* The stop is the pause's own: it is over when the pause is, whether or not anybody says
+   "ready". */
 TEST(a_stop_inside_a_pause_says_nothing_new)
 {
     for (int paused = 0; paused < 2; paused++) {
@@ -140,7 +140,7 @@ TEST(a_stop_inside_a_pause_says_nothing_new)
 }
 
 /* Nodes that start during the warm-up are dark then, but what ends before time 0 is nobody's
- * business. */
+   business. */
 TEST(dark_before_the_traffic_opens_nothing)
 {
     builder_init(200, 5 * S);

@@ -1,6 +1,5 @@
 /* Flaps: one fault of the scenario, applied over and over. 200 requests a second, slow after 500
- * ms.
- */
+   ms. */
 #include "unit/measure/figure_asserts.h"
 #include "unit/measure/journal_builder.h"
 

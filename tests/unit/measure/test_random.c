@@ -44,7 +44,7 @@ static void find_dark(struct reference *reference)
 }
 
 /* Ended in the dark, as it went out or came on, or within 500 ms after; unfinished: dark when the
- * drain ended. */
+   drain ended. */
 static bool is_excused(const struct reference *reference, const struct request_record *record)
 {
     nanos grace = record->outcome == OUTCOME_UNFINISHED ? 0 : SLOW;
@@ -121,8 +121,8 @@ static uint32_t owner_of(const struct reference *reference, const struct request
     return record->disturbed ? aftermath_owner(reference, record) : DISTURBANCE_NONE;
 }
 
-/* Does from..to hold a quiet second, where nothing but what belongs to the disturbance breaks it?
- */
+/* Does from..to hold a quiet second, where nothing but what belongs to the disturbance breaks
+   it? */
 static bool is_quiet(const struct reference *reference, size_t index, nanos from, nanos to)
 {
     size_t due = 0;
@@ -160,7 +160,7 @@ static bool quiet_begins_at(const struct reference *reference, size_t index, nan
 }
 
 /* Looked for at each grid point, and just after it, where a disturbed request may be due;
- * NANOS_NEVER if none. */
+   NANOS_NEVER if none. */
 static nanos first_quiet(const struct reference *reference, size_t index)
 {
     const struct disturbance *disturbance = &reference->measured->disturbances[index];
@@ -188,7 +188,7 @@ static struct figure first_success_of(const struct reference *reference, size_t 
             other = other && record->node != disturbance->targets[k];
         }
         /* The builder's requests have one attempt, on the node that serves: never on a target if
-         * another served. */
+           another served. */
         if (other && record->due >= disturbance->onset && record->due < disturbance->end &&
             record->ended <= disturbance->end) {
             first = nanos_min(first, record->ended - disturbance->onset);
@@ -303,7 +303,7 @@ static void check_outage(const struct reference *reference, size_t index)
 }
 
 /* Disturbances: in order, disjoint, each fault in one; recoveries where dark ends inside the
- * traffic. */
+   traffic. */
 static void check_frame(const struct reference *reference)
 {
     const struct measurement *measured = reference->measured;

@@ -1,5 +1,5 @@
 /* Faults that hit some of the requests: ratio faults from 1 % to 50 % and what hides or repeats
- * them. */
+   them. */
 #include "unit/measure/figure_asserts.h"
 #include "unit/measure/journal_builder.h"
 
@@ -61,7 +61,7 @@ TEST(ratio_faults)
 }
 
 /* Ratio faults that the client hides by asking backup-1 (32 ms): callers notice nothing, at any
- * rate or ratio. */
+   rate or ratio. */
 TEST(hidden_ratio_faults)
 {
     for (size_t each = 0; each < RATES; each++) {
@@ -80,8 +80,8 @@ TEST(hidden_ratio_faults)
         const struct measurement *measured = builder_measure();
 
         ASSERT_RECOVERED(&measured->disturbances[0], 0);
-        /* 3 s is the due time of an odd number at 5/s (15): backup-1 serves first what is due
-         * at 3.2 s. */
+        /* 3 s is the due time of an odd number at 5/s (15): backup-1 serves first what is due at
+           3.2 s. */
         ASSERT_VALUE(measured->disturbances[0].figures[METRIC_FIRST_SUCCESS],
                      rate == 5 ? 232 * MS : 32 * MS);
     }

@@ -1,5 +1,5 @@
 /* The figures of a whole run. 200 requests a second, answered by the primary after 2 ms unless a
- * rule says otherwise. */
+   rule says otherwise. */
 #include "unit/measure/figure_asserts.h"
 #include "unit/measure/journal_builder.h"
 
@@ -8,8 +8,8 @@
 static const struct rule ok = {
     .node = PRIMARY, .status = 200, .outcome = OUTCOME_ANSWER, .after = 2 * MS};
 
-/* 2xx succeed, 4xx are answers, the rest fails; unsent and unfinished ones last until the
- * drain ends at 6 s. */
+/* 2xx succeed, 4xx are answers, the rest fails; unsent and unfinished ones last until the drain
+   ends at 6 s. */
 TEST(outcomes_are_counted)
 {
     static const uint16_t statuses[] = {200, 204, 302, 399, 400, 404, 499, 500, 503, 599};
@@ -118,8 +118,8 @@ TEST(executions_tell_of_duplicates_and_losses)
     uint32_t request = 0;
 
     builder_init(200, 1 * S);
-    /* A POST executed twice, once by each of two nodes; a GET executed twice, which harms nobody.
-     */
+    /* A POST executed twice, once by each of two nodes; a GET executed twice, which harms
+       nobody. */
     request = builder_request(0, MIX_POST, &ok);
     builder_executed(1 * MS, PRIMARY, request, HASH, true);
     builder_executed(900 * MS, BACKUP_1, request, HASH, true);
@@ -138,7 +138,7 @@ TEST(executions_tell_of_duplicates_and_losses)
     struct rule failed = builder_status(503);
     builder_request(25 * MS, MIX_GET, &failed);
     /* Corrupted: another body than the node sent; and one of two executions on that node agrees, so
-     * it is none. */
+       it is none. */
     request = builder_request(30 * MS, MIX_GET, &ok);
     builder_executed(31 * MS, PRIMARY, request, HASH + 1, true);
     request = builder_request(35 * MS, MIX_GET, &ok);

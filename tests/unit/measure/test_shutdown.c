@@ -64,8 +64,8 @@ static void ask(uint16_t node, nanos from, nanos to, uint16_t status)
     }
 }
 
-/* signal: from when on it drained; the same as unable if it did not. NANOS_NEVER: it never was so.
- */
+/* signal: from when on it drained; the same as unable if it did not. NANOS_NEVER: it never was
+   so. */
 static void assert_states(const struct measurement *measured, uint16_t node, nanos signal,
                           nanos unable, nanos able)
 {
@@ -265,8 +265,8 @@ TEST(requests_tell_of_an_onset_too)
     }
 }
 
-/* A stream that the node ends, or loses, while it drains. One that its client closes tells nothing.
- */
+/* A stream that the node ends, or loses, while it drains. One that its client closes tells
+   nothing. */
 TEST(a_lost_stream_is_an_onset)
 {
     static const struct {
@@ -321,8 +321,8 @@ TEST(a_program_that_does_not_end_serves_on)
     assert_int_equal(measured->faults[0].effective, NANOS_NEVER); /* which the verdict doubts */
 }
 
-/* Stubs are asked nothing, nor was anybody by earlier releases: unable from the signal until ready.
- */
+/* Stubs are asked nothing, nor was anybody by earlier releases: unable from the signal until
+   ready. */
 TEST(without_questions_the_signal_counts)
 {
     builder_init(200, 12 * S);
@@ -355,7 +355,7 @@ TEST(who_leaves_during_the_drain_has_detected_it)
 }
 
 /* All rush to the node in the instant in which it listens again; the next question comes 40 ms
- * later. */
+   later. */
 TEST(a_rush_begins_before_the_next_question)
 {
     builder_init(200, 12 * S);

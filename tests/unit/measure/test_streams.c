@@ -67,8 +67,8 @@ TEST(streams_without_events_are_silent_from_the_start)
     ASSERT_ABSENT(measured->metrics[METRIC_STREAM_LOST]);
 }
 
-/* Numbers 50 to 69, of stream 0 without 55 and 56, and 60 twice. What was dropped never happened.
- */
+/* Numbers 50 to 69, of stream 0 without 55 and 56, and 60 twice. What was dropped never
+   happened. */
 TEST(numbers_tell_what_is_missing)
 {
     begin(2 * S);
@@ -180,8 +180,8 @@ TEST(a_later_silence_is_a_relapse)
     ASSERT_VALUE(measured->disturbances[0].figures[METRIC_RELAPSES], 1);
 }
 
-/* Stream 1 hears nothing from 2.3 s on, the fault comes at 3 s: no stretch before it hears again.
- */
+/* Stream 1 hears nothing from 2.3 s on, the fault comes at 3 s: no stretch before it hears
+   again. */
 TEST(a_silence_from_before_lets_no_stretch_begin)
 {
     begin(12 * S);
@@ -224,8 +224,8 @@ TEST(streams_that_notice_nothing_do_not_count)
     ASSERT_ABSENT(builder_measure()->disturbances[0].figures[METRIC_STREAM_SWITCHOVER]);
 }
 
-/* All nodes are paused from 3 s to 6 s: what comes back within `slow` and an interval is excused.
- */
+/* All nodes are paused from 3 s to 6 s: what comes back within `slow` and an interval is
+   excused. */
 TEST(dark_time_excuses_silence)
 {
     static const nanos backs[] = {6500 * MS, 6700 * MS};

@@ -84,8 +84,8 @@ TEST(a_node_that_comes_back_before_the_client_moved)
 }
 
 /* A pause of 300 ms: everything due in it waits for its end and takes at most 302 ms, so nothing is
-   disturbed. But callers were not shown to have switched either: no quiet second fits into 300 ms.
- */
+   disturbed. But callers were not shown to have switched either: no quiet second fits into 300
+   ms. */
 TEST(a_pause_that_outlasts_nothing)
 {
     for (size_t each = 0; each < RATES; each++) {
@@ -247,7 +247,7 @@ TEST(the_rate_decides_whether_a_fault_joins)
 }
 
 /* Two nodes down one after the other, the second at 7 s, when callers had long recovered: two
- * disturbances. */
+   disturbances. */
 TEST(two_nodes_down_in_turn)
 {
     for (size_t each = 0; each < RATES; each++) {

@@ -3,7 +3,7 @@
 #include "unit/test.h"
 
 /* Nobody notices the fault. Then so many people wait for so long each, and see an error if failures
- * are bounded. */
+   are bounded. */
 static bool is_missed(enum metric metric, int64_t at_most, nanos count, nanos wait)
 {
     struct expectation bound = {.metric = metric,

@@ -1,5 +1,5 @@
-/* Invariant 36: an alert is raised once an incident, cleared once, and says what clients believe.
- */
+/* Invariant 36: an alert is raised once an incident, cleared once, and says what clients
+   believe. */
 #include "core/plan/alerts.h"
 
 #include "unit/aborts.h"

@@ -23,8 +23,8 @@ static int by_end(const void *left, const void *right)
 }
 
 /* Access i takes effect at 2 i, and lasts a while around that, so that many overlap or touch. An
-   open write may end before it takes effect. Some reads give an earlier value, and a few give any.
- */
+   open write may end before it takes effect. Some reads give an earlier value, and a few give
+   any. */
 static void invent(struct prng *prng, struct register_access *accesses, uint32_t count)
 {
     uint32_t values[KEYS][SHORT_MAX + 1] = {{REGISTER_NOTHING}, {REGISTER_NOTHING}};

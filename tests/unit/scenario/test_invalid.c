@@ -1,5 +1,5 @@
 /* tests/invalid/CASE/scenario.yaml must be refused with exactly the words of CASE/expected. A case
- * more needs no code. */
+   more needs no code. */
 #include "scenario/read/scenario_read.h"
 #include "unit/scenario/reading.h"
 #include "unit/test.h"

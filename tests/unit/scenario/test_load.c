@@ -100,7 +100,7 @@ static char *repeated(const char *head, const char *item, const char *tail, size
 }
 
 /* Each is a full megabyte; what costs more than a glance at each byte shows as a test that never
- * ends. */
+   ends. */
 TEST(bombs_end)
 {
     static const char *const bombs[][3] = {

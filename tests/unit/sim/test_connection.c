@@ -1,5 +1,5 @@
 /* Connections of the simulated world: kept, refused, lost, dropped, queued in the kernel; and what
- * a node does with requests that it could not see in time. */
+   a node does with requests that it could not see in time. */
 #include "unit/sim/bench.h"
 
 #define TRAFFIC                                                                                    \

@@ -1,5 +1,5 @@
 /* Whole runs through engine and runner: the same seed gives the same journal, and other seeds other
- * ones, also where nothing is drawn by the scenario. */
+   ones, also where nothing is drawn by the scenario. */
 #include "unit/sim/bench.h"
 
 #include "engine/runner.h"

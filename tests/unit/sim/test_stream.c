@@ -1,5 +1,5 @@
-/* Streams in virtual time: what the shared clock numbers, and what faults do to one that is open.
- */
+/* Streams in virtual time: what the shared clock numbers, and what faults do to one that is
+   open. */
 #include "unit/sim/bench.h"
 
 #include <stdio.h>

@@ -132,8 +132,8 @@ TEST(events_that_were_read_late_are_not_held_against_the_client)
     assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
 }
 
-/* Nobody can say so where a node keeps no log, a log is full, or a load balancer may answer itself.
- */
+/* Nobody can say so where a node keeps no log, a log is full, or a load balancer may answer
+   itself. */
 TEST(answers_that_may_not_be_invented)
 {
     for (int i = 0; i < 3; i++) {

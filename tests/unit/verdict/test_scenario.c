@@ -70,8 +70,8 @@ TEST(interrupted_series_is_inconclusive)
     assert_non_null(series_reason("interrupted"));
 }
 
-/* Random faults that meet nobody in one run show nothing there; the verdict is that of the others.
- */
+/* Random faults that meet nobody in one run show nothing there; the verdict is that of the
+   others. */
 TEST(runs_whose_random_faults_met_nobody)
 {
     for (size_t idle = 0; idle <= 3; idle++) {

@@ -375,7 +375,7 @@ static void reset_in_the_body(struct raw_connection *connection)
 }
 
 /* The client has read the headers by the time of the reset: what lies unread would be thrown away
- * with it. */
+   with it. */
 TEST(reset_in_the_body_is_truncated)
 {
     struct http_fixture *fixture = *state;

@@ -84,7 +84,7 @@ static void answer_once_then_reset(struct raw_connection *connection)
 }
 
 /* libcurl would send the request again on a new connection, and nobody would know that it ran
- * twice. */
+   twice. */
 static void assert_not_sent_again(struct http_fixture *fixture,
                                   void (*serve)(struct raw_connection *), size_t thing)
 {

@@ -231,8 +231,8 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
     uint32_t refusals = 0;
     uint32_t others = 0;
     bool is_one_entry = mix < survey->m->scenario->traffic.request_count;
-    /* Words in place of `{}` are no fuller list where they answer a write: they tell of an error.
-     */
+    /* Words in place of `{}` are no fuller list where they answer a write: they tell of an
+       error. */
     bool is_write =
         answers_are_to_writes(survey->m, mix) || mix > survey->m->scenario->traffic.request_count;
     bool any_injected = false;

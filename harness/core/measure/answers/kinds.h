@@ -36,8 +36,8 @@ static inline bool answer_is_2xx(uint16_t status)
 const char *measure_answers_name(const struct measure_state *m, const struct answer_kind *kind,
                                  const struct answer_kind *other);
 
-/* nodes.c: does one node answer the entry otherwise than the others do? Then ret tells how often.
- */
+/* nodes.c: does one node answer the entry otherwise than the others do? Then ret tells how
+   often. */
 bool measure_answers_find_odd_node(const struct measure_state *m, const struct entry_answers *entry,
                                    bool since_fault, double level, struct answer_change *ret);
 

@@ -100,8 +100,8 @@ static bool is_write(const char *call)
     return false;
 }
 
-/* A new version is tried by data from its node, which behind a proxy any may be; a disk by a write.
- */
+/* A new version is tried by data from its node, which behind a proxy any may be; a disk by a
+   write. */
 bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];

@@ -72,8 +72,8 @@ static const struct usual_form *find_usual(const struct measure_state *m,
     return all;
 }
 
-/* Is that the outline of a request of the entry with this method, whole or without query or body?
- */
+/* Is that the outline of a request of the entry with this method, whole or without query or
+   body? */
 static bool is_outline_with(const struct measure_state *m, const struct traffic_request *entry,
                             enum http_method method, bool is_whole, uint32_t outline)
 {

@@ -36,7 +36,7 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
 }
 
 /* By request: is it certain that no node gave its answer? It came to a program that was seen to
- * answer others, or to none at all. Only a stub may die before it has logged a request. */
+   answer others, or to none at all. Only a stub may die before it has logged a request. */
 static const bool *find_unanswered(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];

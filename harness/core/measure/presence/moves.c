@@ -152,7 +152,7 @@ static nanos nameless_from(const struct measure_state *m, uint16_t node, struct 
 }
 
 /* Finds for how long callers still came to the node once all names had left it, which may have been
- * by an earlier move. */
+   by an earlier move. */
 static void time_leaving(const struct measure_state *m, struct fault_record *move, uint16_t node,
                          nanos moved)
 {

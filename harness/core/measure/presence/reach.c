@@ -87,8 +87,8 @@ const bool *measure_presence_find_early(const struct measure_state *m)
 }
 
 /* Can the caller have had its answer from what the node was seen to say? A client may well follow
-   the redirects that an entry has always had to where nobody looks, and fill a 304 from its cache.
- */
+   the redirects that an entry has always had to where nobody looks, and fill a 304 from its
+   cache. */
 static bool may_be_passed_on(const struct measure_state *m, const struct event *replied,
                              bool are_redirects_usual)
 {

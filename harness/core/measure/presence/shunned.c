@@ -45,7 +45,7 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
 }
 
 /* A client need not tell whose event it is. Then it is the node's if no other stub has seen a
- * stream. */
+   stream. */
 bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t node,
                                      struct interval time)
 {

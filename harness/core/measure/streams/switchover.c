@@ -166,7 +166,7 @@ static nanos last_ended(const struct measure_state *m, const struct caller *call
 }
 
 /* A stream that said nothing since it was struck may be dead, however long its interval. Any may
- * have run through a service, and one whose node nobody tells may have been at any. */
+   have run through a service, and one whose node nobody tells may have been at any. */
 static void find_struck(struct measure_state *m, uint32_t index)
 {
     struct disturbance *disturbance = &m->ret->disturbances[index];

@@ -35,8 +35,8 @@ static const char *what_went_on(const struct fault *fault, const struct operatio
                : "a process that it left behind was still running";
 }
 
-/* The callers of each address must have been served before it: those of one say nothing of another.
- */
+/* The callers of each address must have been served before it: those of one say nothing of
+   another. */
 static void doubt_start(const struct review *review, const struct fault *fault, nanos start)
 {
     const struct measurement *measurement = review->measurement;

@@ -101,7 +101,7 @@ bool verdict_is_each_wait_bounded(const struct review *review, uint32_t disturba
         return true;
     }
     /* These count only callers who waited for longer than `slow`; `slow_requests` none who failed
-     * in the end, and `switchover` none of a relapse. */
+       in the end, and `switchover` none of a relapse. */
     return review->scenario->traffic.slow <= VERDICT_PATIENCE_NS &&
            ((was_served && verdict_is_bounded(review, METRIC_SLOW_REQUESTS, disturbance)) ||
             (verdict_is_bounded(review, METRIC_SWITCHOVER, disturbance) &&

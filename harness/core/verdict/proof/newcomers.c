@@ -30,7 +30,7 @@ static const char *fate_text(struct arena *arena, const struct event *last)
 }
 
 /* Returns what a figure would have been if all callers had come anew. Failures count only during an
- * operation: while a program is told to end they may be unavoidable. */
+   operation: while a program is told to end they may be unavoidable. */
 static int64_t figure_with_newcomers(const struct review *review, enum metric metric,
                                      const struct event *last)
 {

@@ -77,8 +77,8 @@ static const char *unverified_text(const struct review *review)
                  "question for one got no 2xx";
 }
 
-/* A node may be serving and yet be hit in nothing that callers ask for: `wrong_role` under reads.
- */
+/* A node may be serving and yet be hit in nothing that callers ask for: `wrong_role` under
+   reads. */
 static bool did_none_bite(const struct scenario *scenario, const struct measurement *measurement)
 {
     for (size_t i = 0; i < measurement->fault_count; i++) {

@@ -184,8 +184,8 @@ static const char *slowness_text(const struct review *review)
     return NULL;
 }
 
-/* Who bounds a figure of all disturbances means all callers, also those who waited outside of any.
- */
+/* Who bounds a figure of all disturbances means all callers, also those who waited outside of
+   any. */
 static const char *outside_text(const struct review *review)
 {
     struct slowness found = find_slowness(review->measurement, DISTURBANCE_NONE);

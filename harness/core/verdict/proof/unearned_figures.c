@@ -108,7 +108,7 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
 }
 
 /* Callers who are not slow end no `switchover`, even if each of them waits for longer than its
- * bound. */
+   bound. */
 static const char *unresolved_switchover_text(const struct review *review, uint32_t index)
 {
     const struct measurement *measurement = review->measurement;

@@ -35,8 +35,8 @@ static bool has_failed_health_checks(const struct review *review, const struct f
            !scenario->leader.enabled;
 }
 
-/* A server that seldom syncs may meet its bad disk so late that a bound cannot be missed any more.
- */
+/* A server that seldom syncs may meet its bad disk so late that a bound cannot be missed any
+   more. */
 static bool has_bitten_too_late(const struct review *review, const struct fault_record *record)
 {
     nanos end = nanos_min(record->cleared, review->measurement->traffic_end);

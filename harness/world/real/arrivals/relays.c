@@ -14,8 +14,8 @@
 
 #include <string.h>
 
-/* The packets of clients are dropped on loopback, where nodes with names are only behind the proxy.
- */
+/* The packets of clients are dropped on loopback, where nodes with names are only behind the
+   proxy. */
 bool real_needs_proxy(const struct scenario *scenario)
 {
     return scenario_may_have(scenario, FAULT_CLASS_WIRE) ||
