@@ -304,7 +304,7 @@ has_said() { # has_said COUNT
 # A file stands in for the node. Each answer is more than a pipe holds, and the pipe is read byte by byte.
 @test "clients: curl keeps long answers apart that end at once" {
     needs curl
-    seq 20000 >long
+    seq -s € 15000 >long
     : >said
     {
         jq -nc --arg url "file://$PWD" '{op: "start", nodes: [{name: "a", url: $url}]},
@@ -322,6 +322,11 @@ has_said() { # has_said COUNT
 @test "clients: elastic fails a caller whose 200 comes from another product" {
     drive elastic "{\"nodes\": [\"ok\"], \"options\": {\"productCheck\": \"Elasticsearch\"}, \"orders\": [[$get]]}"
     said 'select(.ev | IN("error", "response")) | .ev' <<<error
+}
+
+@test "clients: curl does not mend JSON by cutting it at a NUL" {
+    drive curl "{\"nodes\": [\"padded\"], \"orders\": [[$get]]}"
+    said 'select(.ev == "response") | .body | tojson' <<<'"[1]\u0000\u0000"'
 }
 
 @test "clients: curl tells the length of what it has unpacked" {

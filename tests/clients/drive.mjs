@@ -2,8 +2,8 @@
 // line; at the end what the nodes saw: {"seen": [{"node", "method", "path", "id"}, ...]}.
 //   node drive.mjs PLAY ADAPTER...
 // PLAY is JSON: {"nodes": [...], "options": {}, "orders": [[{...}, ...], ...]}. A node "refuses", "hangs", "fails",
-// "fails once", is "moved", "garbled", "packed" or "ok". Orders of one list are given at once, those of the next one
-// when they are answered.
+// "fails once", is "moved", "garbled", "padded", "packed" or "ok". Orders of one list are given at once, those of the
+// next one when they are answered.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -18,6 +18,7 @@ const answers = {
     ok: (response) => response.writeHead(200, { 'Content-Type': 'application/json; charset=utf-8' })
         .end('{"status":"UP"}'),
     garbled: (response) => response.writeHead(200, { 'Content-Type': 'application/json' }).end('{"status'),
+    padded: (response) => response.writeHead(200, { 'Content-Type': 'application/json' }).end('[1]\0\0'),
     packed: (response) => response.writeHead(200, { 'Content-Encoding': 'gzip' }).end(gzipSync('x'.repeat(5000))),
     fails: (response) => response.writeHead(503).end(),
     moved: (response) => response.writeHead(302, { Location: '/elsewhere' }).end(),
