@@ -29,6 +29,7 @@ const VALUES_KEPT = 50;
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
  * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`
+ * @property {boolean} [isJson] its answer says that it is a whole text of JSON
  * @property {number} [missedSince] of a stream: since when the page had been without it, when it was opened
  * @property {number} [toldAt] when its data were last told of
  * @property {boolean} [hasHung] and that was told

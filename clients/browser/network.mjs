@@ -1,6 +1,7 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { describeCall, questionNumber } from './call.mjs';
+import { isHeartbeatOrError, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
@@ -23,27 +24,6 @@ function keep(list, item) {
     list.splice(0, list.push(item) - KEPT);
 }
 
-/** As for the streams of other clients (docs/metrics.md, "Streams").
- * @param {import('./tell.mjs').Options} options @param {string} text @param {string} [type] */
-function isHeartbeat({ heartbeats, typeMembers }, text, type) {
-    const ofSocketIo = /^42[^[]*(\[.*)/s.exec(text)?.[1];
-    let message;
-    try {
-        message = JSON.parse(ofSocketIo ?? text.split('\x1e')[0]);
-    } catch {
-        message = undefined;
-    }
-    const words = [text, type, ...typeMembers.map((name) => message?.[name])];
-    const members = Object.values(message ?? {});
-    if (members.length === (Array.isArray(message) ? 2 : 1)) {
-        words.push(members.at(-1));
-    }
-    if (ofSocketIo) {
-        words.push(members[0]);
-    }
-    return text === '' || words.some((word) => typeof word === 'string' && heartbeats.includes(word.toLowerCase()));
-}
-
 export class Network {
     /** @type {Map<string, Call>} */ open = new Map();
     /** @type {Call[]} */ calls = [];
@@ -61,6 +41,10 @@ export class Network {
     #eventful = new Map();
     #standIns;
     #dropped;
+    #jsonAnswers = new JsonAnswers();
+    #pagesLeft = 0;
+    /** @type {Promise<unknown>} All that the browser has told so far has been taken in. */
+    caughtUp = Promise.resolve();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
 
@@ -96,6 +80,7 @@ export class Network {
         this.tellHanging(LEFT_WITHIN);
         this.#dropped.tell(this.calls, now() - LEFT_WITHIN);
         this.open.clear();
+        this.#pagesLeft++;
         this.owed.forget();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
     }
@@ -123,26 +108,36 @@ export class Network {
 
     /** @param {import('playwright-core').CDPSession} session */
     async listen(session) {
-        session.on('Network.requestWillBeSent', ({ requestId, request, type = '', timestamp }) =>
+        /** What happens keeps its order while a body is fetched. @type {typeof session.on} */
+        const on = (/** @type {any} */ name, /** @type {(event: any) => void} */ take) => session.on(name, (event) => {
+            const pagesLeft = this.#pagesLeft;
+            this.caughtUp = this.caughtUp.then(() => pagesLeft === this.#pagesLeft && take(event));
+        });
+        on('Network.requestWillBeSent', ({ requestId, request, type = '', timestamp }) =>
             this.#begin(requestId, request, type, timestamp * 1000));
-        session.on('Network.webSocketCreated', ({ requestId, url }) =>
+        on('Network.webSocketCreated', ({ requestId, url }) =>
             this.#begin(requestId, { url, method: 'GET' }, 'WebSocket', now()));
-        session.on('Network.responseReceived', (event) => this.#answer(event));
-        session.on('Network.webSocketHandshakeResponseReceived', (event) => this.#answer(event));
-        session.on('Network.dataReceived', ({ requestId, timestamp, dataLength }) => {
+        on('Network.responseReceived', (event) => this.#answer(event));
+        on('Network.webSocketHandshakeResponseReceived', (event) => this.#answer(event));
+        on('Network.dataReceived', ({ requestId, timestamp, dataLength }) => {
             const call = this.open.get(requestId);
             if (call) {
                 call.bytes += dataLength;
                 this.#receive(call, timestamp, false);
             }
         });
-        session.on('Network.eventSourceMessageReceived', (event) => this.#hear(event, event.data, event.eventName));
-        session.on('Network.webSocketFrameReceived', (event) =>
+        on('Network.eventSourceMessageReceived', (event) => this.#hear(event, event.data, event.eventName));
+        on('Network.webSocketFrameReceived', (event) =>
             this.#hear(event, event.response.opcode === BINARY
                 ? Buffer.from(event.response.payloadData, 'base64').toString() : event.response.payloadData));
-        session.on('Network.loadingFinished', (event) => this.#end(event));
-        session.on('Network.webSocketClosed', (event) => this.#end(event));
-        session.on('Network.loadingFailed', (event) => this.#end(event,
+        on('Network.loadingFinished', async (event) => {
+            const call = this.open.get(event.requestId);
+            const isSpoiled = call?.isJson && !call.failure && await this.#jsonAnswers.isSpoiled(call, () =>
+                session.send('Network.getResponseBody', { requestId: event.requestId }));
+            this.#end(event, isSpoiled ? 'JSON that cannot be read' : undefined);
+        });
+        on('Network.webSocketClosed', (event) => this.#end(event));
+        on('Network.loadingFailed', (event) => this.#end(event,
             event.canceled ? GIVEN_UP : event.corsErrorStatus ? 'refused by CORS' : event.errorText));
         await session.send('Network.enable');
     }
@@ -199,6 +194,7 @@ export class Network {
             this.owed.settle(call);
         }
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
+        call.isJson = call.isScripted && status < 300 && status !== 206 && /[/+]json$/.test(mimeType ?? '');
         const mustEnd = !call.isStream && this.#ending.has(`${call.name} ${call.isFetchedStream}`);
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
@@ -232,11 +228,11 @@ export class Network {
         this.#receive(call, event.timestamp, false);
     }
 
-    /** A heartbeat is no data, unless the stream has never had anything else.
+    /** A heartbeat or an error is no data, unless the stream has never had anything else.
      * @param {{ requestId: string, timestamp: number }} event @param {string} text @param {string} [type] */
     #hear({ requestId, timestamp }, text, type) {
         const call = this.open.get(requestId);
-        if (call && !isHeartbeat(this.options, text, type)) {
+        if (call && !isHeartbeatOrError(this.options, text, type)) {
             this.#eventful.set(call.name, 0);
             this.#receive(call, timestamp, true);
         } else if (call && !this.#eventful.has(call.name)) {

@@ -3,7 +3,7 @@
 // is over they reload. Then they pause and begin anew; or, with `changes`, wait for the next change.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { diagnose, wrongAddress } from './flaws.mjs';
-import { findButton, findField, findText, overview, read } from './screen.mjs';
+import { findButton, findField, findText, overview, read, readError } from './screen.mjs';
 import { now, tell, within } from './tell.mjs';
 
 const GLANCE = 150; // between two looks
@@ -138,9 +138,10 @@ export class Person {
             }
             sight.content = content;
         }
-        sight.error = not === undefined ? undefined : (await read(findText(page, not))).content;
+        sight.error = not === undefined ? undefined : await readError(page, not);
         sight.error ??= this.#findErrorDialog() ?? loads.error;
         sight.whole = isOverdue ? await overview(page) : undefined;
+        await network.caughtUp;
         const data = network.data.filter(({ at }) => at > sight.since);
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
             loads.downloads.size > 0 || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {

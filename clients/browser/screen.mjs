@@ -114,6 +114,18 @@ export async function read(locator) {
     return { content, at: now() - (Date.now() - at) };
 }
 
+/** Gives what is seen of the error, if anything. To Playwright no blank lies between two lines or boxes; to people
+ * one does. @param {Page} page @param {string} name */
+export async function readError(page, name) {
+    const { content } = await read(findText(page, name));
+    const words = name.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').split(/\s+/);
+    if (content !== undefined || SELECTOR.test(name) || words.length === 1) {
+        return content;
+    }
+    const apart = await read(page.getByText(new RegExp(words.join('\\s*'), 'i')));
+    return apart.content?.match(new RegExp(words.join('\\s+'), 'i'))?.[0];
+}
+
 /** Gives the beginning of the page's text, and whether it shows nothing at all. @param {Page} page */
 export async function overview(page) {
     const { text, hasShapes } = await page.evaluate(() => ({

@@ -91,6 +91,7 @@ export class Tab {
      * @param {boolean} mustClose */
     async reset(mustClose) {
         await this.#picture;
+        await this.network.caughtUp;
         this.network.forget();
         // Behind a window that it has opened the page would hardly be drawn.
         mustClose ||= this.context.pages().length > 1;

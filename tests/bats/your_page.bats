@@ -263,6 +263,18 @@ YAML
     fails_for page_invents
 }
 
+@test "page: nor does an error" {
+    page "open: /ticker.html, changes: '#figure', every: 200ms" \
+        < <(fed named=ping | sed 's/"named=ping"/'\''event={"error":"no database"}'\''/')
+    fails_for page_invents
+}
+
+@test "page: JSON that cannot be read is no data" {
+    page "open: '/sly.html?sly=unread', click: Load, see: Loaded, patience: 3s, every: 200ms" \
+        < <(fed 'body=[1000000,2000000,3000000,4000000,')
+    fails_for page_invents
+}
+
 @test "page: an alert() is an error" {
     sly alert kill
     report "$result" '.runs[-1].metrics.page_well < 0.9'

@@ -1,7 +1,7 @@
 // What people see has to be seen, and what is hidden from them must not be: seen.mjs FOLDER-WITH-PLAYWRIGHT CHROMIUM
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { findText, read } from '../../clients/browser/screen.mjs';
+import { readError } from '../../clients/browser/screen.mjs';
 
 const [folder, executablePath] = process.argv.slice(2);
 const { chromium } = createRequire(`${folder}/`)('playwright-core');
@@ -15,6 +15,8 @@ const popover = (style) => `<div role="alert" popover="manual" style="${style}">
 const collapsed = 'height: 0; overflow: hidden';
 
 const seen = {
+    'in two lines': "<p>Can't pay<br>(sorry)</p>",
+    'in two boxes': "<div><h3>Can't pay</h3><p>(Sorry)</p></div>",
     'in a frame without size': frame('', box('position: fixed', 'No server')),
     'in a component without a box': frame('', `${shadow('<style>:host {display: contents}</style><slot></slot>')}No server`),
     'in a shadow': box('', `${shadow(frame('', '<slot></slot>'))}No server`),
@@ -36,6 +38,8 @@ const seen = {
 };
 
 const hidden = {
+    'as one word': "<p>Can'tpay(sorry)</p>",
+    'by half': "<div><h3>Can't pay</h3><p hidden>(sorry)</p></div>",
     'empty': frame('', ''),
     'not displayed': alert('display: none'),
     'invisible': alert('visibility: hidden'),
@@ -51,7 +55,7 @@ const page = await browser.newPage();
 const mistaken = [];
 for (const [name, html] of Object.entries({ ...seen, ...hidden })) {
     await page.goto(`data:text/html,${encodeURIComponent(`<!doctype html><body>${html}`)}`);
-    const { content } = await read(findText(page, 'css=[role=alert]'));
+    const content = await readError(page, html.includes('role=') ? 'css=[role=alert]' : "Can't pay (sorry)");
     if ((content !== undefined) !== (name in seen)) {
         mistaken.push(name);
     }
