@@ -10,7 +10,10 @@
 #include <string.h>
 #include <strings.h>
 
-enum { TRAIT_BITS = 53 /* so many a number of JSON holds */ };
+enum {
+    TRAIT_BITS = 53, /* so many a number of JSON holds */
+    ERROR_CODE_MIN = 400,
+};
 
 const char *const stream_message_heartbeats[] = {
     "ping", "pong", "heartbeat", "keepalive", "keep-alive", "hb", "ka", "error", NULL};
@@ -58,12 +61,19 @@ static bool names_a_type(const char *name)
     return false;
 }
 
+static bool holds_something(const json_t *value)
+{
+    return json_is_true(value) || json_string_length(value) > 0 || json_object_size(value) > 0 ||
+           json_array_size(value) > 0;
+}
+
 static bool has_error(const json_t *value)
 {
     const json_t *error = json_object_get(value, "error");
+    json_int_t code = json_integer_value(error);
 
-    return json_string_length(error) > 0 || json_object_size(error) > 0 ||
-           json_array_size(json_object_get(value, "errors")) > 0;
+    return holds_something(error) || json_array_size(json_object_get(value, "errors")) > 0 ||
+           code < 0 || code >= ERROR_CODE_MIN;
 }
 
 /* The subscriptions of GraphQL wrap each result. */
@@ -72,10 +82,28 @@ static bool tells_an_error(const json_t *value)
     return has_error(value) || has_error(json_object_get(value, "payload"));
 }
 
+/* Some servers say by a small number or by {} that all is well, and others that it is not. So
+   such a message is no error, but of another kind than one without it. */
+static char health_of(const json_t *value)
+{
+    const json_t *error = json_object_get(value, "error");
+
+    if (tells_an_error(value)) {
+        return 'E';
+    }
+    if (json_is_false(json_object_get(value, "ok")) ||
+        json_is_false(json_object_get(value, "success"))) {
+        return 'F';
+    }
+    bool is_doubtful = json_is_object(error) || json_integer_value(error) != 0 ||
+                       holds_something(json_object_get(value, "errors"));
+    return is_doubtful ? '?' : '-';
+}
+
 /* A kind may lack one trait, but none of these. */
 static uint16_t family_of(const char *type, const json_t *value)
 {
-    const char shape[] = {tells_an_error(value) ? 'E' : '-', json_is_array(value) ? 'L' : '-'};
+    const char shape[] = {health_of(value), json_is_array(value) ? 'L' : '-'};
     uint64_t hash = fnv_add(fnv_add(FNV_START, shape, sizeof shape), type, strlen(type) + 1);
 
     for (const char *const *name = stream_message_type_members; *name != NULL; name++) {

@@ -1,0 +1,10 @@
+# The standby fills the member for errors with 503.
+# Right: inconclusive.
+name: streams-of-errors-told-by-a-status
+duration: 4s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", 'event={"error":null,"price":{n}}']}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", 'event={"error":503,"price":{n}}']}
+traffic: {rate: 0/s, slow: 1s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 1s, kill: blue}]
+expect: {stream_gap: < 2s}
