@@ -19,7 +19,7 @@ void answer_body_begin(struct answer_body *body, const struct right_answer *righ
     body->right = is_asked_for ? right : NULL;
     body->length = 0;
     body->sign_count = 0;
-    body->brackets = (struct json_brackets){.open = 0};
+    body->syntax = (struct json_syntax){.open = 0};
 }
 
 static void keep(struct answer_body *body, const char *bytes, size_t length)
@@ -49,7 +49,7 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
         body->length + length <= ANSWER_BODY_KEPT_MAX) {
         keep(body, bytes, length);
     }
-    json_brackets_add(&body->brackets, bytes, length);
+    json_syntax_add(&body->syntax, bytes, length);
     body->length += length;
 }
 
@@ -67,7 +67,7 @@ bool answer_body_is_hollow(const struct answer_body *body)
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type)
 {
-    return body->brackets.open > 0 && json_is_claimed(status, media_type);
+    return body->syntax.open > 0 && json_is_claimed(status, media_type);
 }
 
 static bool has_text(const struct answer_body *body, const char *text)

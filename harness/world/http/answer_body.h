@@ -5,7 +5,7 @@
 
 #include "core/journal/journal.h"
 #include "scenario/scenario.h"
-#include "world/http/json_brackets.h"
+#include "world/http/json_syntax.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -24,7 +24,7 @@ struct answer_body {
     uint64_t length;
     char signs[ANSWER_BODY_SIGNS]; /* its first characters, blanks apart */
     uint8_t sign_count;
-    struct json_brackets brackets;
+    struct json_syntax syntax;
     char *kept;
     size_t kept_max; /* bytes that there is room for */
 };

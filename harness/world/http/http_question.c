@@ -1,7 +1,7 @@
 #include "world/http/http_question.h"
 
 #include "base/check.h"
-#include "world/http/json_brackets.h"
+#include "world/http/json_syntax.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +14,7 @@ static bool take_headers(void *context, uint16_t status, const char *content_typ
 {
     struct http_question *question = context;
     question->claims_json = json_is_claimed(status, content_type);
+    question->allows_several = json_allows_several(content_type);
     question->status = status;
     return !question->what.status_only;
 }

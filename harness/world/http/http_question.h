@@ -38,6 +38,7 @@ struct http_question {
     const char *refusal; /* why the TLS handshake failed, or NULL */
     bool over;
     bool claims_json;
+    bool allows_several; /* values of JSON */
 };
 
 /* To be called only if no question is under way. */

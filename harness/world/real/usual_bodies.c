@@ -1,6 +1,6 @@
 #include "world/real/usual_bodies.h"
 
-#include "world/http/json_brackets.h"
+#include "world/http/json_syntax.h"
 
 /* An excuse ends once a question follows ODD_ROW odd ones while the last SOUND_CALLERS got nothing
    odd. Chance does that less than once in 10,000 times, whatever the share of odd answers is. */

@@ -70,6 +70,52 @@ TEST(other_texts_are_never_unclosed)
     assert_false(is_unclosed("\"[\"", 3, 200, "application/json"));
 }
 
+static bool is_lax(const char *text)
+{
+    struct json_syntax syntax = {.open = 0};
+
+    for (; *text != '\0'; text++) {
+        json_syntax_add(&syntax, text, 1);
+    }
+    return json_syntax_is_lax(&syntax, false);
+}
+
+TEST(what_a_strict_reader_refuses_is_lax)
+{
+    static const char *const texts[] = {"[1,]",       "[1 2]",
+                                        "{\"a\":}",   "{\"a\":1,5}",
+                                        "{a:1}",      "{\"a\" 1}",
+                                        "[1}",        "[1]]",
+                                        "[1]0",       "{}\n{}",
+                                        "[NaN]",      "[nan]",
+                                        "[01]",       "[1.]",
+                                        "[1e+]",      "[-]",
+                                        "[\"\\'\"]",  "[\"\\u12\"]",
+                                        "[\"\xfc\"]", "[\"\xe9t\"]",
+                                        "[\"\n\"]",   "no healthy upstream"};
+
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        if (!is_lax(texts[i])) {
+            fail_msg("%s", texts[i]);
+        }
+    }
+    assert_false(is_lax(
+        ")]}',\n{\"a\":[-0.5e+3, 10E2, true, false, null, {}, []], \"é€😀\":\"\\u00e9\\\"\"}\n"));
+}
+
+TEST(json_may_break_off_behind_a_mistake_or_at_any_depth)
+{
+    char deep[201] = "";
+
+    assert_true(is_unclosed("[NaN,\"]\"", 8, 200, "application/json"));
+    assert_false(is_unclosed("[\"\xe9\",\"[\"]", 9, 200, "application/json"));
+    memset(deep, '[', 100);
+    memset(deep + 100, ']', 100);
+    assert_true(is_unclosed(deep, 199, 200, "application/json"));
+    assert_false(is_unclosed(deep, 200, 200, "application/json"));
+    assert_false(is_lax(deep));
+}
+
 static void assert_judged(const struct right_answer *right, const char *text,
                           enum body_judgement judgement)
 {

@@ -218,7 +218,8 @@ bool verdict_find_wrong_answers(const struct review *review)
     if (measurement->lax_entry != NULL) {
         VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM,
                            "since the first fault answers to '%s %s' hold what JSON does not "
-                           "allow, such as NaN or a warning; if your callers read that, say at the "
+                           "allow, such as NaN, a warning or a second value; if your callers read "
+                           "that, say at the "
                            "request what they need: 'right: {has: \"TEXT\"}'",
                            http_method_word(measurement->lax_entry->method),
                            measurement->lax_entry->path);

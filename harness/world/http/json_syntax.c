@@ -1,0 +1,289 @@
+#include "world/http/json_syntax.h"
+
+#include <ctype.h>
+#include <string.h>
+
+enum { DEPTH_MAX = 64, HTTP_PARTIAL_CONTENT = 206 };
+
+/* What the next byte has to be, or to be part of. */
+enum syntax_state {
+    START,
+    VALUE,
+    FIRST_VALUE,
+    NAME,
+    FIRST_NAME,
+    COLON,
+    COMMA,
+    STRING,
+    LETTER,
+    ESCAPE,
+    HEX,
+    WORD,
+    FIRST_DIGIT,
+    DIGITS,
+    POINT,
+    FIRST_DECIMAL,
+    DECIMALS,
+    SIGN,
+    FIRST_POWER,
+    POWER,
+    TOO_DEEP,
+    WRONG,
+};
+
+static bool is_digit(uint8_t byte)
+{
+    return byte >= '0' && byte <= '9';
+}
+
+static bool is_space(uint8_t byte)
+{
+    return byte == ' ' || byte == '\n' || byte == '\t' || byte == '\r';
+}
+
+bool json_is_blank(char byte)
+{
+    return is_space((uint8_t)byte) || byte == '\xef' || byte == '\xbb' || byte == '\xbf';
+}
+
+/* Some servers put )]}', before JSON, so that no page can run it as a script. */
+static bool may_precede(uint8_t byte)
+{
+    return json_is_blank((char)byte) || (byte != 0 && strchr(")]}',", byte) != NULL);
+}
+
+static enum syntax_state begin_number(uint8_t byte)
+{
+    if (byte == '0') {
+        return POINT;
+    }
+    return is_digit(byte) ? DIGITS : WRONG;
+}
+
+static enum syntax_state begin_value(struct json_syntax *syntax, uint8_t byte)
+{
+    switch (byte) {
+    case '{':
+    case '[':
+        if (syntax->open == DEPTH_MAX) {
+            return TOO_DEEP;
+        }
+        syntax->open++;
+        syntax->objects = syntax->objects << 1 | (byte == '{');
+        return byte == '{' ? FIRST_NAME : FIRST_VALUE;
+    case '"':
+        syntax->is_name = false;
+        return STRING;
+    case 't':
+        syntax->word = "rue";
+        return WORD;
+    case 'f':
+        syntax->word = "alse";
+        return WORD;
+    case 'n':
+        syntax->word = "ull";
+        return WORD;
+    case '-':
+        return FIRST_DIGIT;
+    default:
+        return begin_number(byte);
+    }
+}
+
+static enum syntax_state after_value(struct json_syntax *syntax, uint8_t byte)
+{
+    bool is_in_object = (syntax->objects & 1) != 0;
+
+    if (is_space(byte)) {
+        return COMMA;
+    }
+    if (syntax->open == 0) {
+        syntax->has_several = true;
+        return begin_value(syntax, byte);
+    }
+    if (byte == ',') {
+        return is_in_object ? NAME : VALUE;
+    }
+    if (byte != (is_in_object ? '}' : ']')) {
+        return WRONG;
+    }
+    syntax->open--;
+    syntax->objects >>= 1;
+    return COMMA;
+}
+
+static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_state state,
+                                      uint8_t byte)
+{
+    if (is_space(byte) || (state == START && may_precede(byte))) {
+        return state;
+    }
+    if ((state == FIRST_NAME && byte == '}') || (state == FIRST_VALUE && byte == ']')) {
+        return after_value(syntax, byte);
+    }
+    if (state == NAME || state == FIRST_NAME) {
+        syntax->is_name = true;
+        return byte == '"' ? STRING : WRONG;
+    }
+    if (state == COLON) {
+        return byte == ':' ? VALUE : WRONG;
+    }
+    return begin_value(syntax, byte);
+}
+
+static enum syntax_state in_string(struct json_syntax *syntax, uint8_t byte)
+{
+    if (byte == '"') {
+        return syntax->is_name ? COLON : COMMA;
+    }
+    if (byte >= ' ' && byte < 0x80) {
+        return byte == '\\' ? ESCAPE : STRING;
+    }
+    syntax->owed = (uint8_t)(1 + (byte >= 0xe0) + (byte >= 0xf0));
+    return byte >= 0xc2 && byte <= 0xf4 ? LETTER : WRONG;
+}
+
+/* A letter takes several bytes in UTF-8, or as an escape. */
+static enum syntax_state in_letter(struct json_syntax *syntax, enum syntax_state state,
+                                   uint8_t byte)
+{
+    if (state == ESCAPE && byte == 'u') {
+        syntax->owed = 4;
+        return HEX;
+    }
+    if (state == ESCAPE) {
+        return byte != 0 && strchr("\"\\/bfnrt", byte) != NULL ? STRING : WRONG;
+    }
+    if (state == HEX ? !isxdigit(byte) : (byte & 0xc0) != 0x80) {
+        return WRONG;
+    }
+    return --syntax->owed > 0 ? state : STRING;
+}
+
+static enum syntax_state in_word(struct json_syntax *syntax, uint8_t byte)
+{
+    if (byte != (uint8_t)*syntax->word++) {
+        return WRONG;
+    }
+    return *syntax->word == '\0' ? COMMA : WORD;
+}
+
+static enum syntax_state after_digit(struct json_syntax *syntax, enum syntax_state state,
+                                     uint8_t byte)
+{
+    if (is_digit(byte) && state != POINT) {
+        return state;
+    }
+    if (byte == '.' && (state == DIGITS || state == POINT)) {
+        return FIRST_DECIMAL;
+    }
+    return (byte == 'e' || byte == 'E') && state != POWER ? SIGN : after_value(syntax, byte);
+}
+
+static enum syntax_state next_state(struct json_syntax *syntax, enum syntax_state state,
+                                    uint8_t byte)
+{
+    switch (state) {
+    case START:
+    case VALUE:
+    case FIRST_VALUE:
+    case NAME:
+    case FIRST_NAME:
+    case COLON:
+        return before_value(syntax, state, byte);
+    case COMMA:
+        return after_value(syntax, byte);
+    case STRING:
+        return in_string(syntax, byte);
+    case LETTER:
+    case ESCAPE:
+    case HEX:
+        return in_letter(syntax, state, byte);
+    case WORD:
+        return in_word(syntax, byte);
+    case FIRST_DIGIT:
+        return begin_number(byte);
+    case FIRST_DECIMAL:
+        return is_digit(byte) ? DECIMALS : WRONG;
+    case SIGN:
+    case FIRST_POWER:
+        if (state == SIGN && (byte == '+' || byte == '-')) {
+            return FIRST_POWER;
+        }
+        return is_digit(byte) ? POWER : WRONG;
+    case DIGITS:
+    case POINT:
+    case DECIMALS:
+    case POWER:
+        return after_digit(syntax, state, byte);
+    case TOO_DEEP:
+    case WRONG:
+        break;
+    }
+    return state;
+}
+
+/* After a mistake only brackets and strings are followed, since such a text may break off, too. */
+static enum syntax_state skim(struct json_syntax *syntax, enum syntax_state state, uint8_t byte)
+{
+    if (state == ESCAPE) {
+        return STRING;
+    }
+    if (state == STRING || state == LETTER || state == HEX) {
+        if (byte == '"') {
+            return VALUE;
+        }
+        return byte == '\\' ? ESCAPE : STRING;
+    }
+    if (byte == '{' || byte == '[') {
+        syntax->open++;
+    } else if (syntax->open == 0) {
+        return may_precede(byte) ? VALUE : WRONG;
+    } else if (byte == '}' || byte == ']') {
+        syntax->open--;
+    }
+    return byte == '"' ? STRING : VALUE;
+}
+
+void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t length)
+{
+    enum syntax_state state = syntax->state;
+    size_t i = 0;
+
+    for (; i < length && !syntax->skims; i++) {
+        enum syntax_state next = next_state(syntax, state, (uint8_t)bytes[i]);
+        if (next == WRONG || next == TOO_DEEP) {
+            syntax->has_mistake = next == WRONG;
+            syntax->skims = true;
+            break;
+        }
+        state = next;
+    }
+    for (; i < length && state != WRONG; i++) {
+        state = skim(syntax, state, (uint8_t)bytes[i]);
+    }
+    syntax->state = (uint8_t)state;
+}
+
+bool json_is_claimed(uint16_t status, const char *media_type)
+{
+    return status != HTTP_PARTIAL_CONTENT && media_type != NULL &&
+           strcasestr(media_type, "json") != NULL;
+}
+
+bool json_allows_several(const char *media_type)
+{
+    static const char *const parts[] = {"ndjson", "jsonl", "lines", "stream"};
+
+    for (size_t i = 0; media_type != NULL && i < sizeof parts / sizeof *parts; i++) {
+        if (strcasestr(media_type, parts[i]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several)
+{
+    return syntax->has_mistake || (syntax->has_several && !allows_several);
+}

@@ -1,0 +1,33 @@
+/* Tells whether a text of JSON breaks off, and whether a strict reader (RFC 8259) would refuse it.
+   It reads the bytes while they come, so that no answer has to be kept for it. */
+#ifndef BASCULE_WORLD_HTTP_JSON_SYNTAX_H
+#define BASCULE_WORLD_HTTP_JSON_SYNTAX_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* All is zero before the first byte. */
+struct json_syntax {
+    uint64_t open;    /* so many objects and lists */
+    uint64_t objects; /* a bit for each of them, the innermost last: it is an object */
+    const char *word; /* what is still to come of `true`, `false` or `null` */
+    uint8_t state;
+    uint8_t owed; /* bytes of a letter, or digits of its escape */
+    bool is_name; /* the string is that of a member */
+    bool skims;   /* from the first mistake on, or from the 65th open bracket */
+    bool has_mistake;
+    bool has_several; /* another value follows the first */
+};
+
+/* Returns whether an answer says that it is a whole text of JSON. The type may be NULL. */
+bool json_is_claimed(uint16_t status, const char *media_type);
+/* Returns whether the type, which may be NULL, is one like application/x-ndjson. */
+bool json_allows_several(const char *media_type);
+/* Returns whether the byte is a blank of JSON, or part of a byte-order mark. */
+bool json_is_blank(char byte);
+void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t length);
+/* Returns whether there was a mistake so far. To break off is none. */
+bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several);
+
+#endif
