@@ -148,14 +148,21 @@ static bool take_field(struct websocket_answer *answer, size_t name_length, cons
         return false;
     }
     if (is_word(name, name_length, "upgrade")) {
-        answer->has_upgrade = answer->has_upgrade || has_word(value, "websocket");
+        if (answer->has_upgrade) {
+            broken(answer, "Upgrade comes twice");
+        } else if (!is_word(value, strlen(value), "websocket")) {
+            broken(answer, "no 'Upgrade: websocket'");
+        }
+        answer->has_upgrade = true;
     } else if (is_word(name, name_length, "connection")) {
         answer->has_connection = answer->has_connection || has_word(value, "upgrade");
     } else if (is_word(name, name_length, "sec-websocket-accept")) {
-        answer->has_accept = true;
         if (!text_equal(value, answer->accept)) {
             broken(answer, "Sec-WebSocket-Accept does not fit the key");
+        } else if (answer->has_accept) {
+            broken(answer, "Sec-WebSocket-Accept comes twice");
         }
+        answer->has_accept = true;
     } else if (is_word(name, name_length, "sec-websocket-extensions") && value[0] != '\0') {
         broken(answer, "an extension that was not asked for");
     } else if (is_word(name, name_length, "sec-websocket-protocol") && value[0] != '\0') {

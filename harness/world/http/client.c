@@ -61,9 +61,11 @@ static void make_messages(struct http_client *client)
 
 static void make_events_message(struct http_client *client)
 {
-    static const struct http_header accept = {"Accept", "text/event-stream"};
+    /* Browsers ask for compression, and a server that grants it may hold events back. */
+    static const struct http_header accept[] = {{"Accept", "text/event-stream"},
+                                                {"Accept-Encoding", "gzip, deflate"}};
     static const struct traffic_request request = {
-        .method = METHOD_GET, .headers = &accept, .header_count = 1};
+        .method = METHOD_GET, .headers = accept, .header_count = 2};
     http_client_message_init(&client->events, &client->arena, &request, false);
     client->events.list = http_client_attempt_lines(&client->arena, &client->events);
 }

@@ -123,6 +123,19 @@ static bool is_event_stream(const char *type)
            (type[length] == '\0' || type[length] == ';' || type[length] == ' ');
 }
 
+/* Chromium gives such a stream up. */
+static bool has_foreign_charset(const char *type)
+{
+    const char *name = strcasestr(type, "charset=");
+
+    if (name == NULL) {
+        return false;
+    }
+    name += strlen("charset=");
+    name += strspn(name, "\" ");
+    return name[0] != '\0' && strncasecmp(name, "utf-8", strlen("utf-8")) != 0;
+}
+
 static bool sse_headers(void *context, uint16_t status, const char *content_type)
 {
     struct channel *channel = context;
@@ -132,6 +145,10 @@ static bool sse_headers(void *context, uint16_t status, const char *content_type
         return false;
     }
     if (status != STATUS_OK) {
+        return false;
+    }
+    if (has_foreign_charset(content_type)) {
+        channel->why = "its charset is not UTF-8";
         return false;
     }
     report(channel, loop_clock(), WORLD_EVENT_STREAM_OPENED, no_message);

@@ -101,6 +101,15 @@ TEST(an_answer_that_lacks_a_header_is_wrong)
     expect_why("HTTP/1.0 101 Old\r\n" UPGRADE CONNECT PROOF "\r\n", "the answer is not HTTP/1.1");
 }
 
+TEST(what_a_proxy_doubles_is_refused_as_by_browsers)
+{
+    expect_why(STATUS UPGRADE UPGRADE CONNECT PROOF "\r\n", "Upgrade comes twice");
+    expect_why(STATUS "Upgrade: websocket, websocket\r\n" CONNECT PROOF "\r\n",
+               "no 'Upgrade: websocket'");
+    expect_why(STATUS UPGRADE CONNECT PROOF PROOF "\r\n", "Sec-WebSocket-Accept comes twice");
+    expect(STATUS UPGRADE CONNECT CONNECT PROOF "\r\n", WEBSOCKET_OPEN);
+}
+
 TEST(the_proof_must_fit)
 {
     expect_why(STATUS UPGRADE CONNECT "Sec-WebSocket-Accept: " KEY "\r\n\r\n",
@@ -161,7 +170,8 @@ TEST(long_headers_that_do_not_matter_are_skipped)
     (void)snprintf(text, sizeof text, STATUS "Cookie: %0*d\r\n" UPGRADE CONNECT PROOF "\r\n",
                    2 * WEBSOCKET_LINE_MAX, 1);
     expect(text, WEBSOCKET_OPEN);
-    (void)snprintf(text, sizeof text, STATUS "Upgrade: %0*d, websocket\r\n", WEBSOCKET_LINE_MAX, 1);
+    (void)snprintf(text, sizeof text, STATUS "Connection: %0*d, upgrade\r\n", WEBSOCKET_LINE_MAX,
+                   1);
     expect_why(text, "a header is too long");
     (void)snprintf(text, sizeof text, STATUS "%0*d: x\r\n", 2 * WEBSOCKET_LINE_MAX, 1);
     expect_why(text, "a header without a name");
