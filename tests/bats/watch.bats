@@ -103,6 +103,18 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     report reports/watch.json 'is_busy or (.reasons | tostring | contains("new connections waited"))'
 }
 
+@test "watch: nor a ratio, a percentile or a count of slow requests, unless these have room" {
+    local bound turned_away slowed
+    turned_away="echo bare >mood; $(until_newcomers 4); rm mood"
+    slowed="echo newcomers-slow >mood; $(until_newcomers 4); rm mood"
+    misses_newcomers 'success_ratio. has no room' --settle 1s --expect 'downtime < 1m' \
+        --expect 'success_ratio >= 99%' -- sh -c "$turned_away"
+    watches 0 "$url" --expect 'downtime < 1m' --expect 'success_ratio >= 10%' -- sh -c "$turned_away"
+    for bound in 'latency.p90 < 900ms' 'slow_requests <= 2'; do
+        misses_newcomers 'new connections waited' --settle 2s --expect 'downtime < 1m' --expect "$bound" -- sh -c "$slowed"
+    done
+}
+
 @test "watch: a drill that begins as soon as it is asked for is not taken for what is usual" {
     bascule watch "${url}clock" --for 4s --slow 3s | {
         grep -qm 1 '^Watching' && echo stopped >mood

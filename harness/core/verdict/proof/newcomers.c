@@ -36,13 +36,34 @@ static int64_t figure_with_newcomers(const struct review *review, enum metric me
 {
     nanos closed = review->measurement->closed_to_newcomers;
     int64_t own = review->measurement->metrics[metric].value;
+    bool have_failed = last != NULL && last->asked.outcome != OUTCOME_TIMEOUT &&
+                       scenario_gets_newcomers(review->scenario, last->node);
+    int64_t failed = have_failed ? closed / rate_resolution(&review->scenario->traffic) : 0;
+    int64_t requests = (int64_t)review->measurement->request_count;
 
-    if (metric == METRIC_FAILED_REQUESTS && last != NULL &&
-        last->asked.outcome != OUTCOME_TIMEOUT &&
-        scenario_gets_newcomers(review->scenario, last->node)) {
-        return own + closed / rate_resolution(&review->scenario->traffic);
+    if (metric == METRIC_SUCCESS_RATIO && requests > 0) {
+        return own - failed * RATIO_ONE / requests;
+    }
+    if (metric == METRIC_SUCCESSES) {
+        return own - failed;
+    }
+    if (have_failed && (metric == METRIC_FAILED_REQUESTS ||
+                        (metric == METRIC_ANSWERED_4XX && last->asked.status / 100 == 4))) {
+        return own + failed;
     }
     return metric == METRIC_DOWNTIME ? own + closed : metric == METRIC_OUTAGE ? closed : 0;
+}
+
+static bool would_miss(const struct review *review, const struct expectation *bound,
+                       const struct event *last)
+{
+    int64_t figure = figure_with_newcomers(review, bound->metric, last);
+
+    if (bound->metric == METRIC_SUCCESSES || bound->metric == METRIC_SUCCESS_RATIO) {
+        return figure < bound->limit &&
+               review->measurement->metrics[bound->metric].value >= bound->limit;
+    }
+    return verdict_is_upper_bound(bound) && figure > bound->limit;
 }
 
 static const char *closed_time_text(const struct review *review)
@@ -63,9 +84,8 @@ static const char *closed_time_text(const struct review *review)
         const struct expectation *bound = &review->scenario->expectations[i];
         if (verdict_is_upper_bound(bound)) {
             has_budget |= bound->metric == METRIC_DOWNTIME || bound->metric == METRIC_OUTAGE;
-            missed =
-                figure_with_newcomers(review, bound->metric, last) > bound->limit ? bound : missed;
         }
+        missed = would_miss(review, bound, last) ? bound : missed;
     }
     if (has_budget && missed == NULL && !measurement->is_closed_at_end) {
         return NULL;
@@ -86,43 +106,68 @@ static const char *closed_time_text(const struct review *review)
                         measurement->is_closed_at_end ? "" : allowance);
 }
 
+struct slow_newcomers {
+    size_t count;
+    nanos time; /* each stands for the time since the one before */
+};
+
 /* What the quickest one took is granted for the handshake. */
-static size_t count_slower(const struct journal *journal, uint16_t node, nanos limit)
+static void add_slower(struct slow_newcomers *slow, const struct journal *journal, uint16_t node,
+                       nanos limit)
 {
     nanos quickest = NANOS_NEVER;
-    size_t count = 0;
+    nanos before = 0;
 
     for (size_t i = 0; i < journal->count; i++) {
         const struct event *event = journal_at(journal, i);
         if (event->kind == EVENT_ASKED && event->node == node) {
             nanos wait = event->asked.end - event->at;
-            count += wait - quickest > limit;
+            if (wait - quickest > limit) {
+                slow->count++;
+                slow->time += event->at - before;
+            }
             quickest = event->asked.right ? nanos_min(quickest, wait) : quickest;
+            before = event->at;
         }
     }
-    return count;
+}
+
+/* Returns for how long the bound lets all callers wait; NANOS_NEVER if it is not about waiting. */
+static nanos room_for_waits(const struct review *review, const struct expectation *bound)
+{
+    if (bound->metric >= METRIC_LATENCY_P50 && bound->metric <= METRIC_SERVICE_MAX) {
+        return review->measurement->traffic_end / 1000 *
+               (nanos)measure_thousandths_beyond(bound->metric);
+    }
+    if (bound->metric == METRIC_SLOW_REQUESTS &&
+        bound->limit < (int64_t)review->measurement->request_count) {
+        return bound->limit * rate_resolution(&review->scenario->traffic);
+    }
+    return bound->metric == METRIC_WORST_LATENCY ? 0 : NANOS_NEVER;
 }
 
 static const char *waits_text(const struct review *review, const struct expectation *bound)
 {
     const struct scenario *scenario = review->scenario;
-    size_t count = 0;
+    nanos room = room_for_waits(review, bound);
+    nanos limit = bound->metric == METRIC_SLOW_REQUESTS ? scenario->traffic.slow : bound->limit;
+    struct slow_newcomers slow = {.count = 0};
 
-    if ((bound->metric != METRIC_LATENCY_MAX && bound->metric != METRIC_WORST_LATENCY) ||
-        !verdict_is_upper_bound(bound) || !scenario_leaves_no_choice(scenario)) {
+    if (room == NANOS_NEVER || !verdict_is_upper_bound(bound) ||
+        !scenario_leaves_no_choice(scenario)) {
         return NULL;
     }
     for (uint16_t node = 0; node < scenario->process_count; node++) {
         if (scenario_gets_newcomers(scenario, node)) {
-            count += count_slower(review->journal, node, bound->limit);
+            add_slower(&slow, review->journal, node, limit);
         }
     }
-    return count < VERDICT_CALLERS_MIN
+    return slow.count < VERDICT_CALLERS_MIN || slow.time <= room
                ? NULL
                : arena_printf(review->arena,
                               "%zu new connections waited for longer than '%s' allows, which "
                               "leaves them out; " NEWCOMERS_ADVICE,
-                              count, bound->name);
+                              slow.count, bound->name);
 }
 
 static const char *closed_entrance_text(const struct review *review)
