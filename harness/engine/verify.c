@@ -214,7 +214,7 @@ static void look_for_all(struct engine *engine)
     }
     /* A 0 holds nothing, unless it is the number of that write, as the others had theirs. */
     if (engine->verify->zero != NULL) {
-        engine->verify->zero->looked_up.holds = engine->verify->echoes;
+        engine->verify->zero->looked_up.holds |= engine->verify->echoes;
         engine_verify_record(engine, 0, engine->verify->zero, true);
         engine->verify->zero = NULL;
     }
