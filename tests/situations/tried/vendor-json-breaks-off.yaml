@@ -1,16 +1,15 @@
-# JSON of a vendor's media type breaks off at the backup.
+# The backup cuts its answers short, and their type is a vendor's JSON.
 # Right: fail.
 name: vendor-json-breaks-off
 seed: 1
-duration: 3s
+duration: 6s
 nodes:
   - name: a
-    command: [../server, $(address), $(port),
-              "type=application/vnd.api+json"]
+    port: 8080
+    command: [../server, "$(address)", "$(port)", type=application/x-amz-json-1.1]
   - name: b
-    command: [../server, $(address), $(port),
-              "type=application/vnd.api+json",
-              "body={\"items\": [\"api-1\", \"api-2\", \"ap"]
+    port: 8081
+    command: [../server, "$(address)", "$(port)", type=application/x-amz-json-1.1, 'body={"items": ["api-1", "ap']
+faults: [{at: 2s, kill: a}]
 traffic: {rate: 30/s, requests: [{path: /items}]}
-faults: [{at: 1s, kill: a}]
-expect: {failed_requests: at most 2}
+expect: {failed_requests: 3}
