@@ -76,10 +76,14 @@ static bool has_error(const json_t *value)
            code < 0 || code >= ERROR_CODE_MIN;
 }
 
-/* The subscriptions of GraphQL wrap each result. */
+/* The subscriptions of GraphQL wrap each result. Socket.IO and Phoenix send lists with a name. */
 static bool tells_an_error(const json_t *value)
 {
-    return has_error(value) || has_error(json_object_get(value, "payload"));
+    const char *of_phoenix = json_string_value(json_array_get(value, 3));
+
+    return has_error(value) || has_error(json_object_get(value, "payload")) ||
+           (json_is_string(json_array_get(value, 0)) && has_error(json_array_get(value, 1))) ||
+           (of_phoenix != NULL && text_equal(of_phoenix, "phx_error"));
 }
 
 /* Some servers say by a small number or by {} that all is well, and others that it is not. So
@@ -180,8 +184,11 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     }
     message.is_heartbeat |=
         json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1));
-    message.is_heartbeat |= json_object_size(value) == 1 &&
-                            is_heartbeat_word(json_object_iter_value(json_object_iter(value)));
+    if (json_object_size(value) == 1) {
+        const char *name = json_object_iter_key(json_object_iter(value));
+        message.is_heartbeat |= is_heartbeat_word(json_object_get(value, name)) ||
+                                (!message.is_error && is_heartbeat(name, strlen(name)));
+    }
     message.traits = traits_of(type, value, bytes, length);
     message.family = family_of(type, value);
     json_decref(value);
