@@ -26,13 +26,30 @@ export function isHeartbeatOrError({ heartbeats, typeMembers }, text, type) {
     const words = [text, type, ...typeMembers.map((name) => message?.[name])];
     const members = Object.values(message ?? {});
     if (members.length === (Array.isArray(message) ? 2 : 1)) {
-        words.push(members.at(-1));
+        words.push(members.at(-1), Object.keys(message)[0]);
     }
     if (ofSocketIo) {
         words.push(members[0]);
     }
-    return text === '' || hasError(message) || hasError(message?.payload) ||
+    const results = [message, message?.payload, typeof message?.[0] === 'string' && message[1]];
+    return text === '' || results.some(hasError) || message?.[3] === 'phx_error' ||
         words.some((word) => typeof word === 'string' && heartbeats.includes(word.toLowerCase()));
+}
+
+export class Repeats {
+    /** @type {Map<string, { last: string, count: number, isUsual: boolean }>} */
+    #streams = new Map();
+
+    /** Are `id` and data those of the event before, in a stream that began with new ones?
+     * @param {import('./call.mjs').Call} call @param {string} id @param {string} text */
+    isStuck({ name }, id, text) {
+        const { last, count = 0, isUsual = false } = this.#streams.get(name) ?? {};
+        const event = `${id}\n${text}`;
+        const isRepeated = event === last;
+        const stream = { last: event, count: count + Number(!isRepeated), isUsual: isUsual || (isRepeated && count < 3) };
+        this.#streams.set(name, stream);
+        return isRepeated && !stream.isUsual;
+    }
 }
 
 export class JsonAnswers {

@@ -1,7 +1,7 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { describeCall, questionNumber } from './call.mjs';
-import { isHeartbeatOrError, JsonAnswers } from './contents.mjs';
+import { isHeartbeatOrError, JsonAnswers, Repeats } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
@@ -42,6 +42,7 @@ export class Network {
     #standIns;
     #dropped;
     #jsonAnswers = new JsonAnswers();
+    #repeats = new Repeats();
     #pagesLeft = 0;
     /** @type {Promise<unknown>} All that the browser has told so far has been taken in. */
     caughtUp = Promise.resolve();
@@ -81,6 +82,7 @@ export class Network {
         this.#dropped.tell(this.calls, now() - LEFT_WITHIN);
         this.open.clear();
         this.#pagesLeft++;
+        this.#repeats = new Repeats();
         this.owed.forget();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
     }
@@ -215,7 +217,7 @@ export class Network {
             this.#fail(call, event.timestamp, 'a 200 without a byte');
         } else if ((call.isData || (call.isPart && !call.isScripted)) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
-            this.#fail(call, event.timestamp, `a ${status} ${call.node ? 'with a page for people' : "that is no node's"}`);
+            this.#fail(call, event.timestamp, `a ${status} ${call.node ? `of the type ${mimeType}` : "that is no node's"}`);
         }
         if (!call.failure && (call.isData || (call.isPart && call.isWanted))) {
             this.owed.learn(call); // it may have no body, or one that the page never reads
@@ -229,10 +231,12 @@ export class Network {
     }
 
     /** A heartbeat or an error is no data, unless the stream has never had anything else.
-     * @param {{ requestId: string, timestamp: number }} event @param {string} text @param {string} [type] */
-    #hear({ requestId, timestamp }, text, type) {
+     * @param {{ requestId: string, timestamp: number, eventId?: string }} event
+     * @param {string} text @param {string} [type] */
+    #hear({ requestId, timestamp, eventId }, text, type) {
         const call = this.open.get(requestId);
-        if (call && !isHeartbeatOrError(this.options, text, type)) {
+        const isStuck = call && eventId && this.#repeats.isStuck(call, eventId, text);
+        if (call && !isStuck && !isHeartbeatOrError(this.options, text, type)) {
             this.#eventful.set(call.name, 0);
             this.#receive(call, timestamp, true);
         } else if (call && !this.#eventful.has(call.name)) {

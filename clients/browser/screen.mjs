@@ -5,6 +5,8 @@ import { now, oneLine } from './tell.mjs';
 /** @typedef {import('playwright-core').Page} Page @typedef {import('playwright-core').Locator} Locator */
 
 const SELECTOR = /^((css|text|role|xpath|id|data-testid)=|[#.][a-z_]|[a-z]*\[[a-z]|\/\/)/i;
+const TAGGED = /^[a-z][a-z\d-]*([.#][a-zA-Z_][\w-]*)+$/;
+const PATTERN = /^\/.+\/i?$/;
 
 /** Runs in each document before its own scripts. */
 export function recordChanges() {
@@ -114,16 +116,20 @@ export async function read(locator) {
     return { content, at: now() - (Date.now() - at) };
 }
 
-/** Gives what is seen of the error, if anything. To Playwright no blank lies between two lines or boxes; to people
- * one does. @param {Page} page @param {string} name */
+/** Gives what is seen of the error, if anything. A name that never matches would let every run pass, so it is read in
+ * each way that it may have been meant. @param {Page} page @param {string} name */
 export async function readError(page, name) {
     const { content } = await read(findText(page, name));
-    const words = name.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').split(/\s+/);
-    if (content !== undefined || SELECTOR.test(name) || words.length === 1) {
+    if (content !== undefined || SELECTOR.test(name)) {
         return content;
     }
-    const apart = await read(page.getByText(new RegExp(words.join('\\s*'), 'i')));
-    return apart.content?.match(new RegExp(words.join('\\s+'), 'i'))?.[0];
+    if (PATTERN.test(name) || TAGGED.test(name)) {
+        return (await read(page.locator(`${PATTERN.test(name) ? 'text' : 'css'}=${name}`))).content;
+    }
+    // To Playwright no blank lies between two lines or boxes; to people one does.
+    const words = name.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]").split(/\s+/);
+    const apart = words[0] === name ? undefined : await read(page.getByText(new RegExp(words.join('\\s*'), 'i')));
+    return apart?.content?.match(new RegExp(words.join('\\s+'), 'i'))?.[0];
 }
 
 /** Gives the beginning of the page's text, and whether it shows nothing at all. @param {Page} page */

@@ -1,6 +1,8 @@
 // Tells an answer of a node from what stands in for one. A web server that cannot reach a node may answer by itself,
 // with its index.html as a rule, and so may a node that lacks the route.
 
+const DEMANDED = [/^text\/css$/, /(java|ecma)script$/]; // of styles and modules, by the browser
+
 /** @typedef {{ isNamed: boolean, type?: string, status?: number }} Answer */
 
 export class StandIns {
@@ -20,7 +22,8 @@ export class StandIns {
         if (!call.isData) {
             const usualType = this.#typesOfParts.get(call.pattern) ?? answer.type;
             this.#typesOfParts.set(call.pattern, usualType);
-            return answer.type === 'text/html' && usualType !== 'text/html';
+            return (answer.type === 'text/html' && usualType !== 'text/html') ||
+                DEMANDED.some((type) => type.test(usualType ?? '') && !type.test(answer.type ?? ''));
         }
         const guess = call.node || isRehearsing ? undefined : this.#guessUsual(answer);
         const usual = this.#usual.get(call.pattern) ?? guess ?? answer;

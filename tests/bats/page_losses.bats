@@ -90,10 +90,11 @@ misses() {
     misses /events/brief /font
 }
 
-@test "page: so are a stream of a task that ends before its first event, and a script that is a page for people" {
+@test "page: so are a stream of a task that ends before its first event, and a script or style of the wrong type" {
     page 'open: /parts.html, see: Welcome, every: 100ms' \
-        < <(fed 'streams=mute scripts=text/html' | sed 's/7s/10s/; s/at: 2s/at: 3s/' && echo 'traffic: {slow: 1500ms}')
-    misses /cart.js /events /socket
+        < <(fed 'streams=mute scripts=text/html styles=text/plain' | sed 's/7s/10s/; s/at: 2s/at: 3s/' &&
+            echo 'traffic: {slow: 1500ms}')
+    misses /cart.css /cart.js /events /socket
 }
 
 @test "page: a poll that only ever gives way to the next is missed, a hasty one, and one that was slow only at first" {
@@ -139,7 +140,7 @@ misses() {
     page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" < <(fed type=text/html)
     judge it.yaml
     skip_if_busy
-    report "$result" '.verdict == "fail" and (tostring | contains("200 with a page for people"))'
+    report "$result" '.verdict == "fail" and (tostring | contains("200 of the type text/html"))'
 }
 
 # relayed PATH FALLBACK [KEYS]: nginx serves the page, asks the primary for its list, and does that once this is dead.

@@ -269,6 +269,11 @@ YAML
     fails_for page_invents
 }
 
+@test "page: nor one event that comes again and again" {
+    page "open: /ticker.html, changes: '#figure', every: 200ms" < <(fed 'resumes=yes strides=0')
+    fails_for page_invents
+}
+
 @test "page: JSON that cannot be read is no data" {
     page "open: '/sly.html?sly=unread', click: Load, see: Loaded, patience: 3s, every: 200ms" \
         < <(fed 'body=[1000000,2000000,3000000,4000000,')

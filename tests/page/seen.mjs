@@ -60,5 +60,12 @@ for (const [name, html] of Object.entries({ ...seen, ...hidden })) {
         mistaken.push(name);
     }
 }
+await page.setContent('<div class="error">Can’t pay</div>');
+const names = { 'div.error': true, '/fail|PAY/i': true, "Can't": true, 'div.other': false, '/fail|sorry/': false };
+for (const [name, isMeant] of Object.entries(names)) {
+    if ((await readError(page, name) !== undefined) !== isMeant) {
+        mistaken.push(name);
+    }
+}
 await browser.close();
 assert.deepEqual(mistaken, []);
