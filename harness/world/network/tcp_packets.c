@@ -39,9 +39,6 @@ static void demand(struct filter *filter, uint32_t value)
 static void add_kind_of_packet(struct filter *filter)
 {
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
-                                             (uint32_t)(SKF_AD_OFF + SKF_AD_PKTTYPE)));
-    demand(filter, PACKET_OUTGOING); /* on loopback each comes twice: out and in */
-    add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
                                              (uint32_t)(SKF_AD_OFF + SKF_AD_PROTOCOL)));
     add(filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ETH_P_IPV6, 0, 3));
     add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_IMM, sizeof(struct ip6_hdr)));
@@ -71,7 +68,7 @@ static void add_is_full(struct filter *filter)
 }
 
 /* The packet is taken if that field of its header of TCP is one of the ports: so many bytes of
-   it. */
+   it. Any other is dropped. */
 static void add_ports(struct filter *filter, uint32_t field, const uint16_t *ports, size_t count,
                       uint32_t bytes)
 {
@@ -82,6 +79,7 @@ static void add_ports(struct filter *filter, uint32_t field, const uint16_t *por
             (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ports[i], 0, ports[i] != 0));
         add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, bytes));
     }
+    add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
 }
 
 static void add_is_answer(struct filter *filter)
@@ -98,10 +96,17 @@ int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena
 
     add_kind_of_packet(&filter);
     add_is_full(&filter);
+    /* On loopback each packet comes twice. Where a node has a network of its own, requests only
+       go out and answers only come in. */
+    add(&filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
+                                              (uint32_t)(SKF_AD_OFF + SKF_AD_PKTTYPE)));
+    add(&filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, PACKET_OUTGOING, 1, 0));
+    add(&filter, (struct sock_filter)BPF_STMT(BPF_JMP | BPF_JA, 0));
+    unsigned short outgoing = filter.count;
     add_ports(&filter, offsetof(struct tcphdr, dest), ports, count, PACKET_BYTES_MAX);
+    filter.steps[outgoing - 1].k = (uint32_t)(filter.count - outgoing);
     add_is_answer(&filter);
     add_ports(&filter, offsetof(struct tcphdr, source), ports, count, ANSWER_BYTES_MAX);
-    add(&filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
     const struct sock_fprog program = {.len = filter.count, .filter = filter.steps};
     return setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
 }
