@@ -238,8 +238,9 @@ void engine_verify_init(struct engine *engine);
 void engine_verify_begin(struct engine *engine);
 void engine_verify(struct engine *engine);
 void engine_verify_hear(struct engine *engine, const struct world_event *seen);
-/* That node was seen to accept the request. */
-void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node);
+/* That node was seen to get the request. */
+void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
+                              bool has_accepted);
 
 /* external.c: a client that is a program. Where it is none only init, abandon and end may be
    called, and do nothing. */

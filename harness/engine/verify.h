@@ -22,7 +22,8 @@ struct verification {
 
 /* The node that was seen to accept a request. */
 struct taker {
-    uint16_t node; /* NODE_NONE: several did */
+    uint16_t node;  /* NODE_NONE: none did */
+    uint16_t first; /* to which it came */
     bool was_seen;
 };
 

@@ -1,39 +1,45 @@
 /* On which node do callers depend in the end? What that one lacks is lost to them, even if others
    have it. A built-in client tells. A program may know where each write is, so it depends on a node
-   only if that alone was seen to take its last writes. */
+   only if its last writes were seen to stay there. */
 #include "engine/verify.h"
 
-/* Two shards have such a run by chance twice in a million times. */
-#define WRITES_IN_A_ROW 20
+/* Two shards that share so many writes change only once in under 1 of 10,000 runs. One or two
+   writes at the end may be trials. */
+enum { LAST_WRITES = 20, STAYS_FROM = 3 };
 
-void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node)
+/* The first node may pass a write on to others, and these may answer before it does. */
+void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
+                              bool has_accepted)
 {
-    if (engine->verify != NULL && request < scenario_request_count(engine->scenario)) {
-        struct taker *taker = &engine->verify->takers[request];
-        taker->node = taker->was_seen && taker->node != node ? NODE_NONE : node;
-        taker->was_seen = true;
+    if (engine->verify == NULL || request >= scenario_request_count(engine->scenario)) {
+        return;
+    }
+    struct taker *taker = &engine->verify->takers[request];
+    if (!taker->was_seen) {
+        *taker = (struct taker){.first = node, .node = NODE_NONE, .was_seen = true};
+    }
+    if (has_accepted && (taker->node == NODE_NONE || node == taker->first)) {
+        taker->node = node;
     }
 }
 
 static uint16_t taker_of_last_writes(const struct engine *engine)
 {
-    uint16_t node = NODE_NONE;
-    uint32_t in_a_row = 0;
+    uint16_t nodes[LAST_WRITES]; /* the latest first */
+    size_t count = 0;
+    size_t changes = 0;
 
-    for (uint32_t request = (uint32_t)scenario_request_count(engine->scenario); request-- > 0;) {
+    for (uint32_t request = (uint32_t)scenario_request_count(engine->scenario);
+         count < LAST_WRITES && request-- > 0;) {
         const struct taker *taker = &engine->verify->takers[request];
-        if (!engine_verify_is_to_be_found(engine, request)) {
-            continue;
-        }
-        if (!taker->was_seen || (in_a_row > 0 && taker->node != node)) {
-            break;
-        }
-        node = taker->node;
-        if (++in_a_row == WRITES_IN_A_ROW) {
-            return node;
+        if (engine_verify_is_to_be_found(engine, request)) {
+            nodes[count] = taker->was_seen ? taker->node : NODE_NONE;
+            changes += count > 0 && nodes[count] != nodes[count - 1];
+            count++;
         }
     }
-    return NODE_NONE;
+    return count == LAST_WRITES && changes <= 1 && nodes[0] == nodes[STAYS_FROM - 1] ? nodes[0]
+                                                                                     : NODE_NONE;
 }
 
 uint16_t engine_verify_home(const struct engine *engine)

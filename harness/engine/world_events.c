@@ -134,12 +134,11 @@ static void request_arrived(struct engine *engine, const struct world_event *see
         kind = EVENT_ABANDONED;
     } else if (seen->arrived.status != 0) {
         kind = EVENT_REPLIED;
-        if (seen->arrived.status >= 200 && seen->arrived.status <= 303) {
-            engine_verify_note_taker(engine, seen->arrived.request, seen->node);
-        }
     } else if (seen->arrived.request != REQUEST_NONE) {
         engine->serving = seen->node;
     }
+    engine_verify_note_taker(engine, seen->arrived.request, seen->node,
+                             seen->arrived.status >= 200 && seen->arrived.status <= 303);
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = seen->node,
                                          .kind = (uint8_t)kind,
