@@ -8,14 +8,16 @@ const BODY_WITHIN = 1000;
 /** @param {unknown} value */
 const holdsSomething = (value) => value === true || Object.keys(value ?? {}).length > 0;
 
-/** @param {any} message */
-const hasError = (message) => holdsSomething(message?.error) ||
-    (Array.isArray(message?.errors) && message.errors.length > 0) ||
-    (Number.isInteger(message?.error) && (message.error < 0 || message.error >= ERROR_CODE_MIN));
+/** @param {any} result */
+function hasError(result) {
+    const [error, errors] = [result?.error ?? result?.Error, result?.errors ?? result?.Errors];
+    return holdsSomething(error) || (Array.isArray(errors) && errors.length > 0) ||
+        (Number.isInteger(error) && (error < 0 || error >= ERROR_CODE_MIN));
+}
 
 /** As for the streams of other clients (docs/metrics.md, "Streams").
  * @param {import('./tell.mjs').Options} options @param {string} text @param {string} [type] */
-export function isHeartbeatOrError({ heartbeats, typeMembers }, text, type) {
+function readMessage({ heartbeats, typeMembers }, text, type) {
     const ofSocketIo = /^42[^[]*(\[.*)/s.exec(text)?.[1];
     let message;
     try {
@@ -31,24 +33,49 @@ export function isHeartbeatOrError({ heartbeats, typeMembers }, text, type) {
     if (ofSocketIo) {
         words.push(members[0]);
     }
-    const results = [message, message?.payload, typeof message?.[0] === 'string' && message[1]];
-    return text === '' || results.some(hasError) || message?.[3] === 'phx_error' ||
-        words.some((word) => typeof word === 'string' && heartbeats.includes(word.toLowerCase()));
+    const result = typeof message?.[0] === 'string' ? message[1] : message?.payload ?? message;
+    return {
+        isHeartbeat: text === '' || message?.[3] === 'phx_error' ||
+            words.some((word) => typeof word === 'string' && heartbeats.includes(word.toLowerCase())),
+        isError: hasError(message) || hasError(result),
+        filled: Object.keys(result ?? {}).filter((name) => result[name] !== null),
+    };
 }
 
-export class Repeats {
-    /** @type {Map<string, { last: string, count: number, isUsual: boolean }>} */
-    #streams = new Map();
+/** The messages of one stream, over all of its connections. */
+export class Feed {
+    /** @type {string[]} The members of the last good message. */
+    #filled = [];
+    #last = '';
+    #differing = 0;
+    #alwaysRepeats = false;
 
-    /** Are `id` and data those of the event before, in a stream that began with new ones?
-     * @param {import('./call.mjs').Call} call @param {string} id @param {string} text */
-    isStuck({ name }, id, text) {
-        const { last, count = 0, isUsual = false } = this.#streams.get(name) ?? {};
-        const event = `${id}\n${text}`;
-        const isRepeated = event === last;
-        const stream = { last: event, count: count + Number(!isRepeated), isUsual: isUsual || (isRepeated && count < 3) };
-        this.#streams.set(name, stream);
-        return isRepeated && !stream.isUsual;
+    /** A page that is loaded anew may get the latest event once more. */
+    forget() {
+        this.#last = '';
+    }
+
+    /** Are `id` and data those of the event before, in a stream that began with new ones? @param {string} event */
+    #isStuck(event) {
+        const isRepeated = event === this.#last;
+        this.#last = event;
+        this.#differing += Number(!isRepeated);
+        this.#alwaysRepeats ||= isRepeated && this.#differing < 3;
+        return isRepeated && !this.#alwaysRepeats;
+    }
+
+    /** A message may tell of an error elsewhere, and still have all that the page needs.
+     * @param {import('./tell.mjs').Options} options @param {{ text: string, type?: string, id?: string }} message */
+    bringsData(options, { text, type, id }) {
+        const { isHeartbeat, isError, filled } = readMessage(options, text, type);
+        if (isHeartbeat || (id && this.#isStuck(`${id}\n${text}`))) {
+            return false;
+        }
+        if (isError) {
+            return this.#filled.length > 0 && this.#filled.every((name) => filled.includes(name));
+        }
+        this.#filled = filled;
+        return true;
     }
 }
 

@@ -1,7 +1,7 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { describeCall, questionNumber } from './call.mjs';
-import { isHeartbeatOrError, JsonAnswers, Repeats } from './contents.mjs';
+import { Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
@@ -42,7 +42,7 @@ export class Network {
     #standIns;
     #dropped;
     #jsonAnswers = new JsonAnswers();
-    #repeats = new Repeats();
+    /** @type {Map<string, Feed>} */ #feeds = new Map();
     #pagesLeft = 0;
     /** @type {Promise<unknown>} All that the browser has told so far has been taken in. */
     caughtUp = Promise.resolve();
@@ -82,7 +82,7 @@ export class Network {
         this.#dropped.tell(this.calls, now() - LEFT_WITHIN);
         this.open.clear();
         this.#pagesLeft++;
-        this.#repeats = new Repeats();
+        this.#feeds.forEach((feed) => feed.forget());
         this.owed.forget();
         [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
     }
@@ -235,11 +235,15 @@ export class Network {
      * @param {string} text @param {string} [type] */
     #hear({ requestId, timestamp, eventId }, text, type) {
         const call = this.open.get(requestId);
-        const isStuck = call && eventId && this.#repeats.isStuck(call, eventId, text);
-        if (call && !isStuck && !isHeartbeatOrError(this.options, text, type)) {
+        if (!call) {
+            return;
+        }
+        const feed = this.#feeds.get(call.name) ?? new Feed();
+        this.#feeds.set(call.name, feed);
+        if (feed.bringsData(this.options, { text, type, id: eventId })) {
             this.#eventful.set(call.name, 0);
             this.#receive(call, timestamp, true);
-        } else if (call && !this.#eventful.has(call.name)) {
+        } else if (!this.#eventful.has(call.name)) {
             this.#receive(call, timestamp, true);
         }
     }

@@ -263,10 +263,18 @@ YAML
     fails_for page_invents
 }
 
-@test "page: nor does an error" {
+ticks_with() { # ticks_with EVENT: of the second node, where the first one had a price.
     page "open: /ticker.html, changes: '#figure', every: 200ms" \
-        < <(fed named=ping | sed 's/"named=ping"/'\''event={"error":"no database"}'\''/')
+        < <(fed EVENT | sed "s/\"EVENT\"/'event=$1'/; /name: primary/s/]}/, 'event={\"price\":{n}}'&/")
+}
+
+@test "page: nor does an error, unless the figure comes with it" {
+    ticks_with '{"price":null,"error":503}'
     fails_for page_invents
+    ticks_with '{"price":{n},"error":"the first node is down"}'
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
 }
 
 @test "page: nor one event that comes again and again" {

@@ -61,6 +61,19 @@ static bool names_a_type(const char *name)
     return false;
 }
 
+/* Go and .NET begin names with a capital. */
+static const json_t *either_member(const json_t *value, const char *name, const char *other)
+{
+    const json_t *member = json_object_get(value, name);
+
+    return member != NULL ? member : json_object_get(value, other);
+}
+
+static bool is_word_error(const json_t *word)
+{
+    return json_is_string(word) && strcasecmp(json_string_value(word), "error") == 0;
+}
+
 static bool holds_something(const json_t *value)
 {
     return json_is_true(value) || json_string_length(value) > 0 || json_object_size(value) > 0 ||
@@ -69,11 +82,12 @@ static bool holds_something(const json_t *value)
 
 static bool has_error(const json_t *value)
 {
-    const json_t *error = json_object_get(value, "error");
+    const json_t *error = either_member(value, "error", "Error");
     json_int_t code = json_integer_value(error);
 
-    return holds_something(error) || json_array_size(json_object_get(value, "errors")) > 0 ||
-           code < 0 || code >= ERROR_CODE_MIN;
+    return holds_something(error) ||
+           json_array_size(either_member(value, "errors", "Errors")) > 0 || code < 0 ||
+           code >= ERROR_CODE_MIN;
 }
 
 /* The subscriptions of GraphQL wrap each result. Socket.IO and Phoenix send lists with a name. */
@@ -90,17 +104,18 @@ static bool tells_an_error(const json_t *value)
    such a message is no error, but of another kind than one without it. */
 static char health_of(const json_t *value)
 {
-    const json_t *error = json_object_get(value, "error");
+    const json_t *error = either_member(value, "error", "Error");
 
     if (tells_an_error(value)) {
         return 'E';
     }
     if (json_is_false(json_object_get(value, "ok")) ||
-        json_is_false(json_object_get(value, "success"))) {
+        json_is_false(either_member(value, "success", "Success")) ||
+        is_word_error(either_member(value, "status", "Status"))) {
         return 'F';
     }
     bool is_doubtful = json_is_object(error) || json_integer_value(error) != 0 ||
-                       holds_something(json_object_get(value, "errors"));
+                       holds_something(either_member(value, "errors", "Errors"));
     return is_doubtful ? '?' : '-';
 }
 
@@ -179,8 +194,7 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
         const json_t *word = json_object_get(value, *name);
         message.is_heartbeat |= is_heartbeat_word(word);
-        message.is_error |=
-            json_is_string(word) && strcasecmp(json_string_value(word), "error") == 0;
+        message.is_error |= is_word_error(word);
     }
     message.is_heartbeat |=
         json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1));
