@@ -260,6 +260,18 @@ TEST(a_poll_that_ends_with_its_first_failure_is_missed)
     assert_null(builder_measure()->page.unanswered);
 }
 
+TEST(one_failure_is_enough_if_the_call_had_no_answer_under_that_fault)
+{
+    for (nanos answered = 6 * S; answered <= 8 * S; answered += 2 * S) {
+        begin();
+        builder_fault(FAULT_KILL, 1U << PRIMARY, 4 * S, 7 * S);
+        sign(S, PAGE_ACCEPTED);
+        sign(5 * S, PAGE_UNANSWERED);
+        sign(answered, PAGE_ACCEPTED);
+        assert_int_equal(builder_measure()->page.unanswered != NULL, answered > 7 * S);
+    }
+}
+
 TEST(it_has_been_away_since_it_failed_and_not_since_that_was_told)
 {
     begin();

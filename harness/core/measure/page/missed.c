@@ -10,6 +10,7 @@ struct call_account {
     size_t made_before, made_since; /* after the warm-up, whatever they brought */
     size_t heads_before;
     nanos last_head, longest_pause; /* between two of those */
+    nanos fails_until; /* the end of a fault under which it has only failed; 0: there is none */
     struct absences {
         bool is_usual; /* there was one before the first fault */
         size_t since;  /* while a node could answer */
@@ -35,6 +36,23 @@ static void add_absence(const struct measure_state *m, struct absences *absences
         absences->row > absences->longest_row ? absences->row : absences->longest_row;
 }
 
+/* The person waits for what is missing, so a short fault may leave no time for a second failure. */
+static void add_failure(const struct measure_state *m, struct call_account *call,
+                        const struct event *event)
+{
+    size_t before = call->failed.since;
+
+    add_absence(m, &call->failed, event);
+    for (size_t i = 0;
+         call->failed.since > before && call->fails_until == 0 && i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if (call->heads_before > 0 && call->last_head < fault->applied &&
+            fault->applied <= call->failed.last_began && call->failed.last_began < fault->cleared) {
+            call->fails_until = fault->cleared;
+        }
+    }
+}
+
 static void end_row(struct absences *absences, bool is_before)
 {
     absences->hiccup = is_before ? absences->longest_row : absences->hiccup;
@@ -47,6 +65,7 @@ static void add_head(const struct measure_state *m, struct call_account *call, n
         call->longest_pause = nanos_max(call->longest_pause, at - call->last_head);
     }
     call->last_head = at;
+    call->fails_until = at < call->fails_until ? 0 : call->fails_until;
     end_row(&call->unanswered, at < m->ret->first_fault);
     end_row(&call->failed, at < m->ret->first_fault);
 }
@@ -62,7 +81,7 @@ static bool are_new(const struct measure_state *m, const struct call_account *ca
         return absences->hiccup > 0 &&
                absences->longest_row >= 2 * absences->hiccup + UNANSWERED_FROM;
     }
-    return absences->since >= (has_ended ? 1 : UNANSWERED_FROM);
+    return absences->since >= (has_ended || call->fails_until != 0 ? 1 : UNANSWERED_FROM);
 }
 
 void measure_page_find_missed(struct measure_state *m)
@@ -95,7 +114,7 @@ void measure_page_find_missed(struct measure_state *m)
         if (told->sign == PAGE_UNANSWERED) {
             add_absence(m, &calls[k].unanswered, list->events[i]);
             if (told->bytes == 0) {
-                add_absence(m, &calls[k].failed, list->events[i]);
+                add_failure(m, &calls[k], list->events[i]);
             }
         }
     }
