@@ -157,7 +157,7 @@ struct answer_facts {
     uint16_t leads_to;      /* a node or service, if ANSWER_LEADS_ON */
     uint8_t flags;          /* ANSWER_... */
     enum body_judgement body : 2;
-    bool is_unclosed : 1; /* JSON that ends within an object or a list */
+    bool is_unclosed : 1; /* JSON that ends within an object, a list or a string */
     bool is_lax : 1;      /* JSON with bytes that a strict reader refuses */
     bool is_circle : 1;   /* a redirect to the very path and host that were asked */
 };

@@ -67,7 +67,7 @@ bool answer_body_is_hollow(const struct answer_body *body)
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type)
 {
-    return body->syntax.open > 0 && json_is_claimed(status, media_type);
+    return json_syntax_is_unclosed(&body->syntax) && json_is_claimed(status, media_type);
 }
 
 static bool has_text(const struct answer_body *body, const char *text)

@@ -35,7 +35,7 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
 /* Returns whether the body is empty, or JSON that holds nothing: [], {} or null. Blanks do not
    count. */
 bool answer_body_is_hollow(const struct answer_body *body);
-/* Returns whether the answer calls itself JSON, and ends within an object or a list. */
+/* Returns whether the answer calls itself JSON, and breaks off. */
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type);
 /* To be called once the body is complete. BODY_UNJUDGED: nothing was asked of it, or it is too

@@ -31,6 +31,11 @@ enum syntax_state {
     WRONG,
 };
 
+static bool is_in_string(enum syntax_state state)
+{
+    return state == STRING || state == LETTER || state == ESCAPE || state == HEX;
+}
+
 static bool is_digit(uint8_t byte)
 {
     return byte >= '0' && byte <= '9';
@@ -229,7 +234,7 @@ static enum syntax_state skim(struct json_syntax *syntax, enum syntax_state stat
     if (state == ESCAPE) {
         return STRING;
     }
-    if (state == STRING || state == LETTER || state == HEX) {
+    if (is_in_string(state)) {
         if (byte == '"') {
             return VALUE;
         }
@@ -286,4 +291,9 @@ bool json_allows_several(const char *media_type)
 bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several)
 {
     return syntax->has_mistake || (syntax->has_several && !allows_several);
+}
+
+bool json_syntax_is_unclosed(const struct json_syntax *syntax)
+{
+    return syntax->open > 0 || is_in_string(syntax->state);
 }

@@ -29,5 +29,7 @@ bool json_is_blank(char byte);
 void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t length);
 /* Returns whether there was a mistake so far. To break off is none. */
 bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several);
+/* Returns whether the bytes so far end within an object, a list or a string. */
+bool json_syntax_is_unclosed(const struct json_syntax *syntax);
 
 #endif

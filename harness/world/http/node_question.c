@@ -104,7 +104,7 @@ static void judge_body(struct node_question *question)
     question->is_no_json = question->length > 0 && !question->http.claims_json;
     question->is_lax = question->http.claims_json &&
                        json_syntax_is_lax(&body.syntax, question->http.allows_several);
-    bool is_unclosed = question->http.claims_json && body.syntax.open > 0;
+    bool is_unclosed = question->http.claims_json && json_syntax_is_unclosed(&body.syntax);
     question->body = is_unclosed ? BODY_WRONG : answer_body_judge(&body);
     answer_body_done(&body);
 }

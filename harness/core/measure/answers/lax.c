@@ -10,6 +10,13 @@
 
 enum { KIND_STRICT, KIND_LAX };
 
+/* JSON that breaks off has failed or is `corrupted`, unless the route of a stub gives it so. */
+static bool is_lax(const struct measure_state *m, const struct answer_facts *answer)
+{
+    return answer->is_lax || (answer->is_unclosed && measure_arrivals_testify(m) &&
+                              scenario_client_is_seen(&m->scenario->client));
+}
+
 static bool has_become_lax(const struct measure_state *m, size_t mix, uint8_t *kinds)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -18,7 +25,7 @@ static bool has_become_lax(const struct measure_state *m, size_t mix, uint8_t *k
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix) {
-            kinds[series.count++] = end->request_end.answer.is_lax ? KIND_LAX : KIND_STRICT;
+            kinds[series.count++] = is_lax(m, &end->request_end.answer) ? KIND_LAX : KIND_STRICT;
             series.before += end->at < m->ret->usual_until;
         }
     }
