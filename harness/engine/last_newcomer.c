@@ -26,6 +26,8 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
     engine->was_any_unanswered |= !is_answer && end->at > engine->traffic_end - PATIENCE_MIN;
     engine->was_any_error |=
         end->request_end.status >= 500 && end->at > engine->traffic_end - PATIENCE_MIN;
+    last->was_turned_down |=
+        end->request_end.status / 100 == 4 && entry == scenario_common_get(scenario);
     if (!is_answer && request < last->request) {
         return; /* Later callers were answered, so this one may have been a newcomer itself. */
     }
@@ -96,8 +98,15 @@ static const char *choose_path(const struct engine *engine, uint16_t process,
 
 /* The requests of callers show how the entrance answers, so any status will do, unless it tells
    only the newcomer that there is no way in. Another node has to give a 2xx. */
-static bool lets_in(const struct engine *engine, uint16_t status, bool is_entrance)
+static bool lets_in(const struct engine *engine, const struct last_caller *last, uint16_t status,
+                    bool is_entrance)
 {
+    /* Only the common GET has the very headers of callers, and one more may be over a rate limit.
+     */
+    if (status / 100 == 4 && status != 429 && !last->was_turned_down &&
+        last->get == scenario_common_get(engine->scenario)) {
+        return false;
+    }
     return is_entrance ? status < 502 || status > 504 || engine->was_any_error : status < 300;
 }
 
@@ -115,7 +124,7 @@ static struct event try_to_get_in(struct engine *engine, const struct last_calle
     for (int i = 0; i < TRIES && !event.asked.right; i++) {
         event = engine->ops->try_connection(engine->world, process, path, patience);
         event.asked.right = event.asked.outcome == OUTCOME_ANSWER &&
-                            lets_in(engine, event.asked.status, is_entrance);
+                            lets_in(engine, last, event.asked.status, is_entrance);
         engine_record(engine, event);
     }
     return event;

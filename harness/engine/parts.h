@@ -73,6 +73,7 @@ struct last_caller {
     nanos get_took;
     uint32_t request; /* the latest that has ended */
     bool was_answered;
+    bool was_turned_down; /* the common GET has had a 4xx */
 };
 
 struct engine {

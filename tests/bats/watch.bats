@@ -115,6 +115,11 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     done
 }
 
+@test "watch: a newcomer waits for no longer than the timeout of callers" {
+    watches 3 "$url" --timeout 1400ms -- sh -c "echo newcomers-slow >mood; $(until_newcomers 2)"
+    report reports/watch.json 'is_busy or (.reasons | tostring | contains("the last: timeout"))'
+}
+
 @test "watch: a drill that begins as soon as it is asked for is not taken for what is usual" {
     bascule watch "${url}clock" --for 4s --slow 3s | {
         grep -qm 1 '^Watching' && echo stopped >mood

@@ -164,9 +164,10 @@ nanos ability_deadline(const struct ability_asker *ability)
 }
 
 /* A handshake with a far server takes longer than a request over an open connection. */
-static nanos newcomer_patience(const struct asked_node *asked, nanos slow)
+static nanos newcomer_patience(const struct asked_node *asked, const struct scenario *scenario)
 {
-    nanos most = nanos_max(NEWCOMER_PATIENCE, slow);
+    nanos slow = scenario->traffic.slow;
+    nanos most = nanos_min(nanos_max(NEWCOMER_PATIENCE, slow), scenario->client.request_deadline);
 
     return asked->quickest == 0 ? most : nanos_min(most, slow + 2 * asked->quickest);
 }
@@ -192,7 +193,8 @@ static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
     if (asked->stage == ABILITY_WATCHED) {
         nanos spacing = rate_resolution(&ability->settings.scenario->traffic);
         asked->next = now + nanos_max(NEWCOMER_INTERVAL, spacing);
-        ask(ability, node, &asked->question, newcomer_patience(asked, slow), now);
+        ask(ability, node, &asked->question, newcomer_patience(asked, ability->settings.scenario),
+            now);
     } else {
         asked->next = now + ABILITY_INTERVAL;
         ask(ability, node, &asked->question, slow, now);

@@ -24,7 +24,8 @@ static const char *fate_text(struct arena *arena, const struct event *last)
         return "none got through";
     }
     return last->asked.outcome == OUTCOME_ANSWER
-               ? arena_printf(arena, "the last got %u", last->asked.status)
+               ? arena_printf(arena, "the last got %u%s", last->asked.status,
+                              last->asked.status < 300 ? ", and not what callers get" : "")
                : arena_printf(arena, "the last: %s",
                               outcome_word((enum outcome)last->asked.outcome));
 }
