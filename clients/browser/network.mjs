@@ -217,7 +217,8 @@ export class Network {
             this.#fail(call, event.timestamp, 'a 200 without a byte');
         } else if ((call.isData || (call.isPart && !call.isScripted)) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
-            this.#fail(call, event.timestamp, `a ${status} ${call.node ? `of the type ${mimeType}` : "that is no node's"}`);
+            const how = call.node ? `of the type ${mimeType}` : "that is no node's";
+            this.#fail(call, event.timestamp, `a ${status} ${how}`);
         }
         if (!call.failure && (call.isData || (call.isPart && call.isWanted))) {
             this.owed.learn(call); // it may have no body, or one that the page never reads

@@ -111,7 +111,8 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
         --expect 'success_ratio >= 99%' -- sh -c "$turned_away"
     watches 0 "$url" --expect 'downtime < 1m' --expect 'success_ratio >= 10%' -- sh -c "$turned_away"
     for bound in 'latency.p90 < 900ms' 'slow_requests <= 2'; do
-        misses_newcomers 'new connections waited' --settle 2s --expect 'downtime < 1m' --expect "$bound" -- sh -c "$slowed"
+        misses_newcomers 'new connections waited' --settle 2s --expect 'downtime < 1m' --expect "$bound" -- \
+            sh -c "$slowed"
     done
 }
 
