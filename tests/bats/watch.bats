@@ -99,7 +99,8 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
 @test "watch: a budget of downtime does not let newcomers miss the other bounds" {
     misses_newcomers 'failed_requests. has no room' --settle 1s --expect 'downtime < 1m' \
         --expect 'failed_requests == 0' -- sh -c "echo bare >mood; $(until_newcomers 4); rm mood"
-    watches 3 "$url" --expect 'latency.max < 1400ms' -- sh -c "echo newcomers-slow >mood; $(until_newcomers 3)"
+    # The first of them may have been under way before the change.
+    watches 3 "$url" --expect 'latency.max < 1400ms' -- sh -c "echo newcomers-slow >mood; $(until_newcomers 4)"
     report reports/watch.json 'is_busy or (.reasons | tostring | contains("new connections waited"))'
 }
 
