@@ -3,7 +3,7 @@
    only if its last writes were seen to stay there. */
 #include "engine/verify.h"
 
-/* Two shards that share so many writes change only once in under 1 of 10,000 runs. One or two
+/* With so many writes two equal shards look like one move in under 1 of 10,000 runs. One or two
    writes at the end may be trials. */
 enum { LAST_WRITES = 20, STAYS_FROM = 3 };
 

@@ -158,7 +158,8 @@ struct answer_facts {
     uint8_t flags;          /* ANSWER_... */
     enum body_judgement body : 2;
     bool is_unclosed : 1; /* JSON that ends within an object, a list or a string */
-    bool is_lax : 1;      /* JSON with bytes that a strict reader refuses */
+    bool is_lax : 1;      /* JSON that a strict reader refuses */
+    bool is_garbled : 1;  /* JSON with foreign bytes: NaN, a warning */
     bool is_circle : 1;   /* a redirect to the very path and host that were asked */
 };
 

@@ -187,6 +187,9 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (answer->is_lax) {
         add_bool(line, "lax", true);
     }
+    if (answer->is_garbled) {
+        add_bool(line, "garbled", true);
+    }
     if (answer->is_unclosed) {
         add_bool(line, "unclosed", true);
     }

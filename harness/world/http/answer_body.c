@@ -70,6 +70,15 @@ bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
     return json_syntax_is_unclosed(&body->syntax) && json_is_claimed(status, media_type);
 }
 
+void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
+                               struct answer_facts *facts)
+{
+    if (json_is_claimed(status, facts->media_type)) {
+        facts->is_lax = json_syntax_is_lax(&body->syntax, json_allows_several(facts->media_type));
+        facts->is_garbled = body->syntax.is_garbled;
+    }
+}
+
 static bool has_text(const struct answer_body *body, const char *text)
 {
     return memmem(body->kept, (size_t)body->length, text, strlen(text)) != NULL;

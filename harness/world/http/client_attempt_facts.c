@@ -113,9 +113,9 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
     };
     facts.is_unclosed =
         (flags & ANSWER_ENCODED) == 0 && answer_body_is_unclosed(body, status, facts.media_type);
-    facts.is_lax = (flags & ANSWER_ENCODED) == 0 &&
-                   json_syntax_is_lax(&body->syntax, json_allows_several(facts.media_type)) &&
-                   json_is_claimed(status, facts.media_type);
+    if ((flags & ANSWER_ENCODED) == 0) {
+        answer_body_tell_mistakes(body, status, &facts);
+    }
     if (status >= 300 && status < 400) {
         add_location(attempt, &facts);
     }

@@ -228,6 +228,14 @@ static enum syntax_state next_state(struct json_syntax *syntax, enum syntax_stat
     return state;
 }
 
+static bool is_foreign(enum syntax_state state, uint8_t byte)
+{
+    if (byte < ' ') {
+        return is_in_string(state) || !is_space(byte);
+    }
+    return !is_in_string(state) && strchr("\",:{}[] 0123456789.+-Eaeflnrstu", byte) == NULL;
+}
+
 /* After a mistake only brackets and strings are followed, since such a text may break off, too. */
 static enum syntax_state skim(struct json_syntax *syntax, enum syntax_state state, uint8_t byte)
 {
@@ -264,8 +272,9 @@ void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t lengt
         }
         state = next;
     }
-    for (; i < length && state != WRONG; i++) {
-        state = skim(syntax, state, (uint8_t)bytes[i]);
+    for (; i < length && !(state == WRONG && syntax->is_garbled); i++) {
+        syntax->is_garbled = syntax->is_garbled || is_foreign(state, (uint8_t)bytes[i]);
+        state = state == WRONG ? WRONG : skim(syntax, state, (uint8_t)bytes[i]);
     }
     syntax->state = (uint8_t)state;
 }

@@ -73,6 +73,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->is_hollow = false;
     question->is_no_json = false;
     question->is_lax = false;
+    question->is_garbled = false;
     question->length = SIZE_MAX;
     question->os_errno = 0;
     question->refusal = NULL;
@@ -104,6 +105,7 @@ static void judge_body(struct node_question *question)
     question->is_no_json = question->length > 0 && !question->http.claims_json;
     question->is_lax = question->http.claims_json &&
                        json_syntax_is_lax(&body.syntax, question->http.allows_several);
+    question->is_garbled = question->http.claims_json && body.syntax.is_garbled;
     bool is_unclosed = question->http.claims_json && json_syntax_is_unclosed(&body.syntax);
     question->body = is_unclosed ? BODY_WRONG : answer_body_judge(&body);
     answer_body_done(&body);

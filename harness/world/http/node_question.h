@@ -38,8 +38,9 @@ struct node_question {
     uint16_t status;
     enum body_judgement body; /* these two with `judged_by` */
     bool is_hollow;
-    bool is_no_json;     /* it has a body of another type */
-    bool is_lax;         /* it has bytes that JSON forbids */
+    bool is_no_json; /* it has a body of another type */
+    bool is_lax;     /* this and the next as in the journal */
+    bool is_garbled;
     size_t length;       /* of the body; SIZE_MAX: not looked at */
     const char *refusal; /* why the TLS handshake failed, or NULL */
     int os_errno;        /* of the connection; 0: none */

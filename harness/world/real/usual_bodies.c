@@ -26,6 +26,9 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
     } else if (answer->length > 0) {
         usual->last[ODDITY_NO_JSON] = usual->count;
     }
+    if (answer->is_garbled) {
+        usual->last[ODDITY_GARBLED] = usual->count;
+    }
     if (answer->is_lax) {
         usual->last[ODDITY_LAX] = usual->count;
     }
@@ -43,7 +46,8 @@ unsigned usual_bodies_oddities(const struct usual_bodies *usual,
 
     return (is_hollow ? 1U << ODDITY_HOLLOW : 0) |
            (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
-           (is_json_due && question->is_lax ? 1U << ODDITY_LAX : 0);
+           (is_json_due && question->is_lax ? 1U << ODDITY_LAX : 0) |
+           (is_json_due && question->is_garbled ? 1U << ODDITY_GARBLED : 0);
 }
 
 bool usual_bodies_excuse(const struct usual_bodies *usual, unsigned oddities, uint32_t row)

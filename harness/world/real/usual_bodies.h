@@ -5,7 +5,7 @@
 
 #include "world/http/node_question.h"
 
-enum body_oddity { ODDITY_HOLLOW, ODDITY_NO_JSON, ODDITY_LAX, ODDITIES };
+enum body_oddity { ODDITY_HOLLOW, ODDITY_NO_JSON, ODDITY_LAX, ODDITY_GARBLED, ODDITIES };
 
 /* All is zero before the first answer. */
 struct usual_bodies {

@@ -17,7 +17,9 @@ static bool is_lax(const struct measure_state *m, const struct answer_facts *ans
                               scenario_client_is_seen(&m->scenario->client));
 }
 
-static bool has_become_lax(const struct measure_state *m, size_t mix, uint8_t *kinds)
+/* Garbled answers are also counted by themselves, so that a usual stray comma excuses no NaN. */
+static bool has_become_lax(const struct measure_state *m, size_t mix, bool only_garbled,
+                           uint8_t *kinds)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     struct series series = {.kinds = kinds};
@@ -25,7 +27,9 @@ static bool has_become_lax(const struct measure_state *m, size_t mix, uint8_t *k
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix) {
-            kinds[series.count++] = is_lax(m, &end->request_end.answer) ? KIND_LAX : KIND_STRICT;
+            const struct answer_facts *answer = &end->request_end.answer;
+            bool counts = only_garbled ? answer->is_garbled : is_lax(m, answer);
+            kinds[series.count++] = counts ? KIND_LAX : KIND_STRICT;
             series.before += end->at < m->ret->usual_until;
         }
     }
@@ -44,7 +48,8 @@ const struct traffic_request *measure_answers_find_lax(const struct measure_stat
         return NULL;
     }
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        if (traffic->requests[mix].right.has == NULL && has_become_lax(m, mix, kinds)) {
+        if (traffic->requests[mix].right.has == NULL &&
+            (has_become_lax(m, mix, false, kinds) || has_become_lax(m, mix, true, kinds))) {
             return &traffic->requests[mix];
         }
     }
