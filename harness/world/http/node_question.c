@@ -103,9 +103,10 @@ static void judge_body(struct node_question *question)
     question->is_hollow = answer_body_is_hollow(&body);
     question->length = question->http.length;
     question->is_no_json = question->length > 0 && !question->http.claims_json;
-    question->is_lax = question->http.claims_json &&
-                       json_syntax_is_lax(&body.syntax, question->http.allows_several);
-    question->is_garbled = question->http.claims_json && body.syntax.is_garbled;
+    bool must_be_strict = question->http.claims_json && question->what.judged_by->has == NULL;
+    question->is_lax =
+        must_be_strict && json_syntax_is_lax(&body.syntax, question->http.allows_several);
+    question->is_garbled = must_be_strict && body.syntax.is_garbled;
     bool is_unclosed = question->http.claims_json && json_syntax_is_unclosed(&body.syntax);
     question->body = is_unclosed ? BODY_WRONG : answer_body_judge(&body);
     answer_body_done(&body);

@@ -46,8 +46,8 @@ unsigned usual_bodies_oddities(const struct usual_bodies *usual,
 
     return (is_hollow ? 1U << ODDITY_HOLLOW : 0) |
            (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
-           (is_json_due && question->is_lax ? 1U << ODDITY_LAX : 0) |
-           (is_json_due && question->is_garbled ? 1U << ODDITY_GARBLED : 0);
+           (usual->saw_json && question->is_lax ? 1U << ODDITY_LAX : 0) |
+           (usual->saw_json && question->is_garbled ? 1U << ODDITY_GARBLED : 0);
 }
 
 bool usual_bodies_excuse(const struct usual_bodies *usual, unsigned oddities, uint32_t row)
