@@ -240,6 +240,10 @@ YAML
         run -2 --separate-stderr bascule simulate --set "$settings" folder/quiet.yaml
         [[ $stderr == *"it cannot be simulated: "* ]]
     done
+    settings='traffic.requests=[{method: POST, path: /api/reservations, body: {}, headers: {Expect: 100-continue}}]'
+    bascule simulate --set "$settings" folder/quiet.yaml
+    run -2 bascule simulate --set "$settings" --set 'faults=[{at: 100ms, delay: primary, by: 1s}]' folder/quiet.yaml
+    [[ $output == *"meets each 'delay' twice"* ]]
 }
 
 @test "check: a link to a folder that is gone is named" {

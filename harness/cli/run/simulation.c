@@ -90,6 +90,17 @@ struct world *simulation_open(void *context, const struct world_settings *settin
 
 /* ---- scenarios ---- */
 
+static bool waits_to_continue(const struct traffic *traffic)
+{
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        const char *expect = scenario_header(&traffic->requests[i], "Expect");
+        if (expect != NULL && expect[0] != '\0' && traffic->requests[i].body != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *simulation_cannot(const struct scenario *scenario)
 {
     if (scenario->client.page.given) {
@@ -115,6 +126,9 @@ const char *simulation_cannot(const struct scenario *scenario)
     }
     if (scenario_has_tls_stub(scenario)) {
         return "a stub speaks TLS, whose handshakes are not modelled";
+    }
+    if (waits_to_continue(&scenario->traffic) && scenario_has_fault(scenario, FAULT_DELAY)) {
+        return "with the header 'Expect' a request meets each 'delay' twice, which is not modelled";
     }
     if (scenario->leader.enabled || scenario->verify.enabled) {
         return "modelled nodes answer no questions ('leader', 'verify')";
