@@ -8,6 +8,8 @@ import { StandIns } from './stand-ins.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const LOOP = { count: 40, within: 3000 };
+// The time or a random number in a query only keeps caches away. Under another name the time may be a cursor.
+const CACHE_BUSTER = /(?<=[?&])(((_|_?t|cb|nocache|cachebust\w*)=)?1\d{12}|(\w+=)?0\.\d{12,})(?=&|$)/gi;
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
@@ -165,7 +167,7 @@ export class Network {
             this.#ofNodes.add(name);
         }
         if (call.isWanted || call.isScripted) {
-            const key = `${request.method} ${request.url} ${request.postData}`;
+            const key = `${request.method} ${request.url.replace(CACHE_BUSTER, '')} ${request.postData}`;
             keep(this.calls, call);
             keep(this.#sent, { at, key });
             const same = this.#sent.filter((sent) => sent.key === key && sent.at > at - LOOP.within);

@@ -150,6 +150,16 @@ YAML
     fails_for page_request_loop
 }
 
+@test "page: so is one whose query has the time and a random number" {
+    page "open: '/sly.html?sly=busting', click: Load, see: '#result', every: 200ms" <<'YAML'
+duration: 7s
+traffic: {slow: 9s}
+faults: [{at: 1s, for: 4s, kill: primary}]
+expect: {page_wait: < 9s}
+YAML
+    fails_for page_request_loop
+}
+
 # sly HOW FAULT: the page of that name is not well, although it soon shows something.
 sly() {
     page "open: '/sly.html?sly=$1', click: Load, see: '#result', not: role=alert, patience: 3s, every: 200ms" <<YAML
