@@ -129,7 +129,7 @@ void engine_verify_init(struct engine *engine)
     engine->verify = ARENA_NEW(engine->arena, struct verify_run);
     engine->verify->takers =
         ARENA_ARRAY(engine->arena, struct taker, scenario_request_count(scenario) + 1);
-    engine->verify->home = engine_verify_home(engine);
+    engine_verify_find_home(engine);
     engine->verify->is_deaf = ARENA_ARRAY(engine->arena, bool, scenario->node_count);
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         engine->verify->places[place].request = REQUEST_NONE;
@@ -249,7 +249,7 @@ void engine_verify(struct engine *engine)
     if (!let_nodes_settle(engine)) {
         return;
     }
-    engine->verify->home = engine_verify_home(engine);
+    engine_verify_find_home(engine);
     engine->verify->keeps_faults = keeps_faults;
     if (!keeps_faults) {
         end_faults(engine);

@@ -15,6 +15,7 @@ struct verification {
     uint16_t lacking; /* so many nodes said at once that they do not have it */
     bool unheard;     /* a node gave no answer at all */
     bool stays;       /* the first node serves callers and made an error: no other may answer */
+    bool is_in_doubt; /* the likely home lacks it, so it proves nothing that another has it */
     bool waits;       /* to be put once more to the same node */
     bool is_early;    /* it is asked before the write is made */
     bool is_trial;    /* only whether it is answered counts */
@@ -32,6 +33,7 @@ struct verify_run {
     uint32_t out;             /* so many of them are taken */
     struct taker *takers;     /* by request */
     uint16_t home;            /* the node on which alone callers depend, or NODE_NONE */
+    uint16_t likely_home;     /* the same, or what too few writes suggest */
     bool *is_deaf;            /* by node: it gave no answer to the last question */
     bool keeps_faults;        /* those without an end are still in force */
     bool was_answered;        /* by what callers depend on */
@@ -42,7 +44,7 @@ struct verify_run {
 };
 
 bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request);
-uint16_t engine_verify_home(const struct engine *engine);
+void engine_verify_find_home(struct engine *engine);
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);
 /* The same, but only to learn whether the node that callers depend on answers such questions. */

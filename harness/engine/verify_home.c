@@ -23,7 +23,7 @@ void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t 
     }
 }
 
-static uint16_t taker_of_last_writes(const struct engine *engine)
+static uint16_t taker_of_last_writes(const struct engine *engine, size_t least)
 {
     uint16_t nodes[LAST_WRITES]; /* the latest first */
     size_t count = 0;
@@ -38,16 +38,21 @@ static uint16_t taker_of_last_writes(const struct engine *engine)
             count++;
         }
     }
-    return count == LAST_WRITES && changes <= 1 && nodes[0] == nodes[STAYS_FROM - 1] ? nodes[0]
-                                                                                     : NODE_NONE;
+    return count >= least && changes <= 1 && nodes[0] == nodes[STAYS_FROM - 1] ? nodes[0]
+                                                                               : NODE_NONE;
 }
 
-uint16_t engine_verify_home(const struct engine *engine)
+void engine_verify_find_home(struct engine *engine)
 {
     const struct client_settings *client = &engine->scenario->client;
+    struct verify_run *verify = engine->verify;
 
     if (scenario_client_spreads(client) || client->profile == PROFILE_DIRECT) {
-        return NODE_NONE;
+        verify->home = verify->likely_home = NODE_NONE;
+    } else if (scenario_client_is_seen(client)) {
+        verify->home = verify->likely_home = engine->serving;
+    } else {
+        verify->home = taker_of_last_writes(engine, LAST_WRITES);
+        verify->likely_home = taker_of_last_writes(engine, STAYS_FROM);
     }
-    return scenario_client_is_seen(client) ? engine->serving : taker_of_last_writes(engine);
 }

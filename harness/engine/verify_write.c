@@ -27,7 +27,8 @@ static bool is_serving(const struct engine *engine, uint16_t node)
 static uint16_t first_node(const struct engine *engine, uint32_t request)
 {
     size_t nodes = engine->scenario->node_count;
-    size_t node = engine->verify->home != NODE_NONE ? engine->verify->home : request % nodes;
+    size_t node =
+        engine->verify->likely_home != NODE_NONE ? engine->verify->likely_home : request % nodes;
 
     for (size_t i = 0; i < nodes && engine->verify->is_deaf[node]; i++) {
         node = (node + 1) % nodes;
@@ -66,7 +67,7 @@ static bool is_missing(const struct world_event *seen)
 static bool is_answer(const struct engine *engine, const struct verification *verification,
                       const struct world_event *seen)
 {
-    return is_success(seen) ||
+    return (is_success(seen) && !verification->is_in_doubt) ||
            (is_missing(seen) && (is_direct(engine) || is_serving(engine, seen->node) ||
                                  verification->lacking == engine->scenario->node_count));
 }
@@ -218,6 +219,7 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     if (!is_direct(engine) && !verification->is_early) {
         engine->verify->is_deaf[seen->node] = seen->looked_up.status == 0;
         verification->stays |= may_lack_write(engine, seen);
+        verification->is_in_doubt |= is_missing(seen) && seen->node == engine->verify->likely_home;
     }
     verification->unheard |= seen->looked_up.status == 0;
     if (is_missing(seen) && verification->asked <= engine->scenario->node_count) {
