@@ -99,14 +99,23 @@ struct api_wish request_wish(const struct request *request)
     };
 }
 
+/* Two parts of a form (base/request_form.h), while the query is read. */
+struct form_parts {
+    uint64_t wording;
+    uint64_t digits;
+};
+
 static enum MHD_Result add_argument(void *context, enum MHD_ValueKind kind, const char *key,
                                     const char *value)
 {
-    uint64_t *wording = context;
+    struct form_parts *parts = context;
+    size_t length = value != NULL ? strlen(value) : 0;
 
     (void)kind;
-    *wording = request_wording_add(*wording, key, strlen(key) + 1);
-    *wording = request_wording_add(*wording, value, value != NULL ? strlen(value) : 0);
+    parts->wording = request_wording_add(parts->wording, key, strlen(key) + 1);
+    parts->wording = request_wording_add(parts->wording, value, length);
+    parts->digits = request_digits_add(parts->digits, key, strlen(key));
+    parts->digits = request_digits_add(parts->digits, value, length);
     return MHD_YES;
 }
 
@@ -114,20 +123,21 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
 {
     struct node *node = request->http->node;
     nanos delay = 0;
-    uint64_t wording = 0;
+    struct form_parts parts = {.digits = request_digits_add(0, url, strlen(url))};
     const char *twin = header_of(request, REQUEST_ID_TWIN);
-    int arguments = MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND,
-                                              add_argument, &wording);
+    int arguments =
+        MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND, add_argument, &parts);
 
     /* A stub serves who has lost their credentials on the way, and no real server would. */
     if (header_of(request, "Authorization") != NULL) {
-        (void)add_argument(&wording, MHD_HEADER_KIND, "Authorization", NULL);
+        (void)add_argument(&parts, MHD_HEADER_KIND, "Authorization", NULL);
     }
     node_execute(node,
                  (struct node_request){
                      .method = method,
                      .path = url,
-                     .query_wording = wording,
+                     .query_wording = parts.wording,
+                     .digits = parts.digits,
                      .has_query = arguments > 0,
                      .id = twin != NULL ? twin : header_of(request, REQUEST_ID_HEADER),
                      .key = strcmp(method, "POST") == 0

@@ -39,6 +39,7 @@ struct node_request {
     size_t body_length;
     bool body_too_large;
     uint64_t query_wording; /* see base/request_form.h */
+    uint64_t digits;        /* likewise */
     bool has_query;
     bool is_preflight;
     struct api_wish wish;

@@ -6,15 +6,35 @@
 
 enum { HEAD_MAX = 8192 };
 
+static bool is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
 uint64_t request_wording_add(uint64_t wording, const char *bytes, size_t size)
 {
     for (size_t i = 0; i < size; i++) {
-        wording = bytes[i] >= '0' && bytes[i] <= '9' ? wording : fnv_add(wording, &bytes[i], 1);
+        wording = is_digit(bytes[i]) ? wording : fnv_add(wording, &bytes[i], 1);
     }
     return wording;
 }
 
-static uint32_t fold_to_half(uint64_t hash)
+uint64_t request_digits_add(uint64_t digits, const char *bytes, size_t size)
+{
+    /* Each number ends with an eleventh digit. Modulo a prime, one changed digit always shows. */
+    enum { END = 10, BASE = 11, PRIME = 65521 };
+    uint64_t sum = digits >> 32;
+
+    for (size_t i = 0; i < size; i++) {
+        if (is_digit(bytes[i])) {
+            sum = sum * BASE + (uint64_t)(bytes[i] - '0');
+            sum = (i + 1 < size && is_digit(bytes[i + 1]) ? sum : sum * BASE + END) % PRIME;
+        }
+    }
+    return sum << 32;
+}
+
+static uint32_t fold_to_part(uint64_t hash)
 {
     return (uint16_t)(hash ^ hash >> 16 ^ hash >> 32 ^ hash >> 48);
 }
@@ -27,7 +47,7 @@ uint32_t request_form(const char *method, const char *path, bool has_query, bool
 
     hash = fnv_add(hash, method, strlen(method));
     hash = request_wording_add(hash, path, strlen(path));
-    return fold_to_half(wording) << 16 | fold_to_half(hash) | 1;
+    return fold_to_part(wording) << 16 | fold_to_part(hash) | 1;
 }
 
 /* Changes the headers to small letters. */
@@ -47,7 +67,7 @@ static bool announces_body(char *headers)
     return *length >= '1' && *length <= '9';
 }
 
-uint32_t request_form_of_head(const char *bytes, size_t size, const char *prefix)
+uint64_t request_form_of_head(const char *bytes, size_t size, const char *prefix)
 {
     char head[HEAD_MAX + 1];
 
@@ -67,7 +87,8 @@ uint32_t request_form_of_head(const char *bytes, size_t size, const char *prefix
     char *rest = path + strcspn(path, "? ");
     bool has_query = rest[0] == '?' && rest[1] != ' ';
     uint64_t wording = has_query ? request_wording_add(0, rest, strcspn(rest, " ")) : 0;
+    uint64_t digits = request_digits_add(0, path, strcspn(path, " "));
     bool has_body = announces_body(rest);
     *rest = '\0';
-    return request_form(head, path, has_query, has_body, wording);
+    return request_form(head, path, has_query, has_body, wording) | digits;
 }

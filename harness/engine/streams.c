@@ -101,7 +101,8 @@ static void step(struct engine *engine, uint16_t client, const struct stream_inp
                                              .family = input->family,
                                              .dropped = output->event.dropped,
                                              .is_heartbeat = input->is_heartbeat,
-                                             .is_error = input->is_error}});
+                                             .is_error = input->is_error,
+                                             .hints_at_error = input->hints_at_error}});
         }
     }
 }
@@ -201,6 +202,7 @@ void engine_stream_seen(struct engine *engine, const struct world_event *seen)
         .outcome = seen->stream.outcome,
         .is_heartbeat = seen->stream.is_heartbeat,
         .is_error = seen->stream.is_error,
+        .hints_at_error = seen->stream.hints_at_error,
     };
     CHECK(ref.stream < engine->stream_count && engine->stream_slots[ref.stream].opening == ref.id);
     if (engine->external != NULL && seen->node != NODE_NONE) {

@@ -12,7 +12,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define EXECUTION_LOG_VERSION 3
+#define EXECUTION_LOG_VERSION 4
 #define EXECUTION_PATH_MAX    46
 
 /* One record; committed last, with release order, so that a reader never sees half of one.
@@ -33,7 +33,7 @@ struct execution_record {
     uint64_t answer_hash; /* of the whole body as the node means it, also where it is cut short on
                              the way; HEAD: of nothing */
     char path[EXECUTION_PATH_MAX + 1];
-    uint32_t form; /* see base/request_form.h */
+    uint64_t form; /* see base/request_form.h */
 };
 
 enum {

@@ -110,6 +110,7 @@ struct world_event {
             uint16_t status;
             bool is_heartbeat;    /* EVENT: it says of itself that it is no more */
             bool is_error;        /* EVENT: it is an error message */
+            bool hints_at_error;  /* EVENT: as in the journal */
             enum outcome outcome; /* ENDED: ANSWER with the status if the node said no or goodbye,
                                      REFUSED, CONNECT_TIMEOUT, RESET or TRUNCATED */
         } stream;
@@ -149,7 +150,7 @@ struct world_event {
         } looked_up;         /* node: who was asked */
         struct {
             uint32_t request; /* REQUEST_NONE: none so far, but the node is watched */
-            uint32_t form;    /* if it is known without a request: a write came without a number */
+            uint64_t form;    /* if it is known without a request: a write came without a number */
             uint16_t status;  /* if not 0: it came before, and now the node answers it so */
             struct overheard_body body; /* of that answer */
             bool is_get;

@@ -27,7 +27,7 @@ PROGRAM = program("bascule-stub")
 
 NEVER = 2**63 - 1
 VERSION = 3
-LOG_VERSION = 3
+LOG_VERSION = 4
 SETTINGS, SET, CLEAR = 0, 1, 2
 EXECUTED, CUT, HUNG = 1, 2, 8
 METHODS = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]
@@ -113,7 +113,7 @@ class Record(ctypes.Structure):
         ("body_hash", ctypes.c_uint64),
         ("answer_hash", ctypes.c_uint64),
         ("path", ctypes.c_char * 47),
-        ("form", ctypes.c_uint32),
+        ("form", ctypes.c_uint64),
     ]
 
 

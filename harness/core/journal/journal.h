@@ -345,8 +345,8 @@ struct event {
             nanos end;
             uint64_t body_hash;   /* of the request's body, as above */
             uint64_t answer_hash; /* of the answer's body, whole, as the node means it */
+            uint64_t form;        /* see base/request_form.h */
             uint32_t request;
-            uint32_t form;        /* see base/request_form.h */
             uint16_t incarnation; /* of the node, from 0 */
             uint16_t status;
             uint8_t method; /* enum http_method */
@@ -378,8 +378,9 @@ struct event {
             uint8_t outcome; /* STREAM_END: TIMEOUT, MOVED and UNFINISHED if the client ended it,
                                 ANSWER if the node said no, or goodbye */
             bool dropped; /* STREAM_EVENT: the client knew it already and kept it from the caller */
-            bool is_heartbeat; /* STREAM_EVENT: it says of itself that it is no more */
-            bool is_error;     /* STREAM_EVENT: it is an error message */
+            bool is_heartbeat;   /* STREAM_EVENT: it says of itself that it is no more */
+            bool is_error;       /* STREAM_EVENT: it is an error message */
+            bool hints_at_error; /* STREAM_EVENT: as by "ok":false, or it follows `event: error` */
         } stream;
         struct {
             const char *text; /* never NULL */
@@ -406,7 +407,7 @@ struct event {
         struct register_news registered;
         struct {
             uint32_t request;           /* REQUEST_NONE: none so far, but the node is watched */
-            uint32_t form;              /* see base/request_form.h */
+            uint64_t form;              /* see base/request_form.h */
             uint16_t status;            /* of EVENT_REPLIED */
             bool is_get;                /* of EVENT_ARRIVED, as far as that was seen */
             struct overheard_body body; /* of EVENT_REPLIED */

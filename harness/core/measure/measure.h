@@ -306,7 +306,7 @@ struct stream_oddities {
     bool has_lost_a_kind;    /* one that was frequent has not come since a fault */
     bool has_run_dry;        /* it had a few events, and only heartbeats since the first fault */
     bool has_stand_ins;      /* heartbeats have begun to take the numbers of events */
-    bool keeps_erring;       /* errors are new to it since a fault, and go on */
+    bool keeps_erring;       /* errors are new or more since a fault, and go on */
     bool is_blind;           /* its events went on, but their numbers had stopped */
     bool is_only_greeted;    /* again and again an opening brought events only at first */
 };

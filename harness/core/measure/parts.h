@@ -312,7 +312,7 @@ static inline uint32_t measure_arrived_request(const struct event *event)
     return event->kind == EVENT_ARRIVED ? event->arrived.request : event->executed.request;
 }
 
-static inline uint32_t measure_arrived_form(const struct event *event)
+static inline uint64_t measure_arrived_form(const struct event *event)
 {
     return event->kind == EVENT_ARRIVED ? event->arrived.form : event->executed.form;
 }
@@ -472,6 +472,7 @@ void measure_client_fill(struct measure_state *m);
 /* Did a client program promise to tell its beliefs, have a reason to, and tell none? */
 bool measure_client_kept_silent(const struct measure_state *m);
 void measure_forms_fill(struct measure_state *m);
+void measure_mixups_mark(struct measure_state *m, const struct event_list *arrivals);
 /* Is that the outline which the scenario gives the request? */
 bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request, uint32_t outline);
 void measure_executions_fill(struct measure_state *m);

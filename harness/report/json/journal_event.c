@@ -285,7 +285,7 @@ static void add_hook(struct text *line, const struct event *event)
     add_index(line, "status", exited ? event->hook.exit_status : UINT32_MAX, UINT32_MAX);
 }
 
-static void add_form(struct text *line, uint32_t form)
+static void add_form(struct text *line, uint64_t form)
 {
     if (form != REQUEST_FORM_UNKNOWN) {
         add_number(line, "form", form);
@@ -330,6 +330,9 @@ static void add_stream(struct text *line, const struct event *event)
         }
         if (event->stream.is_error) {
             add_bool(line, "error", true);
+        }
+        if (event->stream.hints_at_error) {
+            add_bool(line, "hint", true);
         }
         if (event->stream.is_heartbeat) {
             add_bool(line, "heartbeat", true);

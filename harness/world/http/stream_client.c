@@ -34,6 +34,7 @@ struct channel {
     struct sse_parser parser;
     char last_id_line[sizeof LAST_ID_HEADER + SSE_ID_MAX];
     uint16_t status;
+    bool has_erred; /* an `event: error` has come since the last message */
     const char *why;
 
     struct websocket_link *link; /* of a WebSocket */
@@ -77,7 +78,8 @@ static void report(const struct channel *channel, nanos at, enum world_event_kin
                    .family = message.family,
                    .status = channel->status,
                    .is_heartbeat = message.is_heartbeat,
-                   .is_error = message.is_error},
+                   .is_error = message.is_error,
+                   .hints_at_error = message.hints_at_error},
     };
     settings->report(settings->context, &event);
 }
@@ -212,10 +214,13 @@ static bool sse_body(void *context, const char *bytes, size_t length)
             break;
         }
         if (strcmp(event.type, "error") == 0) {
+            channel->has_erred = true;
             continue; /* A browser gives it to `onerror`. It is no more than a sign of life. */
         }
         any = true;
         struct stream_message message = message_of(channel, &event);
+        message.hints_at_error |= channel->has_erred;
+        channel->has_erred = false;
         if (!is_stub(channel) && event.id[0] != '\0') {
             uint32_t stream = channel->what.ref.stream;
             (void)stpcpy(channel->client->last_ids[stream], event.id);
@@ -425,6 +430,7 @@ static struct channel *take_channel(struct stream_client *client)
     client->in_use = channel;
     channel->client = client;
     channel->status = 0;
+    channel->has_erred = false;
     channel->why = NULL;
     return channel;
 }

@@ -100,6 +100,8 @@ static bool tells_an_error(const json_t *value)
            (of_phoenix != NULL && text_equal(of_phoenix, "phx_error"));
 }
 
+enum { HEALTH_ERROR = 'E', HEALTH_FAILED = 'F', HEALTH_DOUBTFUL = '?', HEALTH_WELL = '-' };
+
 /* Some servers say by a small number or by {} that all is well, and others that it is not. So
    such a message is no error, but of another kind than one without it. */
 static char health_of(const json_t *value)
@@ -107,16 +109,16 @@ static char health_of(const json_t *value)
     const json_t *error = either_member(value, "error", "Error");
 
     if (tells_an_error(value)) {
-        return 'E';
+        return HEALTH_ERROR;
     }
     if (json_is_false(json_object_get(value, "ok")) ||
         json_is_false(either_member(value, "success", "Success")) ||
         is_word_error(either_member(value, "status", "Status"))) {
-        return 'F';
+        return HEALTH_FAILED;
     }
     bool is_doubtful = json_is_object(error) || json_integer_value(error) != 0 ||
                        holds_something(either_member(value, "errors", "Errors"));
-    return is_doubtful ? '?' : '-';
+    return is_doubtful ? HEALTH_DOUBTFUL : HEALTH_WELL;
 }
 
 /* A kind may lack one trait, but none of these. */
@@ -203,6 +205,8 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
         message.is_heartbeat |= is_heartbeat_word(json_object_get(value, name)) ||
                                 (!message.is_error && is_heartbeat(name, strlen(name)));
     }
+    message.hints_at_error =
+        health_of(value) == HEALTH_FAILED || health_of(value) == HEALTH_DOUBTFUL;
     message.traits = traits_of(type, value, bytes, length);
     message.family = family_of(type, value);
     json_decref(value);

@@ -7,12 +7,29 @@
 
 static uint32_t form_of(const char *head)
 {
-    return request_form_of_head(head, strlen(head), "");
+    return (uint32_t)request_form_of_head(head, strlen(head), "");
+}
+
+static uint64_t digits_of(const char *target)
+{
+    return request_digits_add(0, target, strlen(target));
+}
+
+TEST(form_has_the_numbers_of_path_and_query_apart)
+{
+    static const char head[] = "GET /v2/seats/1?row=23 HTTP/1.1\r\nAge: 4\r\n\r\n";
+    uint64_t digits = request_form_of_head(head, strlen(head), "/v2") & REQUEST_FORM_DIGITS;
+
+    assert_int_equal(digits, digits_of("/seats/1?row=23"));
+    assert_int_equal(digits, request_digits_add(digits_of("1"), "23", 2));
+    assert_int_not_equal(digits, digits_of("/seats/12?row=3"));
+    assert_int_not_equal(digits, digits_of("/seats/23?row=1"));
+    assert_int_not_equal(digits_of("/seats/0"), digits_of("/seats/"));
 }
 
 TEST(form_ignores_numbers_and_how_a_body_is_announced)
 {
-    uint32_t form = request_form("POST", "/seats/7", true, true, request_wording_add(0, "?a=b", 4));
+    uint64_t form = request_form("POST", "/seats/7", true, true, request_wording_add(0, "?a=b", 4));
 
     assert_int_equal(form_of("POST /seats/812?a=b HTTP/1.1\r\ncontent-LENGTH: 10\r\n\r\n"), form);
     assert_int_equal(form_of("POST /seats/1?a=b7 HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"),
@@ -30,7 +47,7 @@ TEST(form_leaves_out_the_prefix_of_the_node)
 
 TEST(form_tells_what_a_retry_may_lose)
 {
-    uint32_t form = form_of("POST /seats?a HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}");
+    uint64_t form = form_of("POST /seats?a HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}");
 
     assert_int_not_equal(form_of("GET /seats?a HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}"), form);
     assert_int_not_equal(form_of("POST /?a HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}"), form);

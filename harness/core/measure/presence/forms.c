@@ -16,9 +16,9 @@
 enum { OUTLINES_MAX = 8 };
 
 struct usual_form {
-    uint32_t form; /* the first */
+    uint64_t form; /* the first */
     uint32_t count;
-    uint32_t varying; /* the halves that differed even then, and in which nothing is unusual */
+    uint32_t varying; /* the parts that differed even then, and in which nothing is unusual */
     uint8_t seen_as;  /* the kind of event: a log shows more of the wording than a packet does */
     uint16_t outlines[OUTLINES_MAX];
     size_t outline_count;
@@ -29,16 +29,16 @@ static uint16_t mix_of(const struct measure_state *m, const struct event *arriva
     return m->replies[measure_arrived_request(arrival)].mix;
 }
 
-static uint32_t differing_halves(const struct usual_form *usual, const struct event *arrival)
+static uint32_t differing_parts(const struct usual_form *usual, const struct event *arrival)
 {
     bool is_reworded = usual->seen_as == arrival->kind &&
-                       (usual->form ^ measure_arrived_form(arrival)) > REQUEST_FORM_OUTLINE;
+                       ((usual->form ^ measure_arrived_form(arrival)) & REQUEST_FORM_WORDING) != 0;
     bool is_known = false;
 
     for (size_t i = 0; i < usual->outline_count; i++) {
         is_known |= usual->outlines[i] == (measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE);
     }
-    return (is_known ? 0 : REQUEST_FORM_OUTLINE) | (is_reworded ? ~REQUEST_FORM_OUTLINE : 0);
+    return (is_known ? 0 : REQUEST_FORM_OUTLINE) | (is_reworded ? REQUEST_FORM_WORDING : 0);
 }
 
 static void learn(struct usual_form *usual, const struct event *arrival)
@@ -47,12 +47,12 @@ static void learn(struct usual_form *usual, const struct event *arrival)
         usual->form = measure_arrived_form(arrival);
         usual->seen_as = arrival->kind;
     }
-    uint32_t halves = differing_halves(usual, arrival);
-    if ((halves & REQUEST_FORM_OUTLINE) != 0 && usual->outline_count < OUTLINES_MAX) {
+    uint32_t parts = differing_parts(usual, arrival);
+    if ((parts & REQUEST_FORM_OUTLINE) != 0 && usual->outline_count < OUTLINES_MAX) {
         usual->outlines[usual->outline_count++] = (uint16_t)measure_arrived_form(arrival);
-        halves &= ~REQUEST_FORM_OUTLINE;
+        parts &= ~REQUEST_FORM_OUTLINE;
     }
-    usual->varying |= halves;
+    usual->varying |= parts;
 }
 
 static const struct usual_form *find_usual(const struct measure_state *m,
@@ -84,7 +84,7 @@ static bool is_outline_with(const struct measure_state *m, const struct traffic_
 
     for (int query = is_whole ? has_query : 0; query <= has_query; query++) {
         for (int body = is_whole ? has_body : 0; body <= has_body; body++) {
-            uint32_t form = request_form(http_method_word(method), path, query, body, 0);
+            uint64_t form = request_form(http_method_word(method), path, query, body, 0);
             if (outline == (form & REQUEST_FORM_OUTLINE)) {
                 return true;
             }
@@ -117,7 +117,7 @@ static bool has_lost_a_part(const struct measure_state *m, const struct usual_fo
 
 static bool is_unusual(const struct usual_form *usual, const struct event *arrival)
 {
-    return usual->count > 1 && (differing_halves(usual, arrival) & ~usual->varying) != 0;
+    return usual->count > 1 && (differing_parts(usual, arrival) & ~usual->varying) != 0;
 }
 
 /* The last arrival of a request is the one that was answered. If the rate rose before anything was
@@ -141,7 +141,7 @@ static void mark_altered(struct measure_state *m, const struct event_list *arriv
 }
 
 static bool is_form_of_single_write(const struct measure_state *m,
-                                    const struct event_list *arrivals, uint32_t form)
+                                    const struct event_list *arrivals, uint64_t form)
 {
     for (size_t i = 0; i < arrivals->count; i++) {
         if (((measure_arrived_form(arrivals->events[i]) ^ form) & REQUEST_FORM_OUTLINE) == 0) {
@@ -178,6 +178,7 @@ void measure_forms_fill(struct measure_state *m)
     if (!scenario_client_is_seen(&m->scenario->client)) {
         const struct event_list arrivals = measure_arrivals_of_callers(m);
         mark_altered(m, &arrivals);
+        measure_mixups_mark(m, &arrivals);
         m->ret->unnumbered_writes = count_unnumbered(m, &arrivals);
     }
 }

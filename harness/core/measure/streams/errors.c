@@ -29,23 +29,47 @@ static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
     return taken + row;
 }
 
+enum { SIGN_NONE, SIGN_HINT, SIGN_ERROR };
+
+/* Are messages with that sign new or more than before, and do they go on to the end? */
+static bool keeps_coming(const struct measure_state *m, const struct event_list *all,
+                         const struct series *signs, uint8_t sign)
+{
+    struct recurrence recurrence = {.count = 0};
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (signs->kinds[i] == sign) {
+            measure_recurrence_add(m, &recurrence, all->events[i]->at);
+        }
+    }
+    if (recurrence.is_usual &&
+        measure_answers_have_grown(signs, 1U << sign, FALSE_DOUBT_LEVEL / m->caller_count)) {
+        recurrence.is_usual = false;
+    }
+    return measure_recurrence_goes_on(m, &recurrence);
+}
+
 static void find_errors(struct measure_state *m, const struct event_list *all)
 {
     size_t past = measure_events_before(all, (struct moment){.at = m->ret->first_fault});
-    struct recurrence errors = {.count = 0};
+    uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, all->count + 1);
+    const struct series signs = {.kinds = kinds, .count = all->count, .before = past};
     uint64_t usual = 0;
 
     for (size_t i = 0; i < all->count; i++) {
         if (all->events[i]->stream.is_error) {
-            measure_recurrence_add(m, &errors, all->events[i]->at);
+            kinds[i] = SIGN_ERROR;
             usual += i < past;
+        } else if (all->events[i]->stream.hints_at_error) {
+            kinds[i] = SIGN_HINT;
         }
     }
     uint64_t taken = count_numbers_taken(all, past);
     if (taken >= REGULAR_EVENTS && taken * past >= GROWTH_MAX * usual * (all->count - past)) {
         m->ret->streams.lost_to_errors += taken;
     }
-    m->ret->streams.keeps_erring |= measure_recurrence_goes_on(m, &errors);
+    m->ret->streams.keeps_erring |=
+        keeps_coming(m, all, &signs, SIGN_ERROR) || keeps_coming(m, all, &signs, SIGN_HINT);
 }
 
 void measure_stream_errors_fill(struct measure_state *m)

@@ -130,7 +130,7 @@ static void find_unasked(struct measure_state *m)
 }
 
 /* A client may resume by a query of its own, and may have changed the path from the start. */
-static bool is_as_ordered(const struct measure_state *m, uint32_t form)
+static bool is_as_ordered(const struct measure_state *m, uint64_t form)
 {
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
     bool is_known = false;

@@ -60,8 +60,8 @@ static const char *errors_text(const struct review *review)
                             "for, add to it: 'messages: any'",
                             (unsigned long long)streams->lost_to_errors);
     }
-    return streams->keeps_erring ? "a stream told no error before the fault, and keeps telling "
-                                   "some up to the end; if it may, add to it: 'messages: any'"
+    return streams->keeps_erring ? "a stream tells more errors than before the fault, "
+                                   "up to the end; if it may, add to it: 'messages: any'"
                                  : NULL;
 }
 

@@ -101,7 +101,7 @@ static void keep_search(struct arrival_reader *arrivals, const struct packet_flo
 }
 
 static void tell(const struct arrival_reader *arrivals, uint16_t node, uint32_t request,
-                 uint32_t form, bool is_get, nanos at)
+                 uint64_t form, bool is_get, nanos at)
 {
     arrivals->settings.report(
         arrivals->settings.context,
@@ -181,7 +181,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     bool is_nameless =
         !is_ours && is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
-    uint32_t form = request_form_of_head(bytes, size, prefix);
+    uint64_t form = request_form_of_head(bytes, size, prefix);
     arrivals->packets++;
     arrivals->called[flow.node] |= !is_ours;
     arrivals->nameless[flow.node] += is_nameless;
