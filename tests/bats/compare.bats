@@ -389,6 +389,24 @@ YAML
     done
 }
 
+@test "compare: relapses behind a kept switchover show, and so does a new miss beside a known issue" {
+    scenario again <<<$'duration: 20s\nfaults: [{at: 1s, hang: primary}]\nexpect: {switchover: 2s}'
+    scenario known <<'YAML'
+duration: 15s
+faults: [{at: 1s, for: 3s, pause: primary}]
+expect: {detection: 100ms, failback: 5s}
+known_issue: {why: slow, fails: [detection]}
+YAML
+    local runs=(bascule simulate --seed 1 --repeat 8 --report) case name
+    for case in again:health_check=none known:failback=sticky; do
+        name=${case%:*}
+        "${runs[@]}" -o "$name-base" "$name.yaml"
+        run -1 "${runs[@]}" -o "$name-head" "$name.yaml" --set "client.${case#*:}"
+        compared 3 "$name-base" "$name-head"
+        [[ $output == *"HEAD is no pass for more than these figures"* ]]
+    done
+}
+
 @test "compare: a downtime that misses its bound is compared, however long the switchover" {
     scenario share <<'YAML'
 duration: 6s

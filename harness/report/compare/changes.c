@@ -88,14 +88,30 @@ static double share_of_stuck(struct changes_span span)
     return all == 0 ? 0 : (double)stuck / (double)all;
 }
 
-static double share_of_unproved(struct changes_span span)
+static double share_with_flaw(struct changes_span span, const char *name)
 {
-    size_t unproved = 0;
+    size_t runs = 0;
 
     for (size_t i = 0; i < span.count; i++) {
-        unproved += span.items[i].unproved;
+        for (size_t k = 0; k < span.items[i].flaw_count; k++) {
+            runs += text_equal(span.items[i].flaws[k].name, name) ? span.items[i].flaws[k].runs : 0;
+        }
     }
-    return unproved == 0 ? 0 : (double)unproved / (double)runs_of(span);
+    return runs == 0 ? 0 : (double)runs / (double)runs_of(span);
+}
+
+/* Each is counted by itself, so that a known one hides no other. */
+static bool has_grown_flaw(struct changes_span base, struct changes_span head)
+{
+    for (size_t i = 0; i < head.count; i++) {
+        for (size_t k = 0; k < head.items[i].flaw_count; k++) {
+            const char *name = head.items[i].flaws[k].name;
+            if (share_with_flaw(head, name) > 2 * share_with_flaw(base, name)) {
+                return true;
+            }
+        }
+    }
+    return false;
 }
 
 /* One lost write is no scatter, however far from significant it is. */
@@ -260,7 +276,7 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         changes->unusable += one_empty && !scenario->skipped ? 1 : 0;
         changes->has_death |= has_lost_client(head) && !has_lost_client(base);
         changes->lacks_worst_runs |= share_of_stuck(head) > 2 * share_of_stuck(base);
-        changes->is_unproved |= share_of_unproved(head) > 2 * share_of_unproved(base);
+        changes->is_unproved |= has_grown_flaw(base, head);
         if (changes->new_damage == NULL) {
             changes->new_damage = find_new_damage(base, head);
         }

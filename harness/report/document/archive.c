@@ -90,23 +90,54 @@ static unsigned index_of(const char *metric)
     return ARCHIVE_METRICS;
 }
 
-/* The figure of one fault may hide behind that of a worse one. */
+/* The figure of one fault may hide behind that of a worse one. And a bound may be missed for
+ * something else than its figure, as `switchover` is for relapses. */
 static bool is_compared(const struct document_expectation *bound, const struct document_run *run)
 {
-    return index_of(bound->metric) < ARCHIVE_METRICS &&
+    bool is_figure_kept = bound->actual.state == DOCUMENT_VALUE && bound->op[0] == '<' &&
+                          bound->actual.value < bound->limit;
+
+    return index_of(bound->metric) < ARCHIVE_METRICS && !is_figure_kept &&
            (bound->fault == NULL || run->disturbance_count <= 1);
 }
 
-static bool misses_uncompared_bound(const struct document *document, size_t run)
+static void count_flaw(struct arena *arena, const char *name, size_t run,
+                       struct archive_report *ret)
 {
+    for (size_t i = 0; i < ret->flaw_count; i++) {
+        if (text_equal(ret->flaws[i].name, name)) {
+            ret->flaws[i].runs += ret->flaws[i].last_run != run;
+            ret->flaws[i].last_run = run;
+            return;
+        }
+    }
+    ARENA_GROW(arena, ret->flaws, ret->flaw_count, ret->flaw_capacity);
+    ret->flaws[ret->flaw_count++] = (struct archive_flaw){.name = name, .runs = 1, .last_run = run};
+}
+
+static void take_flaws(struct arena *arena, const struct document *document, size_t run,
+                       struct archive_report *ret)
+{
+    static const char *const reasons[] = {"unbounded_harm", "not_measured", "page_invents",
+                                          "page_request_loop"};
+
+    for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
+        if (has_reason(&document->runs[run], reasons[i])) {
+            count_flaw(arena, reasons[i], run, ret);
+        }
+    }
     for (size_t i = 0; i < document->expectation_count; i++) {
         const struct document_expectation *bound = &document->expectations[i];
         if ((bound->run < 0 || (size_t)bound->run == run) && text_equal(bound->verdict, "fail") &&
             !is_compared(bound, &document->runs[run])) {
-            return true;
+            /* What chaos draws is another fault in each run. */
+            bool is_written = bound->fault != NULL && !text_has_prefix(bound->fault, "chaos-");
+            count_flaw(arena,
+                       is_written ? arena_printf(arena, "%s of %s", bound->metric, bound->fault)
+                                  : arena_printf(arena, "%s", bound->metric),
+                       run, ret);
         }
     }
-    return false;
 }
 
 static void take_runs(struct arena *arena, const struct document *document,
@@ -132,9 +163,7 @@ static void take_runs(struct arena *arena, const struct document *document,
             run->resolution_ms.value > ret->resolution_ms) {
             ret->resolution_ms = run->resolution_ms.value;
         }
-        ret->unproved += has_reason(run, "unbounded_harm") || has_reason(run, "not_measured") ||
-                         has_reason(run, "page_invents") || has_reason(run, "page_request_loop") ||
-                         misses_uncompared_bound(document, i);
+        take_flaws(arena, document, i, ret);
         ret->runs[ret->run_count++] = run_of(run);
     }
 }

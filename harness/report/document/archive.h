@@ -58,6 +58,13 @@ struct archive_run {
     bool has_met_callers; /* some disturbance was active */
 };
 
+/* Harm or a missed bound that no figure shows, in runs that count. */
+struct archive_flaw {
+    const char *name; /* a reason, or a metric with its fault */
+    size_t runs;
+    size_t last_run;
+};
+
 struct archive_report {
     const char *path;
     const char *page; /* its page, by a path from where the archive is shown; NULL: not known */
@@ -73,9 +80,10 @@ struct archive_report {
     double resolution_ms;     /* the coarsest of its runs; 0: no traffic */
     struct archive_run *runs; /* those whose figures can be relied on */
     size_t run_count;
-    size_t doubted;  /* runs left out, because bascule doubts its own measurement */
-    size_t stuck;    /* in so many of these what is under test was unwell, or not done in time */
-    size_t unproved; /* runs that count, but have harm or a missed bound that no figure shows */
+    size_t doubted; /* runs left out, because bascule doubts its own measurement */
+    size_t stuck;   /* in so many of these what is under test was unwell, or not done in time */
+    struct archive_flaw *flaws;
+    size_t flaw_count, flaw_capacity;
     bool has_missed[ARCHIVE_METRICS]; /* a bound on it */
     bool hides_death;                 /* in one of these a node ended by itself */
     bool lost_client;                 /* it died or broke the protocol, which cut a run short */
