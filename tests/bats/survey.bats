@@ -60,6 +60,22 @@ YAML
     says 'callers did not recover while the fault held'
 }
 
+@test "survey: quick failures do not hide the switchover of a spare that was the leader" {
+    local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
+    scenario elects <<YAML
+warmup: 300ms
+nodes:
+  - {name: blue, command: [$server, 'copies=\$(address.green):\$(port.green)', elects=1.4]}
+  - {name: green, command: [$server]}
+traffic: {rate: 20/s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
+expect: {switchover: < 1s, failed_requests: 60}
+YAML
+    run bascule survey --quick -j 2 --only kill -o out elects.yaml
+    if are_busy out; then skip 'the machine is too busy'; fi
+    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    says "by more than 'switchover < 1s' allows"
+}
+
 @test "survey: a third server that the first one needs is taken away too" {
     local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
     scenario copies <<YAML

@@ -83,19 +83,20 @@ static const char *doubt_of_spare(struct arena *arena, const struct survey_row *
     if (row->frame == NULL || document_words_verdict(document->verdict) != VERDICT_PASS) {
         return NULL;
     }
+    bool is_lasting = !survey_comes_and_goes(row->scenario->faults[0].kind);
     for (size_t i = 0; i < row->frame->expectation_count; i++) {
         const struct expectation *bound = &row->frame->expectations[i];
         const char *metric = metric_word(bound->metric);
         if ((bound->metric == METRIC_OUTAGE || bound->metric == METRIC_SLOW_REQUESTS ||
-             bound->metric == METRIC_RELAPSES) &&
+             bound->metric == METRIC_RELAPSES ||
+             (bound->metric == METRIC_SWITCHOVER && is_lasting)) &&
             exceeds(document_worst(document, metric), bound)) {
             return arena_printf(arena,
                                 "callers felt the fault of a spare, by more than '%s %s' allows",
                                 bound->name, bound->limit_text);
         }
     }
-    if (survey_comes_and_goes(row->scenario->faults[0].kind) ||
-        document_worst(document, "switchover").state != DOCUMENT_NEVER) {
+    if (!is_lasting || document_worst(document, "switchover").state != DOCUMENT_NEVER) {
         return NULL;
     }
     if (document_worst(document, "failed_requests").value > 0) {
