@@ -155,6 +155,20 @@ failing_over='{attempt_timeout: 700ms, request_deadline: 2s, retry: {attempts: 6
     report out/never.json '.reasons[0] | .code == "seccomp" and (.text | test("seccomp notification"))'
 }
 
+@test "disks: a log beside it does not confirm a full disk for a server that hides its files" {
+    # shellcheck disable=SC2034 # for start
+    [ "$(id -u)" -ne 0 ] || under=(setpriv --bounding-set -all --inh-caps -all)
+    leased hidden a '{at: 200ms, for: 1200ms, disk: a, how: full}'
+    cat >node.sh <<SH
+mkdir -p "\$2"
+while sleep 0.05; do echo line >>"\$2/access"; done &
+exec $python -c 'import ctypes, runpy; ctypes.CDLL(None).prctl(4, 0, 0, 0, 0)  # PR_SET_DUMPABLE
+runpy.run_path("$root/tests/tools/lease_node.py", run_name="__main__")' "\$@"
+SH
+    ends hidden 3
+    report "$json" 'any(.reasons[]; .text | contains("hides its files"))'
+}
+
 @test "disks: a node that is back without its data has lost what it acknowledged, one with them nothing" {
     local case
     for case in 'lost:{at: 500ms, restart: a, data: lost}' 'kept:{at: 500ms, restart: a}' \

@@ -47,7 +47,7 @@ struct injector_ops {
     int (*pass)(void *context, uint32_t rule, uint64_t *ret_packets, struct error *reterr);
     /* As disks.h and private_folder.h tell. NULL: no node is a program. */
     void (*spoil_disk)(void *context, uint32_t fault, uint16_t node);
-    uint64_t (*mend_disk)(void *context, uint32_t fault, uint16_t node);
+    uint64_t (*mend_disk)(void *context, uint32_t fault, uint16_t node, uint64_t *ret_hidden);
     int (*empty_folder)(void *context, uint16_t node, struct error *reterr);
     /* Of a container; injector_see_connected follows. */
     void (*connect)(void *context, uint16_t node, bool wanted);

@@ -29,8 +29,18 @@ void injector_see_disk(struct injector *injector, uint32_t fault, uint16_t node)
 void disk_clear(struct injector *injector, struct injection *injection)
 {
     const struct injector_settings *settings = &injector->settings;
-    uint64_t hits = settings->ops->mend_disk(settings->context, injection->fault, injection->node);
+    uint64_t hidden = 0;
+    uint64_t hits =
+        settings->ops->mend_disk(settings->context, injection->fault, injection->node, &hidden);
 
+    if (hidden > 0) {
+        injection_failed(injector, injection,
+                         arena_printf(settings->arena,
+                                      "a process of '%s' hides its files (it is not dumpable), so "
+                                      "its writes went through; run this as root",
+                                      settings->scenario->nodes[injection->node].name));
+        return;
+    }
     if (hits > 0) {
         injection_over(injector, injection, injector_now(injector), CONFIRMED_BY_CALL, hits);
         return;

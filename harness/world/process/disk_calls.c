@@ -266,6 +266,16 @@ static bool has_hole(const char *path, const struct stat *file, uint64_t from, u
     return hole >= 0 && (uint64_t)hole < to;
 }
 
+bool disk_calls_is_hidden(int listener, const struct seccomp_notif *call)
+{
+    char path[PROC_PATH_MAX];
+    struct stat file;
+
+    /* So are the files of one that was killed meanwhile. */
+    return stat(proc_path(call, "fd", path), &file) < 0 && errno == EACCES &&
+           ioctl(listener, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) == 0;
+}
+
 bool disk_calls_needs_room(const struct seccomp_notif *call, const char *folder)
 {
     char path[PROC_PATH_MAX];

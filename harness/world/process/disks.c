@@ -19,6 +19,7 @@ struct disk_fault {
     uint64_t hits;
     uint32_t fault;
     uint16_t node;
+    uint64_t hidden; /* writes to files that nobody can see */
 };
 
 struct waiting_sync {
@@ -109,15 +110,20 @@ void disks_poll(struct disks *disks, nanos now)
 }
 
 /* Counts the call for each fault that hits it, and returns whether any does. */
-static bool count_hits(struct disks *disks, uint16_t node, const struct seccomp_notif *call)
+static bool count_hits(const struct listener *listener, const struct seccomp_notif *call)
 {
+    struct disks *disks = listener->disks;
+    uint16_t node = listener->node;
     bool is_hit = false;
 
     for (size_t i = 0; i < disks->fault_count; i++) {
         struct disk_fault *fault = &disks->faults[i];
         bool is_full = parameters_of(disks, i)->disk == DISK_FULL;
-        if (fault->node != node || is_full == disk_calls_is_sync(call) ||
-            (is_full && !disk_calls_needs_room(call, disks->settings.folder))) {
+        if (fault->node != node || is_full == disk_calls_is_sync(call)) {
+            continue;
+        }
+        if (is_full && !disk_calls_needs_room(call, disks->settings.folder)) {
+            fault->hidden += disk_calls_is_hidden(listener->watch.fd, call);
             continue;
         }
         is_hit = true;
@@ -142,7 +148,7 @@ static void take_call(struct loop_watch *watch, unsigned events)
     if (taken <= 0) {
         return;
     }
-    bool is_hit = count_hits(disks, listener->node, &call);
+    bool is_hit = count_hits(listener, &call);
     if (!is_hit || !disk_calls_is_sync(&call)) {
         disk_calls_answer(watch->fd, call.id, is_hit ? ENOSPC : 0);
         return;
@@ -194,13 +200,14 @@ void disks_begin_fault(struct disks *disks, uint32_t fault, uint16_t node)
     disks->faults[disks->fault_count++] = (struct disk_fault){.fault = fault, .node = node};
 }
 
-uint64_t disks_end_fault(struct disks *disks, uint32_t fault, uint16_t node)
+uint64_t disks_end_fault(struct disks *disks, uint32_t fault, uint16_t node, uint64_t *ret_hidden)
 {
     for (size_t i = 0; i < disks->fault_count; i++) {
         const struct disk_fault ended = disks->faults[i];
         if (ended.fault == fault && ended.node == node) {
             disks->faults[i] = disks->faults[--disks->fault_count];
             disks->deadline = 0;
+            *ret_hidden = ended.hidden;
             return ended.hits;
         }
     }

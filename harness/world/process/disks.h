@@ -35,9 +35,9 @@ int disks_spawn(struct disks *disks, uint16_t node, const struct spawn_program *
                 pid_t *ret_pid);
 
 /* A fault belongs to the node, and so holds for a process that is started later, too. Its end
-   returns how many calls it hit. */
+   returns how many calls it hit, and of how many writes the file was hidden. */
 void disks_begin_fault(struct disks *disks, uint32_t fault, uint16_t node);
-uint64_t disks_end_fault(struct disks *disks, uint32_t fault, uint16_t node);
+uint64_t disks_end_fault(struct disks *disks, uint32_t fault, uint16_t node, uint64_t *ret_hidden);
 
 /* Calls that have waited long enough go on in disks_poll, which is due at the deadline. */
 nanos disks_deadline(const struct disks *disks);

@@ -144,10 +144,10 @@ static void ops_spoil_disk(void *context, uint32_t fault, uint16_t node)
     disks_begin_fault(real->disks, fault, node);
 }
 
-static uint64_t ops_mend_disk(void *context, uint32_t fault, uint16_t node)
+static uint64_t ops_mend_disk(void *context, uint32_t fault, uint16_t node, uint64_t *ret_hidden)
 {
     const struct real *real = context;
-    return disks_end_fault(real->disks, fault, node);
+    return disks_end_fault(real->disks, fault, node, ret_hidden);
 }
 
 static int ops_empty_folder(void *context, uint16_t node, struct error *reterr)
