@@ -6,6 +6,7 @@
 
    The quickest answer tells the length of the queue, where a busy machine delays only some.
    docs/metrics.md, "When a run may pass". */
+#include "core/stats.h"
 #include "core/verdict/parts.h"
 
 enum { STEPS = 4, ANSWERS_MIN = 10, ALL_ENTRIES = UINT16_MAX };
@@ -16,50 +17,93 @@ static const struct slope {
     nanos growth_min; /* from each step to the next */
 } slopes[] = {{NANOS_PER_S, 10 * NANOS_PER_MS}, {NANOS_PER_S / 2, 25 * NANOS_PER_MS}};
 
-/* Returns the growth a second, or 0. The node is NODE_NONE where nobody knows who served.
-   An entry whose answers scatter widely may rise by chance, and of many entries one often does. So
-   the quickest of one entry has to end above its mean of the first step. */
-static nanos growth_at(const struct measurement *measurement, uint16_t node, size_t mix,
-                       struct slope slope)
-{
-    nanos from = measurement->traffic_end - STEPS * slope.step;
-    nanos quickest[STEPS] = {0};
-    size_t answers[STEPS] = {0};
-    nanos first_sum = 0;
+/* The waits of one step. */
+struct waits {
+    size_t count;
+    nanos quickest, median, mean, slowest;
+};
 
-    for (size_t i = measurement->request_count; i > 0 && measurement->requests[i - 1].due >= from;
-         i--) {
-        const struct request_record *record = &measurement->requests[i - 1];
-        nanos step = (record->due - from) / slope.step;
-        if (record->success && (record->node == node || record->place == node) &&
-            (mix == ALL_ENTRIES || record->mix == mix) && step < STEPS) {
-            nanos wait = record->ended - record->started;
-            quickest[step] = answers[step]++ == 0 ? wait : nanos_min(quickest[step], wait);
-            first_sum += step == 0 ? wait : 0;
+static struct waits summarize(int64_t *samples, size_t count)
+{
+    nanos sum = 0;
+
+    if (count == 0) {
+        return (struct waits){.count = 0};
+    }
+    stats_sort(samples, count);
+    for (size_t i = 0; i < count; i++) {
+        sum += samples[i];
+    }
+    return (struct waits){.count = count,
+                          .quickest = samples[0],
+                          .median = samples[(count - 1) / 2],
+                          .mean = sum / (nanos)count,
+                          .slowest = samples[count - 1]};
+}
+
+/* Returns the growth of the last step, or 0. Answers that scatter widely may rise by chance, and of
+   many entries one often does. So the less there is to see, the more plainly it has to rise. */
+static nanos growth_of(const struct waits steps[STEPS], nanos growth_min, bool is_one_entry)
+{
+    const struct waits *last = &steps[STEPS - 1];
+    size_t count = steps[0].count;
+    size_t fewest = steps[0].count;
+    bool by_quickest = !is_one_entry || last->quickest > steps[0].mean;
+    bool by_median = true; /* A few answers may overtake the queue, as those of a cache do. */
+    bool are_apart = true;
+
+    for (size_t i = 1; i < STEPS; i++) {
+        count += steps[i].count;
+        fewest = steps[i].count < fewest ? steps[i].count : fewest;
+        by_quickest &= steps[i].quickest - steps[i - 1].quickest >= growth_min;
+        by_median &= steps[i].median - steps[i - 1].median >= growth_min &&
+                     (i < 2 || steps[i].median > steps[i - 2].slowest);
+        are_apart &= steps[i].quickest > steps[i - 1].slowest;
+    }
+    if (by_quickest &&
+        (fewest >= ANSWERS_MIN || (are_apart && fewest > 1 && count >= ANSWERS_MIN))) {
+        return last->quickest - last[-1].quickest;
+    }
+    return by_median && fewest >= ANSWERS_MIN ? last->median - last[-1].median : 0;
+}
+
+/* Returns the growth a second, or 0. The node is NODE_NONE where nobody knows who served. */
+static nanos growth_at(const struct measurement *measurement, uint16_t node, size_t mix,
+                       struct slope slope, int64_t *samples)
+{
+    struct waits steps[STEPS];
+    size_t i = measurement->request_count;
+
+    for (nanos back = 1; back <= STEPS; back++) {
+        size_t count = 0;
+        for (; i > 0 &&
+               measurement->requests[i - 1].due >= measurement->traffic_end - back * slope.step;
+             i--) {
+            const struct request_record *record = &measurement->requests[i - 1];
+            if (record->success && (record->node == node || record->place == node) &&
+                (mix == ALL_ENTRIES || record->mix == mix)) {
+                samples[count++] = record->ended - record->started;
+            }
+        }
+        steps[STEPS - back] = summarize(samples, count);
+        if (steps[STEPS - back].median < (STEPS - back) * slope.growth_min) {
+            return 0; /* There is no room for the steps before. */
         }
     }
-    for (size_t i = 0; i < STEPS; i++) {
-        if (answers[i] < ANSWERS_MIN ||
-            (i > 0 && quickest[i] - quickest[i - 1] < slope.growth_min)) {
-            return 0;
-        }
-    }
-    if (mix != ALL_ENTRIES && quickest[STEPS - 1] <= first_sum / (nanos)answers[0]) {
-        return 0;
-    }
-    return (quickest[STEPS - 1] - quickest[STEPS - 2]) * (NANOS_PER_S / slope.step);
+    return growth_of(steps, slope.growth_min, mix != ALL_ENTRIES) * (NANOS_PER_S / slope.step);
 }
 
 /* A quick entry must not hide that another one queues. */
-static nanos worst_growth_at(const struct review *review, uint16_t node)
+static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t *samples)
 {
     size_t entries = review->scenario->traffic.request_count;
     nanos growth = 0;
 
     for (size_t i = 0; growth == 0 && i < sizeof slopes / sizeof slopes[0]; i++) {
-        growth = growth_at(review->measurement, node, ALL_ENTRIES, slopes[i]);
+        growth = growth_at(review->measurement, node, ALL_ENTRIES, slopes[i], samples);
         for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
-            growth = nanos_max(growth, growth_at(review->measurement, node, mix, slopes[i]));
+            growth =
+                nanos_max(growth, growth_at(review->measurement, node, mix, slopes[i], samples));
         }
     }
     return growth;
@@ -87,9 +131,17 @@ const char *verdict_growing_queue(const struct review *review)
     if (scenario->expectation_count == 0 || may_be_known(review)) {
         return NULL;
     }
-    nanos growth = worst_growth_at(review, NODE_NONE);
+    const struct measurement *measurement = review->measurement;
+    size_t recent = 0;
+    while (recent < measurement->request_count &&
+           measurement->requests[measurement->request_count - 1 - recent].due >=
+               measurement->traffic_end - STEPS * slopes[0].step) {
+        recent++;
+    }
+    int64_t *samples = ARENA_ARRAY(review->arena, int64_t, recent + 1);
+    nanos growth = worst_growth_at(review, NODE_NONE, samples);
     for (uint16_t node = 0; node < scenario->node_count; node++) {
-        growth = nanos_max(growth, worst_growth_at(review, node));
+        growth = nanos_max(growth, worst_growth_at(review, node, samples));
     }
     return growth == 0 ? NULL
                        : arena_printf(review->arena,
