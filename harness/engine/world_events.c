@@ -132,6 +132,8 @@ static void request_arrived(struct engine *engine, const struct world_event *see
 
     if (seen->arrived.is_abandoned) {
         kind = EVENT_ABANDONED;
+    } else if (seen->arrived.is_unread) {
+        kind = EVENT_CALLED;
     } else if (seen->arrived.status != 0) {
         kind = EVENT_REPLIED;
     } else if (seen->arrived.request != REQUEST_NONE) {

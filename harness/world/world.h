@@ -154,6 +154,7 @@ struct world_event {
             uint16_t status;  /* if not 0: it came before, and now the node answers it so */
             struct overheard_body body; /* of that answer */
             bool is_get;
+            bool is_unread;    /* nothing is known but that bytes came */
             bool is_abandoned; /* it came before, and now its client has hung up without the answer
                                 */
         } arrived;

@@ -57,6 +57,26 @@ YAML
         contains("no GET /report was served by the new version") and contains("no stream had an event from the new"))'
 }
 
+@test "a pass names writes that the new version only failed, and a server to which nobody came back" {
+    local server="$python, $root/tests/situations/server, 127.0.0.1, \$(port)" port
+    port=$(free_ports 2)
+    scenario failing <<YAML
+warmup: 300ms
+duration: 4s
+nodes: [{name: a, port: $port, command: [$server]}, {name: b, port: $((port + 1)), command: [$server]}]
+client: {order: round-robin, health_check: {interval: 200ms, timeout: 2s}, eject_for: 200ms, eject_for_max: 200ms}
+traffic: {rate: 40/s, requests: [{path: /items, weight: 2}, {method: POST, path: /kept, body: {id: 1}}]}
+faults: [{at: 300ms, upgrade: a, to: {command: [$server, takes=500]}, each: 1s}]
+expect: {success_ratio: above 10%}
+YAML
+    witnessed failing
+    report out/failing.json 'is_busy or (.notes | tostring | contains("no POST /kept was served by the new"))'
+    sed -e 's/^name: .*/name: left/; s/^client: .*/client: {failback: sticky}/' \
+        -e 's/^faults: .*/faults: [{at: 300ms, for: 500ms, kill: a}]/' failing.yaml >left.yaml
+    witnessed left
+    report out/left.json 'is_busy or (.notes | tostring | contains("no caller came back"))'
+}
+
 @test "a pass says that nobody sees whether the new version of a service was used" {
     local server="$python, $root/tests/situations/server, 127.0.0.1, \$(port)" port
     port=$(free_ports 2)

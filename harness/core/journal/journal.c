@@ -57,6 +57,7 @@ static const char *const event_kind_words[EVENT_KINDS] = {
     [EVENT_REPLIED] = "replied",
     [EVENT_UNNUMBERED] = "unnumbered",
     [EVENT_ABANDONED] = "abandoned",
+    [EVENT_CALLED] = "called",
     [EVENT_ASKED] = "asked",
     [EVENT_NEWCOMER] = "newcomer",
 };

@@ -123,8 +123,8 @@ struct fault_record {
     bool left_a_name;   /* of a move: callers stayed at the old node, where another name leads */
     bool was_cut_short; /* of a move: callers still came to the old node when it was over */
     bool is_unfinished; /* and that was at the end of the run */
-    bool was_shunned; /* no caller came to the new version; some did not follow the name or order; a
-                         page wrote nothing to the disk */
+    bool was_shunned; /* no caller came to the new version or process; some did not follow the name
+                         or order; a page wrote nothing to the disk */
     bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
     bool met_no_body; /* it spoils bodies, and the answers to callers had none */
     bool was_driven_back; /* Callers returned only when the node that served them was hit. */

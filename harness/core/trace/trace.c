@@ -94,6 +94,7 @@ static void tell_event(struct trace_story *story, const struct event *event)
     case EVENT_HANDSHAKE_FAILED:
     case EVENT_UNNUMBERED:
     case EVENT_ABANDONED:
+    case EVENT_CALLED:
     case EVENT_REPLIED:
     case EVENT_ARRIVED:
     case EVENT_ASKED:

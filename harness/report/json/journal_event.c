@@ -525,6 +525,7 @@ static void (*const members[EVENT_KINDS])(struct text *line, const struct event 
     [EVENT_ARRIVED] = add_arrived,
     [EVENT_UNNUMBERED] = add_arrived,
     [EVENT_ABANDONED] = add_arrived,
+    [EVENT_CALLED] = add_arrived,
     [EVENT_REPLIED] = add_replied,
     [EVENT_ASKED] = add_asked,
     [EVENT_NEWCOMER] = add_asked,

@@ -37,11 +37,16 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
     }
     /* A node is not watched if what came to it could not be read, so callers were there. */
     const bool *watched = measure_presence_find_watched(m);
+    const struct event_list *calls = &m->events[EVENT_CALLED];
+    if (!watched[node]) {
+        return has_arrival(calls, node, INT64_MIN, NANOS_NEVER) &&
+               !has_arrival(calls, node, from, to);
+    }
     bool came_elsewhere = arrivals.count > 0;
     for (size_t i = 0; i < m->scenario->node_count; i++) {
         came_elsewhere |= !watched[i];
     }
-    return came_elsewhere && watched[node];
+    return came_elsewhere;
 }
 
 /* A client need not tell whose event it is. Then it is the node's if no other stub has seen a
@@ -103,7 +108,7 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (record->ended > time.from && record->due < time.to &&
+        if (!record->failed && record->ended > time.from && record->due < time.to &&
             record->mix < m->scenario->traffic.request_count &&
             (is_service || record->place == node || record->place == NODE_NONE)) {
             m->ret->met_new_version[record->mix] |= !turn->is_way_back;
@@ -147,6 +152,19 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     return lately_elsewhere >= STAYED_REQUESTS && !scenario_client_spreads(&m->scenario->client);
 }
 
+/* A program may come back as another one than it was: without its data, say. */
+static bool is_return_shunned(const struct measure_state *m, const struct fault_record *record)
+{
+    for (size_t i = 0; i < record->target_count; i++) {
+        uint16_t node = record->targets[i];
+        if (m->scenario->nodes[node].kind == NODE_STUB ||
+            !measure_presence_came_nobody(m, node, record->cleared, NANOS_NEVER)) {
+            return false;
+        }
+    }
+    return record->target_count > 0;
+}
+
 void measure_presence_find_shunned(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
@@ -154,6 +172,11 @@ void measure_presence_find_shunned(struct measure_state *m)
         const struct fault *fault = &m->scenario->faults[record->fault];
         if (fault->kind == FAULT_UPGRADE && record->target_count > 0) {
             find_callers_of_version(m, record);
+        } else if (!fault->by_chance &&
+                   (fault->kind == FAULT_RESTART ||
+                    ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
+                     fault->hold != NANOS_NEVER))) {
+            record->was_shunned = is_return_shunned(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             measure_presence_follow_move(m, record);
         } else if (fault->kind == FAULT_SWITCH_TO && i + 1 == m->ret->fault_count &&

@@ -163,6 +163,11 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         return "emptied a node, and 'verify' is content if another has a write; 'register' asks "
                "each";
     }
+    if (fault_kind_class(fault->kind) == FAULT_CLASS_PROCESS && record->was_shunned &&
+        record->was_active && record->cleared < run->measurement.traffic_end - QUIET_NS) {
+        return "was over, but no caller came back to its node; to try that, lengthen 'duration', "
+               "or stop the other nodes afterwards";
+    }
     if (may_be_idle_service(run, record)) {
         return "hit a service that no request missed; it counts as used since it had got bytes, so "
                "see in its log that these were more than health checks";

@@ -2,6 +2,18 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
+/* Callers need never come to a replica. */
+static bool has_served(const struct review *review, const struct fault_record *record)
+{
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        if (verdict_share_a_node(&review->measurement->requests[i].place, 1, record->targets,
+                                 record->target_count)) {
+            return true;
+        }
+    }
+    return record->was_active;
+}
+
 /* Does `lost` leave out one of its targets, and does `diverged` not speak for that one either? */
 static bool is_left_out(const struct review *review, const struct fault_record *record)
 {
@@ -128,6 +140,11 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     }
     if (fault->kind == FAULT_DISK) {
         return why_disk_is_unfelt(review, record);
+    }
+    if (fault->parameters.data == DATA_LOST && record->was_shunned && has_served(review, record) &&
+        !review->scenario->verify.enabled && !review->scenario->registers.enabled) {
+        return "no caller came back to the node that lost its data; lengthen 'duration', stop the "
+               "other nodes afterwards, or add a 'register'";
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
         return "the node that lost its data answered no read at the end; see its log, or, if only "

@@ -105,7 +105,7 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
     }
     if (tap->settings.places->own[node].is_tls) {
         if (ip.ttl != HTTP_CLIENT_TTL) {
-            arrivals_note_call(tap->reader, node);
+            arrivals_note_call(tap->reader, node, at);
         }
         return;
     }

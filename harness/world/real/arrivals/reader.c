@@ -24,6 +24,8 @@ enum {
     RECENT_MAX = 4096,  /* requests of which it is known over which connection they came */
 };
 
+#define CALLS_APART (100 * NANOS_PER_MS)
+
 /* A line that the next packet of the connection goes on with. */
 struct cut_line {
     struct packet_flow flow;
@@ -56,6 +58,8 @@ struct arrival_reader {
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
     bool *called;        /* by node: bytes came that were no question of ours */
+    bool tells_calls;    /* it matters whether anybody comes to a node that is back */
+    nanos *next_call;    /* by node: when one is told again */
 };
 
 void arrivals_watch(struct arrival_reader *arrivals, uint16_t node)
@@ -197,6 +201,9 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
         }
     }
+    if (!is_ours && !arrivals->any_number) {
+        arrivals_note_call(arrivals, flow.node, at);
+    }
     if (begins_request && !has_number) {
         open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
@@ -227,9 +234,18 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
     }
 }
 
-void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node)
+void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at)
 {
     arrivals->called[node] = true;
+    if (arrivals->tells_calls && at >= arrivals->next_call[node]) {
+        arrivals->next_call[node] = at + CALLS_APART;
+        arrivals->settings.report(
+            arrivals->settings.context,
+            &(struct world_event){.at = at,
+                                  .kind = WORLD_EVENT_ARRIVED,
+                                  .node = node,
+                                  .arrived = {.request = REQUEST_NONE, .is_unread = true}});
+    }
 }
 
 struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
@@ -241,6 +257,9 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
     arrivals->watched = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
     arrivals->nameless = ARENA_ARRAY(settings->arena, uint64_t, settings->scenario->node_count);
     arrivals->called = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
+    arrivals->next_call = ARENA_ARRAY(settings->arena, nanos, settings->scenario->node_count);
+    arrivals->tells_calls = scenario_has_fault(settings->scenario, FAULT_UPGRADE) ||
+                            scenario_has_fault(settings->scenario, FAULT_RESTART);
     arrivals->began = loop_clock();
     return arrivals;
 }

@@ -45,8 +45,8 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
                          const char *bytes, size_t size, nanos at);
 void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_flow *flow,
                           const char *bytes, size_t size, nanos at);
-/* A caller has sent bytes that TLS hides. */
-void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node);
+/* A caller has sent bytes that TLS hides, or that have no number. */
+void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at);
 
 /* At the end of a run in which callers got so many answers: reports an ARRIVED with REQUEST_NONE
    for each node of which it is known which requests came there. */
