@@ -55,6 +55,9 @@ static nanos usual_until(const struct measure_state *m)
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     nanos rise = rate_first_rise(&m->scenario->traffic);
 
+    if (m->later_fault != NULL && rise < m->ret->faults[0].applied) {
+        return *m->later_fault; /* The first measurement has judged that rise. */
+    }
     if (m->past == NULL && ends->count > QUIET_REQUESTS && ends->events[0]->at >= rise) {
         rise = ends->events[QUIET_REQUESTS]->at;
     }

@@ -7,6 +7,7 @@
      without it    ───────────── the past ──────────├─ none was ────┤
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
+   A rise of the load ends the past too, and so is a prelude to the first fault.
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/page.h"
@@ -77,6 +78,10 @@ static bool is_hollow_from(const struct review *review, struct run_result run,
                      (review->scenario->client.page.given ? verdict_page_find_hollow(&later, false)
                                                           : verdict_find_hollow(&later, &run));
     for (size_t i = 0; i < reasons.count; i++) {
+        if (first == review->measurement->faults) {
+            VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s", reasons.items[i].text);
+            continue;
+        }
         VERDICT_ADD_REASON(review, reasons.items[i].reason,
                            "with '%s' as the first fault, since those before it did no harm: %s",
                            review->scenario->faults[first->fault].id, reasons.items[i].text);
@@ -91,6 +96,11 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
     nanos past_until = measurement->first_fault;
     size_t count = 0;
 
+    if (measurement->fault_count > 0 && measurement->faults[0].applied < measurement->traffic_end &&
+        measurement->usual_until < past_until &&
+        is_hollow_from(review, *run, measurement->faults)) {
+        return true;
+    }
     for (size_t i = 1; i < measurement->fault_count && count < MEASUREMENTS_MAX; i++) {
         const struct fault_record *record = &measurement->faults[i];
         if (record->applied < nanos_add(past_until, VERDICT_BLINK_NS) ||

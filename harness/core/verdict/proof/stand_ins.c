@@ -108,9 +108,9 @@ const char *verdict_altered_requests(const struct review *review)
     return count == 0
                ? NULL
                : arena_printf(review->arena,
-                              "%llu requests reached their node otherwise than before the fault: "
+                              "%llu %s node otherwise than before the fault: "
                               "by method, path, query, body or 'Authorization'; if that is right, "
                               "say at the "
                               "request what the answer holds: 'right: {has: \"TEXT\"}'",
-                              count);
+                              count, count == 1 ? "request reached its" : "requests reached their");
 }

@@ -262,11 +262,11 @@ static const char *sent_twice_text(const struct review *review)
 
     return count == 0 ? NULL
                       : arena_printf(review->arena,
-                                     "%llu writes reached the nodes twice, and may have been "
+                                     "%llu write%s reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
                                      "'idempotent: true'; a node that passes writes on has to drop "
                                      "X-Request-Id and Bascule-Request-Id",
-                                     count);
+                                     count, count == 1 ? "" : "s");
 }
 
 static const char *unnumbered_text(const struct review *review)
