@@ -18,18 +18,26 @@ const firstManners = new Map();
 /** @param {Request} order @param {number} status */
 const kindOf = ({ method, path }, status) => `${method} ${path.replace(/\d+/g, '')} ${status}`;
 
+/** @param {unknown} value */
+function textOf(value) {
+    try {
+        return typeof value === 'string' ? value : JSON.stringify(value) ?? '';
+    } catch {
+        return ''; // It refers to itself, and so is no body.
+    }
+}
+
 /**
  * A status of 200 may be the module's own word, so an earlier success has to show by its body.
  * @param {any} returned
  * @param {Attempt} attempt
  */
 function isMadeOf(returned, { status, bytes }) {
-    if (status !== returned?.status) {
-        return false;
-    }
     const text = String(bytes).replace(/\s/g, '');
-    const isBody = (/** @type {unknown} */ member) =>
-        (typeof member === 'string' ? member : JSON.stringify(member) ?? '').replace(/\s/g, '') === text;
+    const isBody = (/** @type {unknown} */ member) => textOf(member).replace(/\s/g, '') === text;
+    if (status !== returned?.status) {
+        return status >= 400 && text.length > 'false'.length && [returned, returned?.data].some(isBody);
+    }
     return status >= 400 || [returned.data, returned.body].some(isBody);
 }
 
@@ -39,16 +47,19 @@ function isMadeOf(returned, { status, bytes }) {
  * @param {string} body
  */
 function tellsOfFailure(returned, body) {
-    const { ok, success, status, error } = returned ?? {};
+    const { ok, success, status, error, data } = returned ?? {};
     /** @type {[unknown, RegExp][]} */
     const signs = [
         [returned === false, /\bfalse\b/],
         [ok === false, /"ok"\s*:\s*false/],
         [success === false, /"success"\s*:\s*false/],
         [status >= 400, new RegExp(`"(status|code)\\w*"\\s*:\\s*"?${Number(status)}\\b`)],
+        [status === 0 && data === null, /"(status|code)\w*"\s*:\s*0|\bnull\b|^(undefined)?$/],
         [error, /"error\w*"\s*:(?!\s*(null|false|""))/],
     ];
-    return error instanceof Error || signs.some(([sign, told]) => sign && !told.test(body));
+    const members = Array.isArray(returned) ? returned.slice(0, 2) : [error];
+    return members.some((member) => member instanceof Error) ||
+        signs.some(([sign, told]) => sign && !told.test(body));
 }
 
 /**
@@ -59,7 +70,10 @@ function tellsOfFailure(returned, body) {
  */
 export async function sourceOf(returned, order, attempts) {
     const answered = attempts.filter(({ status }) => status > 0);
-    const source = answered.filter((attempt) => isMadeOf(returned, attempt)).at(-1) ?? answered.at(-1);
+    const last = answered.at(-1);
+    const isLikeLast = (/** @type {Attempt} */ { status, bytes }) =>
+        status !== returned?.status && String(bytes) === String(last?.bytes);
+    const source = answered.filter((attempt) => !isLikeLast(attempt) && isMadeOf(returned, attempt)).at(-1) ?? last;
     if (!source) {
         throw new Error('the module returned something although no node had answered');
     }

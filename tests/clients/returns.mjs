@@ -11,6 +11,8 @@ for (const [returned, body] of [
     [{ ok: false }, '{"status":"ok"}'],
     [{ success: false }, '{"success":true}'],
     [{ status: 503 }, '{"seats":503}'],
+    [{ status: 0, data: null }, '{"seats":0}'],
+    [[new Error('refused'), { seats: 0 }], '{"seats":0}'],
     [{ error: 'no node is left' }, '{"error": null}'],
 ]) {
     await assert.rejects(sourceOf(returned, order, [answer(body)]), /told of a failure/, body);
@@ -19,6 +21,17 @@ for (const [returned, body] of [
 // Each is the node's word, handed on.
 for (const body of ['false', '{"ok": false}', '{"success":false}', '{"status": "404"}', '{"error": "sold out"}']) {
     assert.equal((await sourceOf(JSON.parse(body), order, [answer(body)])).node, 'primary');
+}
+
+// The body of an earlier error is that error, unless the last answer says the same.
+const busy = { ...answer('{"message": "busy"}'), status: 503 };
+const circle = {};
+circle.data = circle;
+for (const [returned, body, status] of [
+    [{ message: 'busy' }, '[1]', 503], [{ data: { message: 'busy' } }, '[1]', 503],
+    [{ message: 'busy' }, String(busy.bytes), 200], [[null, [1]], '[1]', 200], [circle, '[1]', 200],
+]) {
+    assert.equal((await sourceOf(returned, order, [busy, answer(body)])).status, status);
 }
 
 const brokenOff = { node: 'primary', status: 200, reading: Promise.reject(new Error('broken off')) };
