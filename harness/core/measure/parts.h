@@ -94,6 +94,7 @@ enum service {
 
 /* What the caller of a request got. Requests of the warm-up have one as well. */
 struct reply {
+    nanos due;
     nanos ended;        /* when the caller was through with it; NANOS_NEVER: not before the end */
     uint64_t body_hash; /* of the body as it came to the client, if has_body_hash */
     uint16_t mix;

@@ -76,6 +76,7 @@ static void read_replies(struct measure_state *m)
     for (size_t i = 0; i < starts->count; i++) {
         const struct event *event = starts->events[i];
         if (event->request.request < m->request_ids) {
+            m->replies[event->request.request].due = event->at;
             m->replies[event->request.request].mix = event->request.mix;
             m->replies[event->request.request].client = event->request.client;
         }

@@ -91,6 +91,15 @@ def common_get(run: Run) -> int | None:
                  if entry["method"] == "GET" and "$(request)" not in entry["path"]), None)
 
 
+def is_back_early(run: Run, request: Request, blocks: list[Effect]) -> bool:
+    """Has its node counted as unable ever since an exit before the request was due?"""
+    since = request.ended
+    while earlier := [e.start for e in blocks if e.start < since <= e.end]:
+        since = min(earlier)
+    return any(run.node(event) == request.node and event["state"] == "exited"
+               and since <= event["at"] <= request.due for event in run.events["node"])
+
+
 def judge_redirects(run: Run, requests: list[Request], attempts: dict[int, Attempt],
                     effects: list[Effect]) -> None:
     """One that is right by its status serves nobody if it leads to a node that cannot answer, or
@@ -103,8 +112,9 @@ def judge_redirects(run: Run, requests: list[Request], attempts: dict[int, Attem
         if leads_to is None:
             continue
         node, entry = run.processes.index(leads_to), run.scenario["requests"][request.mix]
-        unable = any(e.node == node and e.start <= request.ended < e.end and e.blocks(entry)
-                     for e in effects)
+        blocks = [e for e in effects if e.node == node and e.blocks(entry)]
+        unable = any(e.start <= request.ended < e.end for e in blocks) and not (
+            run.looked_into and node == request.node and is_back_early(run, request, blocks))
         so_far = [gave for gave in given[node, request.mix] if gave[0] <= request.ended]
         if unable or (node != request.node and so_far and max(so_far)[1]):
             request.service = FAILED

@@ -87,8 +87,9 @@ struct redirect_walk {
     const struct measure_state *m;
     const struct past_answer *answers;
     size_t answer_count, next_answer, next_edge;
-    uint32_t *blocks; /* by node: how much keeps it from answering the entry now */
-    bool *redirects;  /* by node: its latest answer to the entry was a redirect */
+    uint32_t *blocks;         /* by node: how much keeps it from answering the entry now */
+    struct interval *blocked; /* by node: when that last began, and when a part of it last ended */
+    bool *redirects;          /* by node: its latest answer to the entry was a redirect */
     uint16_t mix;
 };
 
@@ -102,6 +103,12 @@ static void advance(struct redirect_walk *walk, nanos to)
         const struct edge *edge = &m->edges[walk->next_edge];
         const struct effect *effect = &m->effects[edge->effect];
         if (effect->node < m->scenario->process_count && measure_harm_blocks(m, effect, entry)) {
+            struct interval *blocked = &walk->blocked[effect->node];
+            if (!edge->begins) {
+                blocked->to = edge->at;
+            } else if (walk->blocks[effect->node] == 0 && blocked->to != edge->at) {
+                blocked->from = edge->at;
+            }
             walk->blocks[effect->node] += edge->begins ? 1U : -1U;
         }
     }
@@ -114,14 +121,36 @@ static void advance(struct redirect_walk *walk, nanos to)
     }
 }
 
-/* A node may well send callers to another path of its own. */
+static bool has_exited(const struct measure_state *m, uint16_t node, nanos from, nanos to)
+{
+    const struct event_list *changes = &m->events[EVENT_NODE];
+
+    for (size_t i = 0; i < changes->count && changes->events[i]->at <= to; i++) {
+        const struct event *change = changes->events[i];
+        if (change->node == node && change->at >= from &&
+            change->node_change.state == NODE_STATE_EXITED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A node may well send callers to another path of its own. If it does so for a request that was due
+ * after its exit, it is back sooner than the harness knows. */
 static bool leads_nowhere(const struct redirect_walk *walk, const struct event *end)
 {
     uint16_t to = end->request_end.answer.leads_to;
 
-    return (end->request_end.answer.flags & ANSWER_LEADS_ON) != 0 &&
-           to < walk->m->scenario->process_count &&
-           (walk->blocks[to] > 0 || (walk->redirects[to] && to != end->node));
+    if ((end->request_end.answer.flags & ANSWER_LEADS_ON) == 0 ||
+        to >= walk->m->scenario->process_count) {
+        return false;
+    }
+    if (to != end->node) {
+        return walk->blocks[to] > 0 || walk->redirects[to];
+    }
+    return walk->blocks[to] > 0 && !(scenario_client_is_seen(&walk->m->scenario->client) &&
+                                     has_exited(walk->m, to, walk->blocked[to].from,
+                                                walk->m->replies[end->request_end.request].due));
 }
 
 static void judge_entry(struct measure_state *m, const struct past_answer *answers, size_t count,
@@ -134,6 +163,7 @@ static void judge_entry(struct measure_state *m, const struct past_answer *answe
         .answers = answers,
         .answer_count = count,
         .blocks = ARENA_ARRAY(m->scratch, uint32_t, nodes + 1),
+        .blocked = ARENA_ARRAY(m->scratch, struct interval, nodes + 1),
         .redirects = ARENA_ARRAY(m->scratch, bool, nodes + 1),
         .mix = mix,
     };
