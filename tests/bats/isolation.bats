@@ -52,15 +52,19 @@ are_networks() { # are_networks NAME COUNT
     [ "$(networks "$1" | wc -w)" -eq "$2" ]
 }
 
-# No process is in one of these namespaces, and none has it open or mounted.
+# No process is in one of these namespaces, and none has it open or mounted. The kernel gives the number of one that is
+# gone to the next, which may be that of a long run beside this test.
 are_networks_gone() { # are_networks_gone NETWORK...
-    local network used
+    local network used others
+    others=$(for pid in $(pgrep -x bascule); do
+        grep -qsF "BASCULE_TEST_MARK=$mark." "/proc/$pid/environ" || readlink "/proc/$pid/ns/net" "/proc/$pid"/fd/* || true
+    done)
     used=$(
         readlink /proc/[0-9]*/ns/net /proc/[0-9]*/fd/* || true
         cat /proc/[0-9]*/mountinfo 2>/dev/null || true
     )
     for network in "$@"; do
-        ! grep -qF "$network" <<<"$used" || return 1
+        ! grep -qF "$network" <<<"$used" || grep -qF "$network" <<<"$others" || return 1
     done
 }
 
