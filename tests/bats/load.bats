@@ -105,3 +105,17 @@ END
     [ "$(grep -c '^ *- {at: .*rate:' out/surge-seed-1.yaml)" -eq 1 ]
     run -1 bascule simulate out/surge-seed-1.yaml
 }
+
+@test "load: answers that only scatter widely are no growing queue" {
+    scenario scattered <<'YAML'
+duration: 6s
+client: {health_check: none}
+traffic: {slow: 1s}
+faults: [{at: 1s, slow: primary, by: 500ms, jitter: 490ms}]
+expect: {failed_requests: 0, latency.max: < 1500ms}
+YAML
+    local rate
+    for rate in 3 10 30; do
+        bascule simulate --seed 1 --seeds 300 --set "traffic.rate=$rate/s" scattered.yaml
+    done
+}

@@ -9,7 +9,7 @@
 #include "core/stats.h"
 #include "core/verdict/parts.h"
 
-enum { STEPS = 4, ANSWERS_MIN = 10, ALL_ENTRIES = UINT16_MAX };
+enum { STEPS = 4, ANSWERS_MIN = 10, OVERTAKEN = 8, TAIL_FROM = 25, ALL_ENTRIES = UINT16_MAX };
 
 /* A queue that began late has to be steeper, as less of it is seen. */
 static const struct slope {
@@ -21,6 +21,8 @@ static const struct slope {
 struct waits {
     size_t count;
     nanos quickest, median, mean, slowest;
+    nanos eighth; /* from the quickest on, or the slowest of fewer */
+    nanos tail;   /* one in five is slower */
 };
 
 static struct waits summarize(int64_t *samples, size_t count)
@@ -37,6 +39,8 @@ static struct waits summarize(int64_t *samples, size_t count)
     return (struct waits){.count = count,
                           .quickest = samples[0],
                           .median = samples[(count - 1) / 2],
+                          .eighth = samples[(count < OVERTAKEN ? count : OVERTAKEN) - 1],
+                          .tail = stats_rank(samples, count, 800),
                           .mean = sum / (nanos)count,
                           .slowest = samples[count - 1]};
 }
@@ -48,8 +52,10 @@ static nanos growth_of(const struct waits steps[STEPS], nanos growth_min, bool i
     const struct waits *last = &steps[STEPS - 1];
     size_t count = steps[0].count;
     size_t fewest = steps[0].count;
-    bool by_quickest = !is_one_entry || last->quickest > steps[0].mean;
+    bool by_quickest =
+        last->quickest > nanos_max(steps[0].eighth, is_one_entry ? steps[0].mean : 0);
     bool by_median = true; /* A few answers may overtake the queue, as those of a cache do. */
+    bool by_tail = true;   /* Or most: it may be that of one node, and nobody sees who served. */
     bool are_apart = true;
 
     for (size_t i = 1; i < STEPS; i++) {
@@ -58,11 +64,16 @@ static nanos growth_of(const struct waits steps[STEPS], nanos growth_min, bool i
         by_quickest &= steps[i].quickest - steps[i - 1].quickest >= growth_min;
         by_median &= steps[i].median - steps[i - 1].median >= growth_min &&
                      (i < 2 || steps[i].median > steps[i - 2].slowest);
+        by_tail &= steps[i].tail - steps[i - 1].tail >= growth_min &&
+                   (i < 2 || steps[i].tail > steps[i - 2].slowest);
         are_apart &= steps[i].quickest > steps[i - 1].slowest;
     }
     if (by_quickest &&
         (fewest >= ANSWERS_MIN || (are_apart && fewest > 1 && count >= ANSWERS_MIN))) {
         return last->quickest - last[-1].quickest;
+    }
+    if (by_tail && fewest >= TAIL_FROM) {
+        return last->tail - last[-1].tail;
     }
     return by_median && fewest >= ANSWERS_MIN ? last->median - last[-1].median : 0;
 }
@@ -86,7 +97,7 @@ static nanos growth_at(const struct measurement *measurement, uint16_t node, siz
             }
         }
         steps[STEPS - back] = summarize(samples, count);
-        if (steps[STEPS - back].median < (STEPS - back) * slope.growth_min) {
+        if (steps[STEPS - back].tail < (STEPS - back) * slope.growth_min) {
             return 0; /* There is no room for the steps before. */
         }
     }
@@ -109,19 +120,26 @@ static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t
     return growth;
 }
 
-/* A known issue about waiting may be this very queue. */
+/* A known issue about waiting may be this very queue. But no other bound is proved then that a
+ * longer one would miss. */
 static bool may_be_known(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
+    bool is_known = false;
 
     for (size_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *bound = &scenario->expectations[i];
-        if (verdict_is_known_to_fail(review, bound) &&
-            (metric_unit(bound->metric) == UNIT_NANOS || bound->metric == METRIC_SLOW_REQUESTS)) {
-            return true;
+        bool is_of_waits =
+            metric_unit(bound->metric) == UNIT_NANOS || bound->metric == METRIC_SLOW_REQUESTS;
+        if (verdict_is_known_to_fail(review, bound)) {
+            is_known |= is_of_waits;
+        } else if (verdict_is_upper_bound(bound)
+                       ? is_of_waits || bound->metric == METRIC_FAILED_REQUESTS
+                       : bound->metric == METRIC_SUCCESS_RATIO) {
+            return false;
         }
     }
-    return false;
+    return is_known;
 }
 
 const char *verdict_growing_queue(const struct review *review)
