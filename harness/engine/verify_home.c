@@ -23,7 +23,7 @@ void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t 
     }
 }
 
-static uint16_t taker_of_last_writes(const struct engine *engine, size_t least)
+static uint16_t taker_of_last_writes(const struct engine *engine, size_t least, size_t moves)
 {
     uint16_t nodes[LAST_WRITES]; /* the latest first */
     size_t count = 0;
@@ -38,8 +38,8 @@ static uint16_t taker_of_last_writes(const struct engine *engine, size_t least)
             count++;
         }
     }
-    return count >= least && changes <= 1 && nodes[0] == nodes[STAYS_FROM - 1] ? nodes[0]
-                                                                               : NODE_NONE;
+    return count >= least && changes <= moves && nodes[0] == nodes[STAYS_FROM - 1] ? nodes[0]
+                                                                                   : NODE_NONE;
 }
 
 void engine_verify_find_home(struct engine *engine)
@@ -52,7 +52,7 @@ void engine_verify_find_home(struct engine *engine)
     } else if (scenario_client_is_seen(client)) {
         verify->home = verify->likely_home = engine->serving;
     } else {
-        verify->home = taker_of_last_writes(engine, LAST_WRITES);
-        verify->likely_home = taker_of_last_writes(engine, STAYS_FROM);
+        verify->home = taker_of_last_writes(engine, LAST_WRITES, 1);
+        verify->likely_home = taker_of_last_writes(engine, STAYS_FROM, 2); /* there and back */
     }
 }

@@ -105,7 +105,7 @@ const char *verdict_why_not_measured(const struct review *review,
             "that are down ('for')%s",
             expectation->name,
             review->scenario->client.profile == PROFILE_EXEC
-                ? "; and only 20 writes or more tell which node your client depends on"
+                ? "; and only 20 writes since a failover tell which node your client depends on"
                 : "");
     }
     if (review->measurement->unjudged_answers > 0 && counts_right_answers(expectation->metric)) {
