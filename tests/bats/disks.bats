@@ -180,6 +180,24 @@ SH
     done
 }
 
+@test "disks: a pass says that the emptied node never served one entry of the mix again" {
+    cat >node.sh <<SH
+mkdir -p "\$1"; echo data >"\$1/file"
+mkdir "\$1.once" || takes=500
+exec $python $root/tests/situations/server 127.0.0.1 "\$2" "takes=\${takes:-201}"
+SH
+    scenario half <<'YAML'
+duration: 4s
+nodes: [{name: a, command: [sh, node.sh, $(dir)/$(name), $(port)]}]
+client: {profile: none}
+traffic: {rate: 20/s, requests: [{path: /items}, {method: POST, path: /kept, body: {id: 1}}]}
+faults: [{at: 500ms, restart: a, data: lost}]
+expect: {successes: at least 1}
+YAML
+    ends half 0 3
+    report "$json" 'is_busy or (.notes | tostring | contains("never served some entry"))'
+}
+
 # spares NAME SCRIPT TEXT: with that script before each start nothing is emptied, and the run says why.
 spares() {
     mkdir -p theirs

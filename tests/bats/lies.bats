@@ -497,3 +497,15 @@ YAML
     bascule run --isolate=auto -o out anywhere.yaml || true
     has_note out/anywhere.json 'if any node has it'
 }
+
+@test "lies: an early 'reset_failed' does not shorten the past" {
+    scenario early <<'YAML'
+duration: 12s
+nodes: [{name: blue}, {name: green, stub: {missing: 15%}}]
+traffic: {rate: 50/s}
+faults: [{at: 10ms, reset_failed: true}, {at: 3s, kill: blue}]
+expect: {latency.max: < 3s}
+YAML
+    run -3 bascule simulate --seed 1 --seeds 200 early.yaml
+    [[ $output == *"all inconclusive"* ]]
+}

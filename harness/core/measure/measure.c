@@ -66,19 +66,6 @@ static nanos usual_until(const struct measure_state *m)
     return until == NANOS_NEVER ? SCENARIO_BASELINE : until;
 }
 
-static nanos settled(const struct measure_state *m)
-{
-    const struct measurement *ret = m->ret;
-    nanos changed = scenario_is_drill(m->scenario) ? ret->usual_until : ret->first_fault;
-
-    for (size_t i = 0; i < ret->fault_count; i++) {
-        const struct fault_record *fault = &ret->faults[i];
-        changed = nanos_max(changed,
-                            fault->cleared <= ret->traffic_end ? fault->cleared : fault->applied);
-    }
-    return nanos_add(changed, QUIET_NS);
-}
-
 /* What does not depend on the kind of client. */
 static void read_journal(struct measure_state *m)
 {
@@ -101,7 +88,7 @@ static void read_journal(struct measure_state *m)
         m->ret->first_fault = *m->later_fault;
     }
     m->ret->usual_until = usual_until(m);
-    m->ret->settled = settled(m);
+    measure_recurrence_settle(m);
     measure_ability_sweep(m);
 }
 
@@ -151,6 +138,7 @@ void measure_up_to_figures(struct measure_state *m)
     measure_answers_compare(m);
     measure_answers_count_wrong_errors(m);
     measure_disturbances_find(m);
+    measure_recurrence_settle(m); /* Now it is known which faults met nobody. */
     measure_figures_fill(m);
 }
 

@@ -115,14 +115,15 @@ struct fault_record {
     uint64_t hits;
     enum confirmed_by confirmed_by;
     bool opens; /* it opens a disturbance: not a client command, nor the start of a dead node */
-    bool was_active;    /* a target was serving callers at the onset, or they missed it */
-    bool was_met;       /* a caller's request or stream was on a target while it held */
-    bool was_idle;      /* no target was serving at the onset, though callers may have missed one */
-    bool is_bystander;  /* it struck where nobody was, and is not what callers suffered from */
-    bool is_way_back;   /* a turn of an upgrade to the old version */
-    bool left_a_name;   /* of a move: callers stayed at the old node, where another name leads */
-    bool was_cut_short; /* of a move: callers still came to the old node when it was over */
-    bool is_unfinished; /* and that was at the end of the run */
+    bool was_active; /* a target was serving callers at the onset, or they missed it */
+    bool was_met;    /* a caller's request or stream was on a target while it held */
+    bool was_idle;   /* no target was serving at the onset, though callers may have missed one */
+    bool changed_nothing; /* it is a bystander, or was idle while callers suffered already */
+    bool is_bystander;    /* it struck where nobody was, and is not what callers suffered from */
+    bool is_way_back;     /* a turn of an upgrade to the old version */
+    bool left_a_name;     /* of a move: callers stayed at the old node, where another name leads */
+    bool was_cut_short;   /* of a move: callers still came to the old node when it was over */
+    bool is_unfinished;   /* and that was at the end of the run */
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name
                          or order; a page wrote nothing to the disk */
     bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */

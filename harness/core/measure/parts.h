@@ -358,12 +358,14 @@ bool measure_answers_are_new_and_many(const struct series *series, uint32_t kind
 /* ---- recurrence.c ---- */
 
 struct recurrence {
+    nanos head_start; /* it counts from so long before all had settled */
     size_t count;
     nanos last, longest_pause;
     bool is_usual; /* it happened before the first fault, too */
 };
 
 /* Times have to be added in their order. */
+void measure_recurrence_settle(struct measure_state *m);
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at);
 bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence);
 /* Finds out whether the repetitions of a page go on failing, or being disturbed. */

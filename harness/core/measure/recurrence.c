@@ -2,14 +2,48 @@
 
      lost writes   ┤ fault ├ x x x · · · · · · · · · · · ┤ end      over
                    ┤ fault ├ x · · x · · · x · · x · · · ┤ end      it goes on */
+#include "base/search.h"
 #include "core/measure/parts.h"
 
 enum { RECURS_FROM = 3 };
 
+static bool were_disturbed_before(const struct measurement *measurement, nanos at)
+{
+    for (size_t i = COUNT_UP_TO(measurement->requests, measurement->request_count, due, at);
+         i > 0 && measurement->requests[i - 1].due >= at - 2 * QUIET_NS; i--) {
+        if (measurement->requests[i - 1].disturbed && measurement->requests[i - 1].ended < at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* All has settled a second after a fault last came or went. The late fault of a spare must not make
+ * old harm look new. */
+void measure_recurrence_settle(struct measure_state *m)
+{
+    struct measurement *ret = m->ret;
+    nanos changed = scenario_is_drill(m->scenario) ? ret->usual_until : ret->first_fault;
+    bool follows_another = false;
+
+    for (size_t i = 0; i < ret->fault_count; i++) {
+        struct fault_record *fault = &ret->faults[i];
+        fault->changed_nothing = follows_another && !m->scenario->faults[fault->fault].by_chance &&
+                                 (fault->is_bystander ||
+                                  (fault->was_idle && were_disturbed_before(ret, fault->applied)));
+        follows_another |= !fault->was_idle;
+        if (!fault->changed_nothing) {
+            changed = nanos_max(changed, fault->cleared <= ret->traffic_end ? fault->cleared
+                                                                            : fault->applied);
+        }
+    }
+    ret->settled = nanos_add(changed, QUIET_NS);
+}
+
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
 {
     recurrence->is_usual |= at < m->ret->first_fault;
-    if (at < m->ret->settled || at >= m->ret->traffic_end) {
+    if (at < m->ret->settled - recurrence->head_start || at >= m->ret->traffic_end) {
         return;
     }
     if (recurrence->count++ > 0) {

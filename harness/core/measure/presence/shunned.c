@@ -75,6 +75,14 @@ bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t nod
     return false;
 }
 
+/* Are streams the only callers, and is it known that the node fed none? */
+static bool do_streams_shun(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    return m->ret->request_count == 0 && node < m->scenario->node_count &&
+           scenario_client_is_seen(&m->scenario->client) &&
+           !measure_presence_has_fed_stream(m, node, time);
+}
+
 /* A version lasts until the next turn of its node. A second turn of one upgrade is the way back. */
 static struct interval find_time_of_version(const struct measure_state *m,
                                             struct fault_record *turn)
@@ -98,7 +106,8 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     struct interval time = find_time_of_version(m, turn);
     uint16_t node = turn->targets[0];
     bool is_service = node >= m->scenario->node_count;
-    bool has_kept_one = is_service || m->ret->request_count == 0;
+    bool has_kept_one =
+        is_service || (m->ret->request_count == 0 && !do_streams_shun(m, node, time));
 
     m->ret->new_version_fed_stream |=
         !turn->is_way_back && (is_service || measure_presence_has_fed_stream(m, node, time));

@@ -32,10 +32,17 @@ static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
 enum { SIGN_NONE, SIGN_HINT, SIGN_ERROR };
 
 /* Are messages with that sign new or more than before, and do they go on to the end? */
-static bool keeps_coming(const struct measure_state *m, const struct event_list *all,
+static bool keeps_coming(const struct measure_state *m, const struct caller *caller,
                          const struct series *signs, uint8_t sign)
 {
+    const struct event_list *all = &caller->messages;
+    nanos opened = caller->opening_count > 0 ? caller->openings[caller->opening_count - 1].from : 0;
     struct recurrence recurrence = {.count = 0};
+
+    /* A stream stays where a fault has sent it, whatever becomes of that fault. */
+    if (opened > m->ret->first_fault) {
+        recurrence.head_start = nanos_max(m->ret->settled - opened - QUIET_NS, 0);
+    }
 
     for (size_t i = 0; i < all->count; i++) {
         if (signs->kinds[i] == sign) {
@@ -49,8 +56,9 @@ static bool keeps_coming(const struct measure_state *m, const struct event_list 
     return measure_recurrence_goes_on(m, &recurrence);
 }
 
-static void find_errors(struct measure_state *m, const struct event_list *all)
+static void find_errors(struct measure_state *m, const struct caller *caller)
 {
+    const struct event_list *all = &caller->messages;
     size_t past = measure_events_before(all, (struct moment){.at = m->ret->first_fault});
     uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, all->count + 1);
     const struct series signs = {.kinds = kinds, .count = all->count, .before = past};
@@ -69,14 +77,14 @@ static void find_errors(struct measure_state *m, const struct event_list *all)
         m->ret->streams.lost_to_errors += taken;
     }
     m->ret->streams.keeps_erring |=
-        keeps_coming(m, all, &signs, SIGN_ERROR) || keeps_coming(m, all, &signs, SIGN_HINT);
+        keeps_coming(m, caller, &signs, SIGN_ERROR) || keeps_coming(m, caller, &signs, SIGN_HINT);
 }
 
 void measure_stream_errors_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
         if (!m->scenario->traffic.streams[m->callers[i].entry].takes_any_kind) {
-            find_errors(m, &m->callers[i].messages);
+            find_errors(m, &m->callers[i]);
         }
     }
 }

@@ -129,6 +129,25 @@ static bool may_be_idle_service(const struct run_result *run, const struct fault
                 .disturbed;
 }
 
+/* Did the node serve an entry of the mix before the fault, and never since? */
+static bool has_lost_an_entry(const struct run_result *run, const struct fault_record *record)
+{
+    for (size_t mix = 0; mix < run->scenario->traffic.request_count; mix++) {
+        nanos last = NANOS_NEVER;
+        for (size_t i = 0; i < run->measurement.request_count; i++) {
+            const struct request_record *request = &run->measurement.requests[i];
+            if (request->mix == mix && request->success &&
+                verdict_share_a_node(&request->place, 1, record->targets, record->target_count)) {
+                last = request->due;
+            }
+        }
+        if (last < record->applied) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *what_pass_leaves_open(const struct run_result *run,
                                          const struct fault_record *record)
 {
@@ -162,6 +181,11 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         scenario->node_count > 1) {
         return "emptied a node, and 'verify' is content if another has a write; 'register' asks "
                "each";
+    }
+    if (fault->parameters.data == DATA_LOST && !scenario->registers.enabled &&
+        has_lost_an_entry(run, record)) {
+        return "emptied a node, which never served some entry of the mix again; see in its log "
+               "whether it failed these";
     }
     if (fault_kind_class(fault->kind) == FAULT_CLASS_PROCESS && record->was_shunned &&
         record->was_active && record->cleared < run->measurement.traffic_end - QUIET_NS) {
@@ -327,7 +351,7 @@ static void note_untried_version(struct arena *arena, struct run_result *run)
     while (mix < traffic->request_count && has_met[mix]) {
         mix++;
     }
-    if (mix < traffic->request_count) {
+    if (mix < traffic->request_count && run->measurement.request_count > 0) {
         reason_list_add(&run->notes, arena, REASONS, "mix",
                         arena_printf(arena,
                                      "no %s %s was served by the new version; see in its log "

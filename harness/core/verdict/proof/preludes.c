@@ -12,6 +12,7 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/page.h"
 #include "core/verdict/parts.h"
+#include "scenario/rate.h"
 
 enum { MEASUREMENTS_MAX = 4 }; /* Each takes as long as that of the run. */
 
@@ -26,7 +27,8 @@ static bool follows_preludes(const struct review *review, const struct fault_rec
     }
     for (const struct fault_record *other = measurement->faults; other < record; other++) {
         if (other->fault == record->fault ||
-            (!other->is_bystander && other->cleared > record->applied)) {
+            (!other->is_bystander && other->cleared > record->applied &&
+             review->scenario->faults[other->fault].kind != FAULT_RESET_FAILED)) {
             return false;
         }
     }
@@ -97,7 +99,7 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
     size_t count = 0;
 
     if (measurement->fault_count > 0 && measurement->faults[0].applied < measurement->traffic_end &&
-        measurement->usual_until < past_until &&
+        rate_first_rise(&review->scenario->traffic) < past_until &&
         is_hollow_from(review, *run, measurement->faults)) {
         return true;
     }

@@ -133,6 +133,17 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
     return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
 }
 
+/* Of those that changed anything. The first always counts as such. */
+static const struct fault_record *last_fault(const struct measurement *measurement)
+{
+    const struct fault_record *record = &measurement->faults[measurement->fault_count - 1];
+
+    while (record->changed_nothing) {
+        record--;
+    }
+    return record;
+}
+
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
    still to be undone. */
 static nanos last_onset(const struct review *review)
@@ -146,6 +157,9 @@ static nanos last_onset(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
+        if (record->changed_nothing) {
+            continue;
+        }
         nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));
         if (fault->hold != NANOS_NEVER && undone > measurement->traffic_end - QUIET_NS) {
             return NANOS_NEVER;
@@ -153,7 +167,7 @@ static nanos last_onset(const struct review *review)
         last = record->opens ? record->onset : last;
     }
     /* An order to the client opens no disturbance, and may send callers to their harm. */
-    return last == NANOS_NEVER ? measurement->faults[measurement->fault_count - 1].onset : last;
+    return last == NANOS_NEVER ? last_fault(measurement)->onset : last;
 }
 
 /* Some callers may change their minds at any time, so it takes more of them than usual. */
@@ -182,7 +196,8 @@ static nanos unended_spending(const struct review *review, const struct expectat
     bool is_count = bound->metric == METRIC_FAILED_REQUESTS && is_upper;
     bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !is_upper;
     bool is_of_the_end = bound->fault == FAULT_NONE ||
-                         bound->fault == measurement->faults[measurement->fault_count - 1].fault;
+                         bound->fault == measurement->faults[measurement->fault_count - 1].fault ||
+                         bound->fault == last_fault(measurement)->fault;
 
     if (bound->metric == METRIC_CANCELLED && is_upper) {
         return unended_giving_up(review, has_settled);

@@ -143,7 +143,8 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     }
     if (fault->parameters.data == DATA_LOST && record->was_shunned && has_served(review, record) &&
         !review->scenario->verify.enabled && !review->scenario->registers.enabled) {
-        return "no caller came back to the node that lost its data; lengthen 'duration', stop the "
+        return "the node that lost its data served no caller again; see in its log whether it "
+               "failed them; if none came, lengthen 'duration', stop the "
                "other nodes afterwards, or add a 'register'";
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
