@@ -144,6 +144,14 @@ static const struct fault_record *last_fault(const struct measurement *measureme
     return record;
 }
 
+static bool is_of_the_end(const struct measurement *measurement, const struct expectation *bound)
+{
+    return bound->fault == FAULT_NONE ||
+           (measurement->fault_count > 0 &&
+            (bound->fault == measurement->faults[measurement->fault_count - 1].fault ||
+             bound->fault == last_fault(measurement)->fault));
+}
+
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
    still to be undone. */
 static nanos last_onset(const struct review *review)
@@ -195,18 +203,17 @@ static nanos unended_spending(const struct review *review, const struct expectat
     bool is_upper = verdict_is_upper_bound(bound);
     bool is_count = bound->metric == METRIC_FAILED_REQUESTS && is_upper;
     bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !is_upper;
-    bool is_of_the_end = bound->fault == FAULT_NONE ||
-                         bound->fault == measurement->faults[measurement->fault_count - 1].fault ||
-                         bound->fault == last_fault(measurement)->fault;
 
     if (bound->metric == METRIC_CANCELLED && is_upper) {
         return unended_giving_up(review, has_settled);
     }
     if (bound->metric == METRIC_RELAPSES && is_upper && bound->limit > 0) { /* One may never end. */
-        return has_settled && is_of_the_end ? unended_entry(review, UNSERVED_DOWN) : 0;
+        return has_settled && is_of_the_end(measurement, bound)
+                   ? unended_entry(review, UNSERVED_DOWN)
+                   : 0;
     }
     if (bound->metric == METRIC_SLOW_REQUESTS && is_upper) {
-        return is_of_the_end ? unended_entry(review, UNSERVED_SLOW) : 0;
+        return is_of_the_end(measurement, bound) ? unended_entry(review, UNSERVED_SLOW) : 0;
     }
     if (!is_count && !is_ratio) {
         return verdict_ends_beyond_percentile(measurement, bound) ? 2 * QUIET_NS : 0;
@@ -228,7 +235,8 @@ static const char *small_share_text(const struct review *review, const struct ex
     bool is_slow = bound->metric == METRIC_SLOW_REQUESTS;
     bool is_either = bound->metric == METRIC_DOWNTIME || bound->metric == METRIC_RELAPSES;
 
-    if (!verdict_is_upper_bound(bound) || bound->fault != FAULT_NONE || settled > lately(review) ||
+    if (!verdict_is_upper_bound(bound) || !is_of_the_end(review->measurement, bound) ||
+        settled > lately(review) ||
         (!is_slow && !is_either && bound->metric != METRIC_FAILED_REQUESTS) ||
         (!is_slow && verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE))) {
         return NULL;
