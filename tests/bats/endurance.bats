@@ -26,7 +26,11 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
         and .seen[1].least.timers == .seen[0].least.timers
         and .seen[1].least.close_wait == 0' endurance.out
     events=$(wc -l <endurance.reports/soak-switches.journal.jsonl)
-    if ! is_sanitized; then # an event of the journal takes some 50 bytes; two thirds of them come between the looks
+    # An event of the journal takes 64 bytes, and two thirds of them come between the looks. A harness that was held
+    # up sends a burst of requests, and keeps their memory for the next.
+    if jq -e "any(.reasons[]; .code | IN($noise))" "$file"; then
+        skip 'the machine is too busy to judge memory'
+    elif ! is_sanitized; then
         jq -e --argjson events "$events" \
             '.seen[1].least.private - .seen[0].least.private < 60 * $events' endurance.out
     fi

@@ -130,7 +130,8 @@ with Stub(name=b"one") as stub:
         assert not client.connection.settle(PATIENCE_S)
         until(lambda: stub.records()[0].end, "the end of the stream in the log")
     with WebSocket(stub.connect(), "/ws?interval=1h") as client:
-        assert client.receive() == (PING, b""), "a sign of life"
+        frame = client.receive()  # At each full hour of the machine's clock an event comes first.
+        assert (client.receive() if frame[0] == TEXT else frame) == (PING, b""), "a sign of life"
     answer = stub.get("/ws")
     assert answer.status == 426 and answer.headers["upgrade"] == "websocket"
     upgrade = {"Upgrade": "websocket", "Connection": "Upgrade", "Sec_WebSocket_Version": "13"}
