@@ -31,6 +31,22 @@ static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
 
 enum { SIGN_NONE, SIGN_HINT, SIGN_ERROR };
 
+/* Some servers give each message a sign, so a long row alone says nothing: their share has to rise
+ * by half. */
+static bool have_become_more(const struct measure_state *m, const struct series *signs,
+                             uint8_t sign)
+{
+    size_t before = 0;
+    size_t since = 0;
+
+    for (size_t i = 0; i < signs->count; i++) {
+        before += signs->kinds[i] == sign && i < signs->before;
+        since += signs->kinds[i] == sign && i >= signs->before;
+    }
+    return 2 * since * signs->before >= 3 * before * (signs->count - signs->before) &&
+           measure_answers_have_grown(signs, 1U << sign, FALSE_DOUBT_LEVEL / m->caller_count);
+}
+
 /* Are messages with that sign new or more than before, and do they go on to the end? */
 static bool keeps_coming(const struct measure_state *m, const struct caller *caller,
                          const struct series *signs, uint8_t sign)
@@ -49,8 +65,7 @@ static bool keeps_coming(const struct measure_state *m, const struct caller *cal
             measure_recurrence_add(m, &recurrence, all->events[i]->at);
         }
     }
-    if (recurrence.is_usual &&
-        measure_answers_have_grown(signs, 1U << sign, FALSE_DOUBT_LEVEL / m->caller_count)) {
+    if (recurrence.is_usual && have_become_more(m, signs, sign)) {
         recurrence.is_usual = false;
     }
     return measure_recurrence_goes_on(m, &recurrence);
