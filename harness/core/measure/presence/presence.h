@@ -6,6 +6,7 @@
      made_up.c   which successes no node can have given
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
+     mixups.c    whether they arrive with the numbers of another
      shunned.c   whether they come to a new version, or follow an order
      moves.c     whether they follow a name */
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
