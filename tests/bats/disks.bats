@@ -161,9 +161,9 @@ failing_over='{attempt_timeout: 700ms, request_deadline: 2s, retry: {attempts: 6
     leased hidden a '{at: 200ms, for: 1200ms, disk: a, how: full}'
     cat >node.sh <<SH
 mkdir -p "\$2"
-while sleep 0.05; do echo line >>"\$2/access"; done &
-exec $python -c 'import ctypes, runpy; ctypes.CDLL(None).prctl(4, 0, 0, 0, 0)  # PR_SET_DUMPABLE
-runpy.run_path("$root/tests/tools/lease_node.py", run_name="__main__")' "\$@"
+$python -u -c 'import ctypes, runpy; ctypes.CDLL(None).prctl(4, 0, 0, 0, 0)  # PR_SET_DUMPABLE
+runpy.run_path("$root/tests/tools/lease_node.py", run_name="__main__")' "\$@" |
+    while read -r line; do echo "\$line" >>"\$2/access"; done
 SH
     ends hidden 3
     report "$json" 'any(.reasons[]; .text | contains("hides its files"))'

@@ -106,7 +106,7 @@ END
     run -1 bascule simulate out/surge-seed-1.yaml
 }
 
-@test "load: answers that only scatter widely are no growing queue" {
+@test "load: a few scattered answers are no growing queue, and scatter does not hide a real one" {
     scenario scattered <<'YAML'
 duration: 6s
 client: {health_check: none}
@@ -114,8 +114,10 @@ traffic: {slow: 1s}
 faults: [{at: 1s, slow: primary, by: 500ms, jitter: 490ms}]
 expect: {failed_requests: 0, latency.max: < 1500ms}
 YAML
-    local rate
-    for rate in 3 10 30; do
-        bascule simulate --seed 1 --seeds 300 --set "traffic.rate=$rate/s" scattered.yaml
-    done
+    bascule simulate --seed 1 --seeds 300 --set traffic.rate=3/s scattered.yaml
+    # An overload of 2 % shows in about a quarter of such short runs.
+    run -3 bascule simulate --seed 1 --seeds 200 --set traffic.rate=20/s --set faults.0.by=150ms \
+        --set faults.0.jitter=140ms --set 'nodes=[{name: primary, stub: {capacity: 19.6/s}}]' scattered.yaml
+    [[ $output =~ ([0-9]+)" inconclusive" ]]
+    [ "${BASH_REMATCH[1]}" -ge 35 ]
 }

@@ -364,8 +364,8 @@ struct recurrence {
     bool is_usual; /* it happened before the first fault, too */
 };
 
-/* Times have to be added in their order. */
 void measure_recurrence_settle(struct measure_state *m);
+/* Times have to be added in their order. */
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at);
 bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence);
 /* Finds out whether the repetitions of a page go on failing, or being disturbed. */

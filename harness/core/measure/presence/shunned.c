@@ -75,14 +75,6 @@ bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t nod
     return false;
 }
 
-/* Are streams the only callers, and is it known that the node fed none? */
-static bool do_streams_shun(const struct measure_state *m, uint16_t node, struct interval time)
-{
-    return m->ret->request_count == 0 && node < m->scenario->node_count &&
-           scenario_client_is_seen(&m->scenario->client) &&
-           !measure_presence_has_fed_stream(m, node, time);
-}
-
 /* A version lasts until the next turn of its node. A second turn of one upgrade is the way back. */
 static struct interval find_time_of_version(const struct measure_state *m,
                                             struct fault_record *turn)
@@ -106,11 +98,11 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     struct interval time = find_time_of_version(m, turn);
     uint16_t node = turn->targets[0];
     bool is_service = node >= m->scenario->node_count;
-    bool has_kept_one =
-        is_service || (m->ret->request_count == 0 && !do_streams_shun(m, node, time));
+    bool has_fed = is_service || measure_presence_has_fed_stream(m, node, time);
+    bool may_have_fed = has_fed || !scenario_client_is_seen(&m->scenario->client);
+    bool has_kept_one = is_service || (m->ret->request_count == 0 && may_have_fed);
 
-    m->ret->new_version_fed_stream |=
-        !turn->is_way_back && (is_service || measure_presence_has_fed_stream(m, node, time));
+    m->ret->new_version_fed_stream |= !turn->is_way_back && has_fed;
     if (m->ret->met_new_version == NULL) {
         m->ret->met_new_version =
             ARENA_ARRAY(m->arena, bool, m->scenario->traffic.request_count + 1);

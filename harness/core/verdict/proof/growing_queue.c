@@ -6,10 +6,11 @@
 
    The quickest answer tells the length of the queue, where a busy machine delays only some.
    docs/metrics.md, "When a run may pass". */
+#include "base/search.h"
 #include "core/stats.h"
 #include "core/verdict/parts.h"
 
-enum { STEPS = 4, ANSWERS_MIN = 10, OVERTAKEN = 8, TAIL_FROM = 25, ALL_ENTRIES = UINT16_MAX };
+enum { STEPS = 4, ANSWERS_MIN = 10, TAIL_FROM = 25, ALL_ENTRIES = UINT16_MAX };
 
 /* A queue that began late has to be steeper, as less of it is seen. */
 static const struct slope {
@@ -21,8 +22,7 @@ static const struct slope {
 struct waits {
     size_t count;
     nanos quickest, median, mean, slowest;
-    nanos eighth; /* from the quickest on, or the slowest of fewer */
-    nanos tail;   /* one in five is slower */
+    nanos tail; /* one in five is slower */
 };
 
 static struct waits summarize(int64_t *samples, size_t count)
@@ -38,8 +38,7 @@ static struct waits summarize(int64_t *samples, size_t count)
     }
     return (struct waits){.count = count,
                           .quickest = samples[0],
-                          .median = samples[(count - 1) / 2],
-                          .eighth = samples[(count < OVERTAKEN ? count : OVERTAKEN) - 1],
+                          .median = stats_rank(samples, count, 500),
                           .tail = stats_rank(samples, count, 800),
                           .mean = sum / (nanos)count,
                           .slowest = samples[count - 1]};
@@ -52,8 +51,7 @@ static nanos growth_of(const struct waits steps[STEPS], nanos growth_min, bool i
     const struct waits *last = &steps[STEPS - 1];
     size_t count = steps[0].count;
     size_t fewest = steps[0].count;
-    bool by_quickest =
-        last->quickest > nanos_max(steps[0].eighth, is_one_entry ? steps[0].mean : 0);
+    bool by_quickest = !is_one_entry || last->quickest > steps[0].mean;
     bool by_median = true; /* A few answers may overtake the queue, as those of a cache do. */
     bool by_tail = true;   /* Or most: it may be that of one node, and nobody sees who served. */
     bool are_apart = true;
@@ -120,8 +118,8 @@ static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t
     return growth;
 }
 
-/* A known issue about waiting may be this very queue. But no other bound is proved then that a
- * longer one would miss. */
+/* A known issue about waiting may be this very queue. It excuses that only if the scenario has no
+   other bound that a longer queue would miss. */
 static bool may_be_known(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -150,12 +148,9 @@ const char *verdict_growing_queue(const struct review *review)
         return NULL;
     }
     const struct measurement *measurement = review->measurement;
-    size_t recent = 0;
-    while (recent < measurement->request_count &&
-           measurement->requests[measurement->request_count - 1 - recent].due >=
-               measurement->traffic_end - STEPS * slopes[0].step) {
-        recent++;
-    }
+    size_t recent = measurement->request_count -
+                    COUNT_UP_TO(measurement->requests, measurement->request_count, due,
+                                measurement->traffic_end - STEPS * slopes[0].step - 1);
     int64_t *samples = ARENA_ARRAY(review->arena, int64_t, recent + 1);
     nanos growth = worst_growth_at(review, NODE_NONE, samples);
     for (uint16_t node = 0; node < scenario->node_count; node++) {
