@@ -115,9 +115,23 @@ faults: [{at: 1s, slow: primary, by: 500ms, jitter: 490ms}]
 expect: {failed_requests: 0, latency.max: < 1500ms}
 YAML
     bascule simulate --seed 1 --seeds 300 --set traffic.rate=3/s scattered.yaml
-    # An overload of 2 % shows in about a quarter of such short runs.
+    # An overload of 2 % shows in about half of such short runs.
     run -3 bascule simulate --seed 1 --seeds 200 --set traffic.rate=20/s --set faults.0.by=150ms \
         --set faults.0.jitter=140ms --set 'nodes=[{name: primary, stub: {capacity: 19.6/s}}]' scattered.yaml
     [[ $output =~ ([0-9]+)" inconclusive" ]]
-    [ "${BASH_REMATCH[1]}" -ge 35 ]
+    [ "${BASH_REMATCH[1]}" -ge 70 ]
+}
+
+@test "load: a longer run always shows a slow queue behind scatter, and none where there is room" {
+    scenario creeping <<'YAML'
+duration: 20s
+nodes: [{name: primary, stub: {capacity: 19.6/s}}]
+client: {health_check: none}
+traffic: {rate: 20/s, slow: 1s}
+faults: [{at: 1s, slow: primary, by: 150ms, jitter: 140ms}]
+expect: {failed_requests: 0, latency.max: < 1500ms}
+YAML
+    run -3 bascule simulate --seed 1 --seeds 100 creeping.yaml
+    [[ $output == *"all inconclusive"* && $output == *"a queue was still growing"* ]]
+    bascule simulate --seed 1 --seeds 100 --set nodes.0.stub.capacity=60/s --set traffic.rate=50/s creeping.yaml
 }

@@ -121,9 +121,9 @@ static struct expectation_result judge_disturbance(const struct review *review,
         result.reason = REASONS;
         result.why = arena_printf(
             review->arena,
-            "callers were disturbed again after they had recovered (%lld relapses); bound "
+            "callers were disturbed again after they had recovered (%lld relapse%s); bound "
             "'relapses' if that is allowed",
-            (long long)relapses.value);
+            (long long)relapses.value, relapses.value == 1 ? "" : "s");
     }
     return result;
 }

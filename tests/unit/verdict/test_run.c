@@ -420,7 +420,7 @@ TEST(relapses_fail_a_switchover_bound)
         fixture.disturbances[0].figures[METRIC_RELAPSES] = figure_of(1);
         assert_int_equal(fixture_judge(), cases[i].verdict);
         if (cases[i].verdict == VERDICT_FAIL) {
-            assert_non_null(strstr(fixture.run.results[0].why, "1 relapses"));
+            assert_non_null(strstr(fixture.run.results[0].why, "1 relapse"));
         }
     }
 }

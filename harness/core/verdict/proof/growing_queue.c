@@ -5,12 +5,25 @@
      the quickest answer in each      210 ms  263 ms  316 ms  368 ms     no bound is proved
 
    The quickest answer tells the length of the queue, where a busy machine delays only some.
+   A queue that grows slowly or unevenly shows only in the trend of all waits since the last fault.
    docs/metrics.md, "When a run may pass". */
 #include "base/search.h"
 #include "core/stats.h"
+#include "core/trend.h"
 #include "core/verdict/parts.h"
 
 enum { STEPS = 4, ANSWERS_MIN = 10, TAIL_FROM = 25, ALL_ENTRIES = UINT16_MAX };
+
+/* A lesser trend may be that of a busy machine, or of a table that grows. */
+#define TREND_SPAN_MIN   (3 * NANOS_PER_S)
+#define TREND_RISE_MIN   (100 * NANOS_PER_MS)
+#define TREND_GROWTH_MIN (2 * NANOS_PER_MS)
+
+/* Whose answers are looked at. */
+struct queue {
+    uint16_t node; /* NODE_NONE: nobody knows who served */
+    size_t mix;
+};
 
 /* A queue that began late has to be steeper, as less of it is seen. */
 static const struct slope {
@@ -76,9 +89,15 @@ static nanos growth_of(const struct waits steps[STEPS], nanos growth_min, bool i
     return by_median && fewest >= ANSWERS_MIN ? last->median - last[-1].median : 0;
 }
 
-/* Returns the growth a second, or 0. The node is NODE_NONE where nobody knows who served. */
-static nanos growth_at(const struct measurement *measurement, uint16_t node, size_t mix,
-                       struct slope slope, int64_t *samples)
+static bool went_through(const struct request_record *record, struct queue queue)
+{
+    return record->success && (record->node == queue.node || record->place == queue.node) &&
+           (queue.mix == ALL_ENTRIES || record->mix == queue.mix);
+}
+
+/* Returns the growth a second, or 0. */
+static nanos growth_at_end(const struct measurement *measurement, struct queue queue,
+                           struct slope slope, int64_t *samples)
 {
     struct waits steps[STEPS];
     size_t i = measurement->request_count;
@@ -89,8 +108,7 @@ static nanos growth_at(const struct measurement *measurement, uint16_t node, siz
                measurement->requests[i - 1].due >= measurement->traffic_end - back * slope.step;
              i--) {
             const struct request_record *record = &measurement->requests[i - 1];
-            if (record->success && (record->node == node || record->place == node) &&
-                (mix == ALL_ENTRIES || record->mix == mix)) {
+            if (went_through(record, queue)) {
                 samples[count++] = record->ended - record->started;
             }
         }
@@ -99,21 +117,66 @@ static nanos growth_at(const struct measurement *measurement, uint16_t node, siz
             return 0; /* There is no room for the steps before. */
         }
     }
-    return growth_of(steps, slope.growth_min, mix != ALL_ENTRIES) * (NANOS_PER_S / slope.step);
+    return growth_of(steps, slope.growth_min, queue.mix != ALL_ENTRIES) *
+           (NANOS_PER_S / slope.step);
+}
+
+/* Returns the same of the last `span` of traffic, by the mean waits of its equal parts. */
+static nanos growth_over(const struct measurement *measurement, struct queue queue, nanos span)
+{
+    struct trend_point points[TREND_POINTS_MAX];
+    size_t count = 0;
+    nanos from = measurement->traffic_end - span;
+    size_t i = COUNT_UP_TO(measurement->requests, measurement->request_count, due, from);
+
+    for (nanos part = 1; part <= TREND_POINTS_MAX; part++) {
+        nanos to = from + span / TREND_POINTS_MAX * part;
+        nanos waited = 0;
+        int64_t answers = 0;
+        for (; i < measurement->request_count && measurement->requests[i].due <= to; i++) {
+            if (went_through(&measurement->requests[i], queue)) {
+                waited += measurement->requests[i].ended - measurement->requests[i].started;
+                answers++;
+            }
+        }
+        if (answers > 0) {
+            points[count++] = (struct trend_point){.at = to, .value = waited / answers};
+        }
+    }
+    if (count == 0 || points[count - 1].at < measurement->traffic_end - 4 * span / (nanos)count) {
+        return 0; /* Callers have left that queue. */
+    }
+    nanos growth = trend_growth(points, count);
+    double seconds = (double)(points[count - 1].at - points[0].at) / NANOS_PER_S;
+
+    return growth >= TREND_GROWTH_MIN && (double)growth * seconds >= TREND_RISE_MIN ? growth : 0;
+}
+
+/* A queue may begin long after the last fault, so ever later halves are looked at too. */
+static nanos growth_in(const struct measurement *measurement, struct queue queue, int64_t *samples)
+{
+    nanos changed = measurement->settled == NANOS_NEVER ? 0 : measurement->settled - QUIET_NS;
+    nanos growth = 0;
+
+    for (size_t i = 0; growth == 0 && i < sizeof slopes / sizeof slopes[0]; i++) {
+        growth = growth_at_end(measurement, queue, slopes[i], samples);
+    }
+    for (nanos span = measurement->traffic_end - changed; growth == 0 && span >= TREND_SPAN_MIN;
+         span /= 2) {
+        growth = growth_over(measurement, queue, span);
+    }
+    return growth;
 }
 
 /* A quick entry must not hide that another one queues. */
 static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t *samples)
 {
     size_t entries = review->scenario->traffic.request_count;
-    nanos growth = 0;
+    nanos growth = growth_in(review->measurement, (struct queue){node, ALL_ENTRIES}, samples);
 
-    for (size_t i = 0; growth == 0 && i < sizeof slopes / sizeof slopes[0]; i++) {
-        growth = growth_at(review->measurement, node, ALL_ENTRIES, slopes[i], samples);
-        for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
-            growth =
-                nanos_max(growth, growth_at(review->measurement, node, mix, slopes[i], samples));
-        }
+    for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
+        growth =
+            nanos_max(growth, growth_in(review->measurement, (struct queue){node, mix}, samples));
     }
     return growth;
 }
