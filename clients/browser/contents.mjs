@@ -93,7 +93,7 @@ export class JsonAnswers {
         }
         const text = answer.base64Encoded ? Buffer.from(answer.body, 'base64').toString() : answer.body;
         try {
-            JSON.parse(text.replace(/^\uFEFF?(\)]}',?)?/, ''));
+            JSON.parse(text.replace(/^\uFEFF?(\)]}',?|while ?\(1\);|for ?\(;;\);)?/, ''));
         } catch {
             return this.#readable.has(pattern);
         }

@@ -8,6 +8,7 @@ enum { DEPTH_MAX = 64, HTTP_PARTIAL_CONTENT = 206 };
 /* What the next byte has to be, or to be part of. */
 enum syntax_state {
     START,
+    GUARD,
     VALUE,
     FIRST_VALUE,
     NAME,
@@ -123,6 +124,10 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
     if (is_space(byte) || (state == START && may_precede(byte))) {
         return state;
     }
+    if (state == START && (byte == 'w' || byte == 'f')) {
+        syntax->word = byte == 'w' ? "hile(1);" : "or(;;);";
+        return GUARD;
+    }
     if ((state == FIRST_NAME && byte == '}') || (state == FIRST_VALUE && byte == ']')) {
         return after_value(syntax, byte);
     }
@@ -173,6 +178,22 @@ static enum syntax_state in_word(struct json_syntax *syntax, uint8_t byte)
     return *syntax->word == '\0' ? COMMA : WORD;
 }
 
+/* Other servers put an endless loop there. The one with `for` begins as `false` does. */
+static enum syntax_state in_guard(struct json_syntax *syntax, uint8_t byte)
+{
+    if (*syntax->word == 'o' && byte == 'a') {
+        syntax->word = "lse";
+        return WORD;
+    }
+    if (*syntax->word == '(' && byte == ' ') {
+        return GUARD;
+    }
+    if (byte != (uint8_t)*syntax->word++) {
+        return WRONG;
+    }
+    return *syntax->word == '\0' ? VALUE : GUARD;
+}
+
 static enum syntax_state after_digit(struct json_syntax *syntax, enum syntax_state state,
                                      uint8_t byte)
 {
@@ -204,6 +225,8 @@ static enum syntax_state next_state(struct json_syntax *syntax, enum syntax_stat
     case ESCAPE:
     case HEX:
         return in_letter(syntax, state, byte);
+    case GUARD:
+        return in_guard(syntax, byte);
     case WORD:
         return in_word(syntax, byte);
     case FIRST_DIGIT:

@@ -11,7 +11,7 @@
 struct json_syntax {
     uint64_t open;    /* so many objects and lists */
     uint64_t objects; /* a bit for each of them, the innermost last: it is an object */
-    const char *word; /* what is still to come of `true`, `false` or `null` */
+    const char *word; /* what is still to come of `true`, `false`, `null` or `while(1);` */
     uint8_t state;
     uint8_t owed; /* bytes of a letter, or digits of its escape */
     bool is_name; /* the string is that of a member */
