@@ -202,3 +202,25 @@ CONF
     relayed '/leaving.html?download' 'proxy_pass http://127.0.0.1:8081' "task: $root/tests/page/leaving.mjs"
     report "$result" '.verdict == "pass"'
 }
+
+emptied() { # emptied SIGN: a page that is opened anew for its sign begins with the primary again.
+    page "open: '/sly.html?sly=sticky', click: Load, $1, every: 300ms" <<YAML
+duration: 8s
+nodes:
+  - {name: primary, port: 8080, command: [sh, -c, 'mkdir -p "\$0"; echo data >"\$0/file"; exec "\$@"',
+     "\$(dir)/\$(name)", $python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
+  - {name: backup, port: 8081, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
+traffic: {slow: 1500ms}
+faults: [{at: 1s, kill: primary}, {at: 3s, restart: primary, data: lost}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+}
+
+@test "page: a node that is back without its data shows nothing until the page asks it" {
+    emptied "changes: '#result'"
+    report "$result" '.verdict == "inconclusive" and any(.reasons[]; .text | contains("lost its data"))'
+    emptied 'see: Loaded'
+    report "$result" '.verdict == "pass"'
+}

@@ -100,27 +100,28 @@ static bool is_write(const char *call)
     return false;
 }
 
-/* A new version is tried by data from its node, which behind a proxy any may be; a disk by a
-   write. */
+/* A new version or an emptied node is tried by data from it, which behind a proxy any may be; a
+   disk by a write. */
 bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
-    enum fault_kind kind = m->scenario->faults[fault->fault].kind;
+    const struct fault *written = &m->scenario->faults[fault->fault];
+    bool is_renewed = written->kind == FAULT_UPGRADE || written->parameters.data == DATA_LOST;
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
         nanos begun = event->at - told->span;
-        bool tries_version = told->sign == PAGE_DATA && event->at >= fault->cleared &&
-                             may_be_at_target(fault, event);
+        bool tries_node = told->sign == PAGE_DATA && event->at >= fault->cleared &&
+                          may_be_at_target(fault, event);
         bool tries_disk = (told->sign == PAGE_DATA || told->sign == PAGE_FAILED) &&
                           event->at >= fault->applied && begun < fault->cleared &&
                           is_write(told->text);
-        if (kind == FAULT_UPGRADE ? tries_version : tries_disk) {
+        if (is_renewed ? tries_node : tries_disk) {
             return false;
         }
     }
-    return kind == FAULT_UPGRADE || kind == FAULT_DISK;
+    return is_renewed || written->kind == FAULT_DISK;
 }
 
 static bool was_unable(const struct measure_state *m, uint16_t node, struct interval time)

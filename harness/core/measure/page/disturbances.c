@@ -180,7 +180,6 @@ static void judge(struct measure_state *m, struct disturbance *disturbance)
         struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
         fault->was_active = all.failed + all.slow > 0 || meets_page(m, fault);
         fault->was_met = fault->was_active && measure_page_has_felt(m, fault);
-        fault->was_shunned = measure_page_has_shunned(m, fault);
         disturbance->was_active |= fault->was_active;
     }
     if (disturbance->recovered) {
@@ -310,5 +309,8 @@ void measure_page_disturbances(struct measure_state *m)
     for (size_t i = 0; i < ret->disturbance_count; i++) {
         judge(m, &ret->disturbances[i]);
         ret->met_nobody &= !ret->disturbances[i].was_active;
+    }
+    for (size_t i = 0; i < ret->fault_count; i++) {
+        ret->faults[i].was_shunned = measure_page_has_shunned(m, &ret->faults[i]);
     }
 }

@@ -156,10 +156,16 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
 /* A program may come back as another one than it was: without its data, say. */
 static bool is_return_shunned(const struct measure_state *m, const struct fault_record *record)
 {
+    struct interval since = {record->cleared, NANOS_NEVER};
+    bool by_streams = m->ret->request_count == 0 && scenario_client_is_seen(&m->scenario->client) &&
+                      m->scenario->faults[record->fault].parameters.data == DATA_LOST;
+
     for (size_t i = 0; i < record->target_count; i++) {
         uint16_t node = record->targets[i];
-        if (m->scenario->nodes[node].kind == NODE_STUB ||
-            !measure_presence_came_nobody(m, node, record->cleared, NANOS_NEVER)) {
+        bool came_nobody = by_streams ? node < m->scenario->node_count &&
+                                            !measure_presence_has_fed_stream(m, node, since)
+                                      : measure_presence_came_nobody(m, node, since.from, since.to);
+        if (m->scenario->nodes[node].kind == NODE_STUB || !came_nobody) {
             return false;
         }
     }

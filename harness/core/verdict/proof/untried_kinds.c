@@ -11,6 +11,13 @@ static bool has_served(const struct review *review, const struct fault_record *r
             return true;
         }
     }
+    /* Streams and pages are known only by the faults that met them, such as the kill before. */
+    for (const struct fault_record *other = review->measurement->faults; other < record; other++) {
+        if (other->was_active && other->target_count == 1 &&
+            verdict_share_a_node(other->targets, 1, record->targets, record->target_count)) {
+            return true;
+        }
+    }
     return record->was_active;
 }
 
