@@ -462,3 +462,18 @@ YAML
     [[ $output == *"only HEAD misses a bound on duplicates"* ]]
     compared 0 head base
 }
+
+@test "compare: a bound that both sides miss does not hide the empty answers of HEAD" {
+    scenario late <<'YAML'
+nodes: [{name: blue}, {name: green}]
+faults: [{at: 1s, for: 3s, pause: blue}]
+expect: {switchover: < 500ms}
+YAML
+    run -1 bascule simulate --seed 1 --repeat 6 --report -o base late.yaml
+    run -1 bascule simulate --seed 1 --repeat 6 --report -o head late.yaml \
+        --set 'nodes.1.stub={routes: [{get: /api/raft/status, body: []}]}'
+    [ "$(grep -c 'unbounded_harm: run' <<<"$output")" -eq 1 ]
+    [[ $(tr -s ' \n' ' ' <<<"$output") == *"(and 5 more like it in other runs)"* ]]
+    compared 3 base head
+    compared 0 head base
+}

@@ -401,6 +401,9 @@ static void conclude(const struct review *review, struct run_result *run, enum r
     if (run->hollow && !is_excused) {
         run->verdict = VERDICT_INCONCLUSIVE;
     }
+    if (run->verdict == VERDICT_FAIL && !is_excused && run->reasons.count == 0) {
+        verdict_find_false_successes(review);
+    }
 }
 
 void verdict_run(struct arena *arena, const struct scenario *scenario,

@@ -9,6 +9,7 @@
 #include "report/words/texts.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* ---- Headline ---- */
 
@@ -67,16 +68,47 @@ static void add_missed(struct arena *arena, const struct document *document, str
     story->missed = missed;
 }
 
+/* Did two runs give the same reason, but for its figures? Digits within a name are none. */
+static bool are_alike(const struct document_reason *one, const struct document_reason *other)
+{
+    const char *a = one->text;
+    const char *b = other->text;
+
+    if (!text_equal(one->code, other->code) || !text_has_prefix(a, "run ") ||
+        strncmp(a, b, strcspn(a, ":") + 1) == 0) {
+        return false;
+    }
+    while (*a != '\0' && *a == *b) {
+        const char *skipped = *a == ' ' ? "0123456789." : "";
+        a += 1 + strspn(a + 1, skipped);
+        b += 1 + strspn(b + 1, skipped);
+    }
+    return *a == *b;
+}
+
 /* Whatever else is missing after an interruption follows from that. */
 static void add_reasons(struct arena *arena, const struct document *document, struct story *story)
 {
     const struct document_reasons *all = &document->reasons;
     bool interrupted = document_has_reason(document, "interrupted");
     struct document_reason *reasons = ARENA_ARRAY(arena, struct document_reason, all->count + 1);
+    size_t *repeated = ARENA_ARRAY(arena, size_t, all->count + 1);
 
     for (size_t i = 0; i < all->count; i++) {
-        if (!interrupted || text_equal(all->items[i].code, "interrupted")) {
+        size_t first = 0;
+        while (first < story->reason_count && !are_alike(&reasons[first], &all->items[i])) {
+            first++;
+        }
+        if (first < story->reason_count) {
+            repeated[first]++;
+        } else if (!interrupted || text_equal(all->items[i].code, "interrupted")) {
             reasons[story->reason_count++] = all->items[i];
+        }
+    }
+    for (size_t i = 0; i < story->reason_count; i++) {
+        if (repeated[i] > 0) {
+            reasons[i].text = arena_printf(arena, "%s (and %zu more like it in other runs)",
+                                           reasons[i].text, repeated[i]);
         }
     }
     story->reasons = reasons;

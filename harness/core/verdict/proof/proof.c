@@ -293,6 +293,14 @@ static const char *untold_status_text(const struct review *review)
     return NULL;
 }
 
+void verdict_find_false_successes(const struct review *review)
+{
+    if (!verdict_find_wrong_answers(review) &&
+        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_made_up_answers(review))) {
+        add_if_any(review, REASON_UNBOUNDED_HARM, verdict_altered_requests(review));
+    }
+}
+
 bool verdict_find_hollow(const struct review *review, struct run_result *run)
 {
     const char *unhealthy = NULL;
