@@ -46,7 +46,7 @@ uint32_t request_form(const char *method, const char *path, bool has_query, bool
     uint64_t hash = fnv_add(FNV_START, parts, sizeof parts);
 
     hash = fnv_add(hash, method, strlen(method));
-    hash = request_wording_add(hash, path, strlen(path));
+    hash = request_wording_add(hash, path, strcspn(path, "?"));
     return fold_to_part(wording) << 16 | fold_to_part(hash) | 1;
 }
 

@@ -25,7 +25,7 @@ uint64_t request_wording_add(uint64_t wording, const char *bytes, size_t size);
 /* Adds the numbers in a piece of the path or query to that part of a form, which begins as 0. */
 uint64_t request_digits_add(uint64_t digits, const char *bytes, size_t size);
 
-/* This gives outline and wording. */
+/* This gives outline and wording. The path may have its query behind it. */
 uint32_t request_form(const char *method, const char *path, bool has_query, bool has_body,
                       uint64_t wording);
 

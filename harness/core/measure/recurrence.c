@@ -19,7 +19,7 @@ static bool were_disturbed_before(const struct measurement *measurement, nanos a
 }
 
 /* All has settled a second after a fault last came or went. The late fault of a spare must not make
- * old harm look new. */
+   old harm look new. */
 void measure_recurrence_settle(struct measure_state *m)
 {
     struct measurement *ret = m->ret;

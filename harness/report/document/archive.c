@@ -91,7 +91,7 @@ static unsigned index_of(const char *metric)
 }
 
 /* The figure of one fault may hide behind that of a worse one. And a bound may be missed for
- * something else than its figure, as `switchover` is for relapses. */
+   something else than its figure, as `switchover` is for relapses. */
 static bool is_compared(const struct document_expectation *bound, const struct document_run *run)
 {
     bool is_figure_kept = bound->actual.state == DOCUMENT_VALUE && bound->op[0] == '<' &&

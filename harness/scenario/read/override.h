@@ -1,5 +1,5 @@
 /* --set KEY=VALUE: edits the tree of a scenario before it is read; it refuses to know which keys
- * there are. */
+   there are. */
 #ifndef BASCULE_SCENARIO_READ_OVERRIDE_H
 #define BASCULE_SCENARIO_READ_OVERRIDE_H
 

@@ -29,7 +29,7 @@ void disk_calls_answer(int listener, uint64_t id, int os_errno);
 
 bool disk_calls_is_sync(const struct seccomp_notif *call);
 /* Is it hidden which file it writes, as that of a process which is not dumpable is from all but
- * root? */
+   root? */
 bool disk_calls_is_hidden(int listener, const struct seccomp_notif *call);
 /* Would this write make a file below the folder longer? */
 bool disk_calls_needs_room(const struct seccomp_notif *call, const char *folder);

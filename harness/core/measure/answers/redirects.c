@@ -136,7 +136,7 @@ static bool has_exited(const struct measure_state *m, uint16_t node, nanos from,
 }
 
 /* A node may well send callers to another path of its own. If it does so for a request that was due
- * after its exit, it is back sooner than the harness knows. */
+   after its exit, it is back sooner than the harness knows. */
 static bool leads_nowhere(const struct redirect_walk *walk, const struct event *end)
 {
     uint16_t to = end->request_end.answer.leads_to;

@@ -74,17 +74,16 @@ static const struct usual_form *find_usual(const struct measure_state *m,
 
 /* Is that the outline of a request of the entry with this method, whole or without query or
    body? */
-static bool is_outline_with(const struct measure_state *m, const struct traffic_request *entry,
-                            enum http_method method, bool is_whole, uint32_t outline)
+static bool is_outline_with(const struct traffic_request *entry, enum http_method method,
+                            bool is_whole, uint32_t outline)
 {
-    int length = (int)strcspn(entry->path, "?");
-    const char *path = arena_printf(m->scratch, "%.*s", length, entry->path);
+    size_t length = strcspn(entry->path, "?");
     int has_query = entry->path[length] == '?' && entry->path[length + 1] != '\0';
     int has_body = entry->body != NULL && entry->body[0] != '\0';
 
     for (int query = is_whole ? has_query : 0; query <= has_query; query++) {
         for (int body = is_whole ? has_body : 0; body <= has_body; body++) {
-            uint64_t form = request_form(http_method_word(method), path, query, body, 0);
+            uint64_t form = request_form(http_method_word(method), entry->path, query, body, 0);
             if (outline == (form & REQUEST_FORM_OUTLINE)) {
                 return true;
             }
@@ -97,7 +96,7 @@ bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request
 {
     const struct traffic_request *entry = &m->scenario->traffic.requests[m->replies[request].mix];
 
-    return is_outline_with(m, entry, entry->method, true, outline);
+    return is_outline_with(entry, entry->method, true, outline);
 }
 
 /* Too few requests came before the fault to tell what is usual. Has this one lost its method, its
@@ -109,10 +108,10 @@ static bool has_lost_a_part(const struct measure_state *m, const struct usual_fo
     uint32_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
 
     return outline != (usual->form & REQUEST_FORM_OUTLINE) &&
-           !is_outline_with(m, entry, entry->method, true, outline) &&
-           (is_outline_with(m, entry, entry->method, false, outline) ||
+           !is_outline_with(entry, entry->method, true, outline) &&
+           (is_outline_with(entry, entry->method, false, outline) ||
             (measure_is_write(entry->method) &&
-             is_outline_with(m, entry, METHOD_GET, false, outline)));
+             is_outline_with(entry, METHOD_GET, false, outline)));
 }
 
 static bool is_unusual(const struct usual_form *usual, const struct event *arrival)

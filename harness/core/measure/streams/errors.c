@@ -32,7 +32,7 @@ static uint64_t count_numbers_taken(const struct event_list *all, size_t past)
 enum { SIGN_NONE, SIGN_HINT, SIGN_ERROR };
 
 /* Some servers give each message a sign, so a long row alone says nothing: their share has to rise
- * by half. */
+   by half. */
 static bool have_become_more(const struct measure_state *m, const struct series *signs,
                              uint8_t sign)
 {
