@@ -181,6 +181,23 @@ static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t
     return growth;
 }
 
+/* Mostly nobody waited in the later half as long as the least queue demands, which spares the
+ * search. */
+static bool has_late_waits(const struct measurement *measurement)
+{
+    nanos from = measurement->traffic_end / 2;
+
+    for (size_t i = measurement->request_count; i > 0 && measurement->requests[i - 1].due >= from;
+         i--) {
+        const struct request_record *record = &measurement->requests[i - 1];
+        if (record->success &&
+            record->ended - record->started >= (STEPS - 1) * slopes[0].growth_min) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A known issue about waiting may be this very queue. It excuses that only if the scenario has no
    other bound that a longer queue would miss. */
 static bool may_be_known(const struct review *review)
@@ -207,7 +224,8 @@ const char *verdict_growing_queue(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    if (scenario->expectation_count == 0 || may_be_known(review)) {
+    if (scenario->expectation_count == 0 || !has_late_waits(review->measurement) ||
+        may_be_known(review)) {
         return NULL;
     }
     const struct measurement *measurement = review->measurement;
