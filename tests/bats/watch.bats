@@ -281,3 +281,20 @@ refuses() { # refuses WORDS ARGUMENT...
     refuses 'no UTF-8' "$url" -H $'A: \xff' -- touch started
     refuses missing.pem "https://127.0.0.1:$port/" --cacert missing.pem -- touch started
 }
+
+@test "watch: each of several --until has to succeed" {
+    watches 0 "$url" --until 'touch first; exit 0 # It is done.' --until 'touch second' -- true
+    [ -e first ]
+    [ -e second ]
+    watches 3 "$url" --within 2s --until false --until true -- true
+    report reports/watch.json 'codes | index("operation_unfinished")'
+}
+
+@test "watch: the downtime of one URL is not counted again for the newcomers of another on its server" {
+    watches 0 "$url" "${url}steady" --expect 'downtime < 1m' -- \
+        sh -c "echo 503 >mood; $(until_newcomers 6); rm mood"
+    run ! grep -E 'for [1-9][0-9.]*s new connections were not served' reports/watch.json
+    # Here all callers are served, and only newcomers are not.
+    misses_newcomers 'no new connection was served' "${url}steady" --settle 1s -- \
+        sh -c "echo bare >mood; $(until_newcomers 6); rm mood"
+}

@@ -9,7 +9,7 @@
 /* clang-format off */
 const struct option option_rows[] = {
     {"expect", OF_WATCH, 0, "BOUND", .help = "as 'downtime < 1s'; may come again", .usual = "no downtime"},
-    {"until", OF_WATCH, 0, "LINE", .help = "it is not over before this line of sh succeeds"},
+    {"until", OF_WATCH, 0, "LINE", .help = "not over before sh succeeds with it; may come again"},
     {"settle", OF_WATCH, 0, "TIME", .help = "nor before callers were undisturbed so long", .usual = "5s"},
     {"within", OF_WATCH, 0, "TIME", .help = "no pass if it is not over by then", .usual = "1h"},
     {"for", OF_WATCH, 0, "TIME", .help = "watch so long; with a command at least so long"},

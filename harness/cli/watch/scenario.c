@@ -218,11 +218,24 @@ static void put_traffic(const struct watch_draft *draft, json_t *scenario)
 
 /* ---- The operation, and what is expected ---- */
 
+/* Several lines all have to succeed. Each may end with a comment, or call `exit`. */
+static const char *until_line(const struct watch_command *watch)
+{
+    size_t count = 0;
+    const char *const *lines = options_values(watch->options, watch->arena, "until", &count);
+    const char *all = NULL;
+
+    for (size_t i = 0; i < count; i++) {
+        all = i == 0 ? lines[i] : arena_printf(watch->arena, "( %s\n) && ( %s\n)", all, lines[i]);
+    }
+    return all;
+}
+
 static void put_times(const struct watch_draft *draft, json_t *scenario)
 {
     const struct watch_command *watch = draft->watch;
     const struct options *options = watch->options;
-    const char *until = given_or(draft, "until", NULL);
+    const char *until = until_line(watch);
     /* A run has only so many requests. */
     nanos longest = nanos_min(SCENARIO_DURATION_MAX / NANOS_PER_S,
                               SCENARIO_REQUESTS_MAX * RATIO_ONE / draft->rate_micro) *

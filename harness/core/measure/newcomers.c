@@ -20,8 +20,9 @@ struct door {
 
 /* The callers of one address. */
 struct callers {
-    nanos unserved_at; /* when the last request was due that was not served */
-    nanos closed;      /* in all */
+    nanos unserved_at;                 /* when the last request was due that was not served */
+    nanos closed;                      /* in all */
+    const struct callers *of_question; /* those who ask what bascule asks; NULL: nobody does */
 };
 
 static const struct event *question_from(const struct measure_state *m, uint16_t node, size_t *next)
@@ -58,8 +59,20 @@ static bool is_only_way(const struct measure_state *m, uint16_t node,
            scenario_is_asked_directly(m->scenario, node);
 }
 
-/* The last question has failed while no caller did: otherwise it was down for everybody, which is
-   downtime already. A newcomer who has the choice goes on to another node. */
+/* Where callers failed too it was down for everybody, which is downtime already. An error that the
+   callers of one URL got as well is no sign that another URL of the server was closed. */
+static bool has_failed_alone(const struct event *question, const struct callers *callers)
+{
+    nanos unserved_at = callers->unserved_at;
+
+    if (question->asked.outcome == OUTCOME_ANSWER && callers->of_question != NULL) {
+        unserved_at = nanos_max(unserved_at, callers->of_question->unserved_at);
+    }
+    return unserved_at < question->at - QUIET_NS;
+}
+
+/* The last question has failed while no caller did. A newcomer who has the choice goes on to
+ * another node. */
 static bool is_closed_by_operation(const struct measure_state *m, const struct door *doors,
                                    uint16_t node, const struct callers *callers,
                                    const struct request_record *record)
@@ -76,7 +89,7 @@ static bool is_closed_by_operation(const struct measure_state *m, const struct d
                        m->scenario->client.failover_on) == 0;
     return (have_all_refused || would_stay || is_only_way(m, node, record)) &&
            scenario_gets_newcomers(m->scenario, node) && doors[node].was_open &&
-           has_refused(&doors[node]) && callers->unserved_at < doors[node].before->at - QUIET_NS;
+           has_refused(&doors[node]) && has_failed_alone(doors[node].before, callers);
 }
 
 static bool is_closed_by_signal(const struct measure_state *m, uint16_t node,
@@ -181,11 +194,14 @@ void measure_newcomers_fill(struct measure_state *m)
     const struct traffic *traffic = &m->scenario->traffic;
     struct measurement *ret = m->ret;
     size_t addresses = scenario_addresses(traffic);
+    const struct traffic_request *get = scenario_common_get(m->scenario);
     struct door *doors = ARENA_ARRAY(m->scratch, struct door, m->scenario->process_count);
     struct callers *all = ARENA_ARRAY(m->scratch, struct callers, addresses);
 
     for (size_t i = 0; i < addresses; i++) {
         all[i].unserved_at = INT64_MIN;
+        all[i].of_question =
+            get == NULL ? NULL : &all[(size_t)(get - traffic->requests) % addresses];
     }
     for (size_t i = 0; m->events[EVENT_ASKED].count > 0 && i < ret->request_count; i++) {
         const struct request_record *record = &ret->requests[i];
