@@ -264,7 +264,8 @@ export class Network {
 
     /** @param {'accepted' | 'refused'} sign @param {Call} call @param {number} at */
     #tellHead(sign, call, at) {
-        this.note(sign, { at, text: oneLine(call.pattern), question: questionNumber(call) });
+        const span = sign === 'accepted' ? this.owed.makeGood(call) : undefined;
+        this.note(sign, { at, span, text: oneLine(call.pattern), question: questionNumber(call) });
     }
 
     /** @param {Call} call @param {number} at @param {number} [bytes] of the whole answer */

@@ -50,6 +50,8 @@ export class Owed {
     #rows = new Map();
     /** @type {Map<string, number>} The refusals in a row of each call with ids that had been answered well. */
     #refusals = new Map();
+    /** @type {Map<string, number>} Since when each call has had no answer that was told as missing, in any load. */
+    #told = new Map();
 
     /** @param {number} allowed @param {(sign: string, facts: object) => void} note */
     constructor(allowed, note) {
@@ -223,6 +225,14 @@ export class Owed {
         return this.#find(call)?.since;
     }
 
+    /** Returns for how long this very call was missed, if that was told. @param {Call} call that is answered */
+    makeGood(call) {
+        const key = this.#told.has(this.#keyOf(call)) ? this.#keyOf(call) : call.pattern;
+        const since = this.#told.get(key);
+        this.#told.delete(key);
+        return since === undefined ? undefined : now() - since;
+    }
+
     /** @param {Call} call @param {number} at */
     giveUp(call, at) {
         const debt = this.#find(call);
@@ -246,6 +256,7 @@ export class Owed {
             if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
                 this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern), bytes });
+                this.#told.set(isExact ? this.#keyOf(debt.call) : pattern, since);
                 debt.since = now();
                 if (!habit?.isStream && (this.#rows.get(pattern)?.count ?? 0) < POLLED_FROM) {
                     this.#debts.delete(debt);

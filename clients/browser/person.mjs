@@ -129,9 +129,10 @@ export class Person {
         if (sight.step === undefined) {
             this.#lookedAt = now();
             const { content, at } = await read(this.#wanted(sight));
+            const former = sight.content ?? sight.lastTrue; // A figure may go, and come back as it was.
             if (content === undefined && (see ?? changes) !== undefined) {
                 sight.changedAt = undefined;
-            } else if (content !== sight.content || (content === undefined && sight.changedAt === undefined)) {
+            } else if (content !== former || (content === undefined && sight.changedAt === undefined)) {
                 // A canvas or a style sheet changes what is seen without a change that the page could time.
                 sight.changedAt = at >= Math.max(before, sight.since) - 2 ? at : now();
                 sight.changes++;

@@ -5,8 +5,8 @@ import { now, oneLine } from './tell.mjs';
 /** @typedef {import('playwright-core').Page} Page @typedef {import('playwright-core').Locator} Locator */
 
 const SELECTOR = /^((css|text|role|xpath|id|data-testid)=|[#.][a-z_]|[a-z]*\[[a-z]|\/\/)/i;
-const TAGGED = /^[a-z][a-z\d-]*([.#][a-zA-Z_][\w-]*)+$/;
-const PATTERN = /^\/.+\/i?$/;
+const TAGGED = /^\s*([a-z].*)?([.#[-][a-zA-Z_]|>)/; // such as "form .error" or "mat-error", but no bare word
+const PATTERN = /^\/(.+)\/(i?)$/;
 
 /** Runs in each document before its own scripts. */
 export function recordChanges() {
@@ -116,6 +116,15 @@ export async function read(locator) {
     return { content, at: now() - (Date.now() - at) };
 }
 
+/** Playwright holds a pattern against the source, where any white space may lie between two words, and none between
+ * two lines or boxes. People read one blank. @param {Page} page @param {string} pattern @param {string} flags */
+async function readAcrossLines(page, pattern, flags) {
+    const rewritten = (/** @type {Record<string, string>} */ signs) =>
+        new RegExp(pattern.replace(/\\.|\[(\\.|[^\]])*]|[ ^$]/g, (part) => signs[part] ?? part), `${flags}s`);
+    const { content } = await read(page.getByText(rewritten({ ' ': '(?:\\s*)', '^': '^\\s*', $: '\\s*$' })));
+    return content?.replace(/\s+/g, ' ').match(rewritten({ '^': '', $: '' }))?.[0];
+}
+
 /** Gives what is seen of the error, if anything. A name that never matches would let every run pass, so it is read in
  * each way that it may have been meant. @param {Page} page @param {string} name */
 export async function readError(page, name) {
@@ -123,13 +132,15 @@ export async function readError(page, name) {
     if (content !== undefined || SELECTOR.test(name)) {
         return content;
     }
-    if (PATTERN.test(name) || TAGGED.test(name)) {
-        return (await read(page.locator(`${PATTERN.test(name) ? 'text' : 'css'}=${name}`))).content;
+    const [, pattern, flags] = name.match(PATTERN) ?? [];
+    if (pattern !== undefined) {
+        return (await read(page.locator(`text=${name}`))).content ?? readAcrossLines(page, pattern, flags);
     }
-    // To Playwright no blank lies between two lines or boxes; to people one does.
-    const words = name.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]").split(/\s+/);
-    const apart = words[0] === name ? undefined : await read(page.getByText(new RegExp(words.join('\\s*'), 'i')));
-    return apart?.content?.match(new RegExp(words.join('\\s+'), 'i'))?.[0];
+    // What is no valid selector was a text after all.
+    const tagged = name.split(/,(?![^(]*\))/).every((part) => TAGGED.test(part))
+        ? await read(page.locator(`css=${name}`)).catch(() => undefined) : undefined;
+    const words = name.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]").replace(/\s+/g, ' ');
+    return tagged?.content ?? (/[ ']/.test(words) ? readAcrossLines(page, words, 'i') : undefined);
 }
 
 /** Gives the beginning of the page's text, and whether it shows nothing at all. @param {Page} page */

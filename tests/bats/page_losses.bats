@@ -203,15 +203,15 @@ CONF
     report "$result" '.verdict == "pass"'
 }
 
-emptied() { # emptied SIGN: a page that is opened anew for its sign begins with the primary again.
-    page "open: '/sly.html?sly=sticky', click: Load, $1, every: 300ms" <<YAML
-duration: 8s
+emptied() { # emptied QUERY
+    page "open: '/poller.html$1', changes: '#figure', every: 400ms" <<YAML
+duration: 9s
 nodes:
   - {name: primary, port: 8080, command: [sh, -c, 'mkdir -p "\$0"; echo data >"\$0/file"; exec "\$@"',
      "\$(dir)/\$(name)", $python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
   - {name: backup, port: 8081, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)"]}
 traffic: {slow: 1500ms}
-faults: [{at: 1s, kill: primary}, {at: 3s, restart: primary, data: lost}]
+faults: [{at: 2s, kill: primary}, {at: 4s, restart: primary, data: lost}]
 expect: {page_well: 100%}
 YAML
     judge it.yaml
@@ -219,8 +219,26 @@ YAML
 }
 
 @test "page: a node that is back without its data shows nothing until the page asks it" {
-    emptied "changes: '#result'"
+    emptied '?stays'
     report "$result" '.verdict == "inconclusive" and any(.reasons[]; .text | contains("lost its data"))'
-    emptied 'see: Loaded'
+    emptied ''
     report "$result" '.verdict == "pass"'
+}
+
+@test "page: a figure that goes, and comes back as it was, has not changed" {
+    page "open: '/poller.html?flickers', changes: '#figure', every: 400ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail"'
+}
+
+@test "page: a fault of a path that 'from' leaves out tries nothing" {
+    page "open: '/sly.html?sly=curious', click: Load, see: Loaded, from: /api/providers, every: 100ms" <<'YAML'
+duration: 5s
+faults: [{at: 2s, respond: primary, status: 503, path: /api/raft/status}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for "is not among the calls that 'from' names"
 }

@@ -60,10 +60,15 @@ for (const [name, html] of Object.entries({ ...seen, ...hidden })) {
         mistaken.push(name);
     }
 }
-await page.setContent('<div class="error">Can’t pay</div>');
-const names = { 'div.error': true, '/fail|PAY/i': true, "Can't": true, 'div.other': false, '/fail|sorry/': false };
-for (const [name, isMeant] of Object.entries(names)) {
-    if ((await readError(page, name) !== undefined) !== isMeant) {
+await page.setContent(`<form><div class="error">Can’t pay</div><mat-error>
+    It went
+    wrong<br>again&nbsp;!
+</mat-error><time>notable</time></form>`);
+const meant = ['div.error', 'p.alert, div.error', 'form .error', 'form > div', 'mat-error', "Can't", '/fail|PAY/i',
+    '/went wrong|failed/i', '/went.*wrong/', '/^It went[ \\n]+wrong again !$/'];
+const others = ['div.other', 'time', 'time, re-try', 're-try (now!', '/fail|sorry/', '/no table/', '/^went wrong/'];
+for (const name of [...meant, ...others]) {
+    if ((await readError(page, name) !== undefined) !== meant.includes(name)) {
         mistaken.push(name);
     }
 }

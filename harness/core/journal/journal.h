@@ -186,7 +186,7 @@ enum page_sign {
 /* What the driver of a browser saw. */
 struct page_facts {
     const char *text;   /* never NULL where there is a sign */
-    nanos length, span; /* STARVED; span also DATA */
+    nanos length, span; /* STARVED; span also DATA, UNANSWERED, ACCEPTED */
     int32_t bytes;      /* DATA: of the whole answer; -1: it has not ended */
     uint32_t question;  /* DATA, ACCEPTED, REFUSED: numbers query and body; 0: not told */
     uint8_t sign;       /* enum page_sign */

@@ -256,7 +256,7 @@ TEST(a_poll_that_ends_with_its_first_failure_is_missed)
     }
     sign(5 * S, PAGE_UNANSWERED);
     assert_non_null(builder_measure()->page.unanswered);
-    sign(6 * S, PAGE_ACCEPTED);
+    tell(6 * S, NODE_NONE, (struct page_facts){.sign = PAGE_ACCEPTED, .span = S});
     assert_null(builder_measure()->page.unanswered);
 }
 
@@ -267,9 +267,21 @@ TEST(one_failure_is_enough_if_the_call_had_no_answer_under_that_fault)
         builder_fault(FAULT_KILL, 1U << PRIMARY, 4 * S, 7 * S);
         sign(S, PAGE_ACCEPTED);
         sign(5 * S, PAGE_UNANSWERED);
-        sign(answered, PAGE_ACCEPTED);
+        sign(5500 * MS, PAGE_ACCEPTED); /* This answers another question to the path. */
+        tell(answered, NODE_NONE, (struct page_facts){.sign = PAGE_ACCEPTED, .span = S});
         assert_int_equal(builder_measure()->page.unanswered != NULL, answered > 7 * S);
     }
+}
+
+TEST(so_is_one_call_that_hangs_until_its_node_thaws)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 3 * S, 7 * S);
+    sign(S, PAGE_ACCEPTED);
+    tell(6 * S, NODE_NONE,
+         (struct page_facts){.sign = PAGE_UNANSWERED, .span = 2 * S, .bytes = -1});
+    tell(7 * S - MS, NODE_NONE, (struct page_facts){.sign = PAGE_ACCEPTED, .span = 3 * S});
+    assert_non_null(builder_measure()->page.unanswered);
 }
 
 TEST(it_has_been_away_since_it_failed_and_not_since_that_was_told)

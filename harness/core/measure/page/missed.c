@@ -6,11 +6,12 @@
 enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
 enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 
+#define THAWING (100 * NANOS_PER_MS)
+
 struct call_account {
     size_t made_before, made_since; /* after the warm-up, whatever they brought */
     size_t heads_before;
     nanos last_head, longest_pause; /* between two of those */
-    nanos fails_until; /* the end of a fault under which it has only failed; 0: there is none */
     struct absences {
         bool is_usual; /* there was one before the first fault */
         size_t since;  /* while a node could answer */
@@ -18,7 +19,8 @@ struct call_account {
         size_t longest_row;
         size_t hiccup; /* the longest row that was over before the first fault */
         nanos last, last_began;
-    } unanswered, failed; /* A long poll is always late, which must not excuse that it fails. */
+        nanos lasts_until; /* the end of a fault under which one was not made good; 0: none */
+    } unanswered, failed;  /* A long poll is always late, which must not excuse that it fails. */
 };
 
 static void add_absence(const struct measure_state *m, struct absences *absences,
@@ -34,40 +36,42 @@ static void add_absence(const struct measure_state *m, struct absences *absences
     absences->row += !touches_dark;
     absences->longest_row =
         absences->row > absences->longest_row ? absences->row : absences->longest_row;
-}
-
-/* The person waits for what is missing, so a short fault may leave no time for a second failure. */
-static void add_failure(const struct measure_state *m, struct call_account *call,
-                        const struct event *event)
-{
-    size_t before = call->failed.since;
-
-    add_absence(m, &call->failed, event);
-    for (size_t i = 0;
-         call->failed.since > before && call->fails_until == 0 && i < m->ret->fault_count; i++) {
+    /* The person waits for what is missing, so a short fault may leave no time for a second
+     * absence. */
+    for (size_t i = 0; !touches_dark && absences->lasts_until == 0 && i < m->ret->fault_count;
+         i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        if (call->heads_before > 0 && call->last_head < fault->applied &&
-            fault->applied <= call->failed.last_began && call->failed.last_began < fault->cleared) {
-            call->fails_until = fault->cleared;
+        if (fault->applied <= absences->last_began && absences->last_began < fault->cleared) {
+            absences->lasts_until = fault->cleared;
         }
     }
 }
 
-static void end_row(struct absences *absences, bool is_before)
+/* A head has a span if it answers the very call that was missed. A node that thaws may answer
+   before that is seen. */
+static void end_row(const struct measure_state *m, struct absences *absences,
+                    const struct event *head)
 {
+    bool is_before = head->at < m->ret->first_fault;
+
+    if (head->program.page.span > 0 && head->at < absences->lasts_until - THAWING) {
+        absences->lasts_until = 0;
+    }
     absences->hiccup = is_before ? absences->longest_row : absences->hiccup;
     absences->row = 0;
 }
 
-static void add_head(const struct measure_state *m, struct call_account *call, nanos at)
+static void add_head(const struct measure_state *m, struct call_account *call,
+                     const struct event *head)
 {
+    nanos at = head->at;
+
     if (at < m->ret->first_fault && call->heads_before++ > 0) {
         call->longest_pause = nanos_max(call->longest_pause, at - call->last_head);
     }
     call->last_head = at;
-    call->fails_until = at < call->fails_until ? 0 : call->fails_until;
-    end_row(&call->unanswered, at < m->ret->first_fault);
-    end_row(&call->failed, at < m->ret->first_fault);
+    end_row(m, &call->unanswered, head);
+    end_row(m, &call->failed, head);
 }
 
 /* One absence is enough if a poll has ended with it, and has left out turns since. */
@@ -76,12 +80,13 @@ static bool are_new(const struct measure_state *m, const struct call_account *ca
 {
     bool has_ended = call->heads_before >= HABIT_FROM && absences->last > call->last_head &&
                      m->ret->traffic_end - absences->last_began > 2 * call->longest_pause;
+    bool has_lasted = call->heads_before > 0 && absences->lasts_until != 0;
 
     if (absences->is_usual) {
         return absences->hiccup > 0 &&
                absences->longest_row >= 2 * absences->hiccup + UNANSWERED_FROM;
     }
-    return absences->since >= (has_ended || call->fails_until != 0 ? 1 : UNANSWERED_FROM);
+    return absences->since >= (has_ended || has_lasted ? 1 : UNANSWERED_FROM);
 }
 
 void measure_page_find_missed(struct measure_state *m)
@@ -105,7 +110,7 @@ void measure_page_find_missed(struct measure_state *m)
         names.count += k == names.count;
         names.items[k] = told->text;
         if (told->sign == PAGE_ACCEPTED) {
-            add_head(m, &calls[k], list->events[i]->at);
+            add_head(m, &calls[k], list->events[i]);
             continue;
         }
         nanos begun = list->events[i]->at - told->span;
@@ -114,7 +119,7 @@ void measure_page_find_missed(struct measure_state *m)
         if (told->sign == PAGE_UNANSWERED) {
             add_absence(m, &calls[k].unanswered, list->events[i]);
             if (told->bytes == 0) {
-                add_failure(m, &calls[k], list->events[i]);
+                add_absence(m, &calls[k].failed, list->events[i]);
             }
         }
     }

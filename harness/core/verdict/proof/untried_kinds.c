@@ -110,6 +110,30 @@ static bool has_parted_nobody(const struct review *review, const struct fault_re
              verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)));
 }
 
+/* Did the data of a page go on coming from the node, by another path than that of the fault? A
+   proxy may rewrite paths, and a page may leave a node whose status it cannot read. */
+static bool has_spared_the_task(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+    const char *path = fault->parameters.path;
+    const char *from = review->scenario->client.page.from;
+
+    if (path == NULL || from == NULL || fault->by_chance || text_equal(path, HEALTH_PATH) ||
+        text_has_prefix(path, from)) {
+        return false;
+    }
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->kind == EVENT_CLIENT && event->program.page.sign == PAGE_DATA &&
+            event->at >= record->applied && event->at < record->cleared &&
+            (event->program.page.is_relayed ||
+             !verdict_share_a_node(&event->node, 1, record->targets, record->target_count))) {
+            return false;
+        }
+    }
+    return !verdict_met_by(review, record).disturbed;
+}
+
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record)
 {
@@ -132,6 +156,10 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
         !verdict_met_by(review, record).disturbed) {
         return "no caller asks for exactly its 'path'; leave that out, or, if only health checks "
                "are to fail, bound 'failed_requests' instead of 'switchover'";
+    }
+    if (has_spared_the_task(review, record)) {
+        return "its 'path' is not among the calls that 'from' names, and no others are looked at; "
+               "leave one of the two out";
     }
     if (fault->kind == FAULT_NAME && record->hits == 0) {
         return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
