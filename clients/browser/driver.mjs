@@ -7,7 +7,7 @@
 //   owed.mjs       knows what is missing    loads.mjs     sees error pages and downloads
 //   stand-ins.mjs  knows a proxy's answers  starving.mjs  notices when the browser does not get to run
 //   pictures.mjs   sees broken pictures     dropped.mjs   misses what is asked for once
-//   contents.mjs   knows useless data
+//   contents.mjs   knows useless data       errors.mjs    finds what `not` names
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';

@@ -2,8 +2,9 @@
 // changed, a node has sent data for it, and no error is shown. At an error they click again, and when their patience
 // is over they reload. Then they pause and begin anew; or, with `changes`, wait for the next change.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { readError, saysError } from './errors.mjs';
 import { diagnose, wrongAddress } from './flaws.mjs';
-import { findButton, findField, findText, overview, read, readError } from './screen.mjs';
+import { findButton, findField, findText, overview, read } from './screen.mjs';
 import { now, tell, within } from './tell.mjs';
 
 const GLANCE = 150; // between two looks
@@ -156,11 +157,11 @@ export class Person {
     /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is
      * well. Playwright closes it at once, where a person would need a moment. */
     #findErrorDialog() {
-        const not = this.options.not?.toLowerCase();
+        const { not } = this.options;
         const dialogs = this.tab.dialogs.filter(({ at }) => at > now() - DIALOG_STAYS);
         this.#alertsWhenWell ||= this.tab.network.isRehearsing && dialogs.some(({ isAlert }) => isAlert);
         const found = dialogs.reverse().find(({ text, isAlert }) =>
-            (isAlert && !this.#alertsWhenWell) || (not && text.toLowerCase().includes(not)));
+            (isAlert && !this.#alertsWhenWell) || (not && saysError(text, not)));
         this.#sight.dialogUntil = found ? found.at + DIALOG_STAYS : this.#sight.dialogUntil;
         return found?.text;
     }

@@ -4,9 +4,7 @@ import { now, oneLine } from './tell.mjs';
 
 /** @typedef {import('playwright-core').Page} Page @typedef {import('playwright-core').Locator} Locator */
 
-const SELECTOR = /^((css|text|role|xpath|id|data-testid)=|[#.][a-z_]|[a-z]*\[[a-z]|\/\/)/i;
-const TAGGED = /^\s*([a-z].*)?([.#[-][a-zA-Z_]|>)/; // such as "form .error" or "mat-error", but no bare word
-const PATTERN = /^\/(.+)\/(i?)$/;
+export const SELECTOR = /^((css|text|role|xpath|id|data-testid)=|[#.][a-z_]|[a-z]*\[[a-z]|\/\/)/i;
 
 /** Runs in each document before its own scripts. */
 export function recordChanges() {
@@ -56,9 +54,15 @@ export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.lo
 /**
  * Gives what the visible ones of these elements show, and when that changed last. `content` is undefined if none is.
  * @param {Locator} locator
+ * @param {RegExp} [words] A text finds only the innermost element, which may be hidden. One around it that has these
+ *     words itself counts too.
  */
-export async function read(locator) {
-    const { content, at } = await locator.evaluateAll((all) => {
+export async function read(locator, words) {
+    const { content, at } = await locator.evaluateAll((found, wanted) => {
+        /** @param {Element} element @returns {Element[]} */
+        const parentsOf = ({ parentElement }) => (parentElement ? [parentElement, ...parentsOf(parentElement)] : []);
+        const all = [...found, ...found.flatMap(parentsOf).filter(({ childNodes }) =>
+            [...childNodes].some((node) => node instanceof Text && wanted?.test(node.data.replace(/\s+/g, ' '))))];
         /** A popover or dialog lies above the page, however transparent its parents are.
          * @param {Element | null} element @returns {boolean} */
         const liesOnTop = (element) => element !== null && getComputedStyle(element).opacity !== '0' &&
@@ -112,35 +116,8 @@ export async function read(locator) {
         const changes = Reflect.get(window, 'basculeChanges') ?? [];
         const theirs = changes.filter(({ node }) => elements.some((one) => one.contains(node) || node.contains(one)));
         return { content: elements.length > 0 ? contents.join(' ') : undefined, at: theirs.at(-1)?.at ?? 0 };
-    });
+    }, words);
     return { content, at: now() - (Date.now() - at) };
-}
-
-/** Playwright holds a pattern against the source, where any white space may lie between two words, and none between
- * two lines or boxes. People read one blank. @param {Page} page @param {string} pattern @param {string} flags */
-async function readAcrossLines(page, pattern, flags) {
-    const rewritten = (/** @type {Record<string, string>} */ signs) =>
-        new RegExp(pattern.replace(/\\.|\[(\\.|[^\]])*]|[ ^$]/g, (part) => signs[part] ?? part), `${flags}s`);
-    const { content } = await read(page.getByText(rewritten({ ' ': '(?:\\s*)', '^': '^\\s*', $: '\\s*$' })));
-    return content?.replace(/\s+/g, ' ').match(rewritten({ '^': '', $: '' }))?.[0];
-}
-
-/** Gives what is seen of the error, if anything. A name that never matches would let every run pass, so it is read in
- * each way that it may have been meant. @param {Page} page @param {string} name */
-export async function readError(page, name) {
-    const { content } = await read(findText(page, name));
-    if (content !== undefined || SELECTOR.test(name)) {
-        return content;
-    }
-    const [, pattern, flags] = name.match(PATTERN) ?? [];
-    if (pattern !== undefined) {
-        return (await read(page.locator(`text=${name}`))).content ?? readAcrossLines(page, pattern, flags);
-    }
-    // What is no valid selector was a text after all.
-    const tagged = name.split(/,(?![^(]*\))/).every((part) => TAGGED.test(part))
-        ? await read(page.locator(`css=${name}`)).catch(() => undefined) : undefined;
-    const words = name.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]").replace(/\s+/g, ' ');
-    return tagged?.content ?? (/[ ']/.test(words) ? readAcrossLines(page, words, 'i') : undefined);
 }
 
 /** Gives the beginning of the page's text, and whether it shows nothing at all. @param {Page} page */

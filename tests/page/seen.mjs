@@ -1,7 +1,7 @@
 // What people see has to be seen, and what is hidden from them must not be: seen.mjs FOLDER-WITH-PLAYWRIGHT CHROMIUM
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { readError } from '../../clients/browser/screen.mjs';
+import { readError, saysError } from '../../clients/browser/errors.mjs';
 
 const [folder, executablePath] = process.argv.slice(2);
 const { chromium } = createRequire(`${folder}/`)('playwright-core');
@@ -17,6 +17,7 @@ const collapsed = 'height: 0; overflow: hidden';
 const seen = {
     'in two lines': "<p>Can't pay<br>(sorry)</p>",
     'in two boxes': "<div><h3>Can't pay</h3><p>(Sorry)</p></div>",
+    'beside hidden details': "<p>Can't pay (sorry)<span hidden>Can't pay (sorry): trace</span></p>",
     'in a frame without size': frame('', box('position: fixed', 'No server')),
     'in a component without a box': frame('', `${shadow('<style>:host {display: contents}</style><slot></slot>')}No server`),
     'in a shadow': box('', `${shadow(frame('', '<slot></slot>'))}No server`),
@@ -40,6 +41,7 @@ const seen = {
 const hidden = {
     'as one word': "<p>Can'tpay(sorry)</p>",
     'by half': "<div><h3>Can't pay</h3><p hidden>(sorry)</p></div>",
+    'in hidden details alone': "<p>Paid<span hidden>Can't pay (sorry)</span></p>",
     'empty': frame('', ''),
     'not displayed': alert('display: none'),
     'invisible': alert('visibility: hidden'),
@@ -74,3 +76,6 @@ for (const name of [...meant, ...others]) {
 }
 await browser.close();
 assert.deepEqual(mistaken, []);
+
+const names = ['FAILED', 'failed. Retry?', 'text=failed', '/failed|error/i', 'text=/fail/', 'text="failed"', '.failed'];
+assert.deepEqual(names.filter((name) => saysError('Request failed.\nRetry?', name)), names.slice(0, -2));
