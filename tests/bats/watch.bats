@@ -298,3 +298,11 @@ refuses() { # refuses WORDS ARGUMENT...
     misses_newcomers 'no new connection was served' "${url}steady" --settle 1s -- \
         sh -c "echo bare >mood; $(until_newcomers 6); rm mood"
 }
+
+@test "watch: a few errors of the caller do not hide that no newcomer gets in" {
+    run bascule watch --settle 1s --slow 3s "$url" --expect 'downtime < 3500ms' -- \
+        sh -c 'touch hung-up; echo third-closed >mood; tail -f hung-up | grep -m 11 once; rm mood'
+    # On a busy machine the caller needs a second connection, and fails itself.
+    report reports/watch.json "$status == 1 or
+        any(.reasons[]; (.code | IN($noise)) or (.text | test(\"no new connection\")))"
+}

@@ -7,15 +7,19 @@
      closed               ├───────────────────────────────┤
 
    A program that is told to end is asked often (shutdown.c), what an operation may hit seldom. */
+#include "base/search.h"
 #include "core/client/policy.h"
 #include "core/measure/shutdown.h"
 #include "scenario/rate.h"
+
+#define ROW_BY_CHANCE 0.001
 
 /* Where the requests have got to among the questions that one process was asked. */
 struct door {
     size_t next;
     const struct event *before; /* the last question that began before the request; NULL */
     bool was_open;              /* some question got through, so they are the right ones */
+    nanos shut_until; /* the last of a row of failed questions that chance does not explain */
 };
 
 /* The callers of one address. */
@@ -35,20 +39,70 @@ static const struct event *question_from(const struct measure_state *m, uint16_t
     return *next < list->count ? list->events[*next] : NULL;
 }
 
+static bool has_refused(const struct door *door)
+{
+    return door->before != NULL && !door->before->asked.right;
+}
+
+/* Returns the share of callers who failed between two questions as the last did: with an answer, or
+   without. */
+static double share_failing_alike(const struct measure_state *m, nanos from,
+                                  const struct event *last)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    const struct traffic_request *get = scenario_common_get(m->scenario);
+    bool is_answer = last->asked.outcome == OUTCOME_ANSWER;
+    double alike = 1;
+    double all = 1;
+
+    for (size_t i = COUNT_UP_TO(m->ret->requests, m->ret->request_count, due, from);
+         i < m->ret->request_count && m->ret->requests[i].due < last->at; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        bool is_other_server = scenario_names_nodes(traffic) && record->node != last->node;
+        if (is_other_server ||
+            (is_answer && get != NULL && record->mix != get - traffic->requests)) {
+            continue;
+        }
+        all++;
+        alike += record->ended - record->due > traffic->slow
+                     ? last->asked.outcome == OUTCOME_TIMEOUT
+                     : !record->success && is_answer == (record->outcome == OUTCOME_ANSWER);
+    }
+    return alike / all;
+}
+
+/* Where some callers fail, some questions do, but not all for long. Returns when the row ends that
+   begins with this question, or 0 if chance explains it. */
+static nanos find_end_of_row(const struct measure_state *m, uint16_t node, size_t next)
+{
+    const struct event *first = m->events[EVENT_ASKED].events[next];
+    const struct event *last = first;
+    const struct event *question = NULL;
+    size_t length = 0;
+    double chance = 1;
+
+    for (; (question = question_from(m, node, &next)) != NULL && !question->asked.right; next++) {
+        last = question;
+        length++;
+    }
+    for (double share = share_failing_alike(m, first->at, last); length > 0; length--) {
+        chance *= share;
+    }
+    return chance < ROW_BY_CHANCE ? last->at : 0;
+}
+
 static void advance(const struct measure_state *m, uint16_t node, struct door *door, nanos to)
 {
     const struct event *after = NULL;
 
     while ((after = question_from(m, node, &door->next)) != NULL && after->at <= to) {
+        if (!after->asked.right && !has_refused(door)) {
+            door->shut_until = find_end_of_row(m, node, door->next);
+        }
         door->before = after;
         door->was_open |= after->asked.right;
         door->next++;
     }
-}
-
-static bool has_refused(const struct door *door)
-{
-    return door->before != NULL && !door->before->asked.right;
 }
 
 /* Is it the one process that the caller of this request can ask? */
@@ -89,7 +143,8 @@ static bool is_closed_by_operation(const struct measure_state *m, const struct d
                        m->scenario->client.failover_on) == 0;
     return (have_all_refused || would_stay || is_only_way(m, node, record)) &&
            scenario_gets_newcomers(m->scenario, node) && doors[node].was_open &&
-           has_refused(&doors[node]) && has_failed_alone(doors[node].before, callers);
+           has_refused(&doors[node]) &&
+           (record->due < doors[node].shut_until || has_failed_alone(doors[node].before, callers));
 }
 
 static bool is_closed_by_signal(const struct measure_state *m, uint16_t node,
