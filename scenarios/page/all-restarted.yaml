@@ -1,4 +1,5 @@
-# Somebody watches live figures, and all nodes are away for 2 s.
+# Somebody watches live figures, and all nodes are away for 2 s. They see an error meanwhile, which
+# only page_well counts.
 name: page-all-restarted
 description: The page comes back by itself, and takes its error away.
 tags: [page]
@@ -31,3 +32,4 @@ faults:
 expect:
   page_wait: < 3s
   page_reloads: 0
+  page_well: at least 45%

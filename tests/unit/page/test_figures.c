@@ -96,7 +96,7 @@ TEST(a_reload_that_happens_to_end_dark_time_is_no_pass)
     repetition(3 * S, 5300 * MS, PRIMARY);
     repetition(6 * S, 6100 * MS, PRIMARY);
     sign(4 * S, PAGE_RELOADED);
-    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    assert_verdict(METRIC_PAGE_BROKEN, RATIO_ONE / 2, VERDICT_PASS, REASONS);
     builder.scenario.client.page.changes = "#figure";
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
     builder.scenario.client.page.changes = NULL;
@@ -155,8 +155,9 @@ TEST(dark_time_is_no_wait_and_a_reload_in_it_hides_whether_the_page_comes_back)
     builder_fault(FAULT_PAUSE, (1U << BUILDER_NODES) - 1, 2 * S, 7 * S);
     repetition(1 * S, 1100 * MS, PRIMARY);
     repetition(3 * S, 7200 * MS, PRIMARY);
-    sign(6 * S, PAGE_RELOADED);
     assert_verdict(METRIC_PAGE_WAIT, 200 * MS, VERDICT_PASS, REASONS);
+    sign(6 * S, PAGE_RELOADED);
+    assert_verdict(METRIC_FAILED_REQUESTS, 1, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
     assert_verdict(METRIC_PAGE_RELOADS, 0, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
 

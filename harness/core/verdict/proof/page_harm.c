@@ -5,9 +5,11 @@ static bool is_failure_unbounded(const struct review *review, const struct reque
 {
     uint32_t disturbance = verdict_judged_in(review->measurement, record);
 
-    return record->disturbed && record->failed &&
+    /* `failed_requests` leaves out what was unavoidable. */
+    return (record->disturbed || record->unavoidable) && record->failed &&
            !verdict_is_bounded(review, METRIC_PAGE_WELL, disturbance) &&
-           !verdict_is_bounded(review, METRIC_FAILED_REQUESTS, disturbance) &&
+           (record->unavoidable ||
+            !verdict_is_bounded(review, METRIC_FAILED_REQUESTS, disturbance)) &&
            !verdict_is_bounded(review, METRIC_PAGE_BROKEN, disturbance);
 }
 
@@ -287,16 +289,16 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
                 review, REASON_NOT_MEASURED,
                 "the page was not well when the run ended, and nobody knows for how much "
                 "longer; a longer 'duration' tells");
-        } else if (is_failure_unbounded(review, record)) {
-            verdict_page_add_once(review, REASON_UNBOUNDED_HARM,
-                                  unwell_text(review, "saw an error or had to reload"));
-        } else if (is_wait_unbounded(review, i)) {
-            verdict_page_add_once(review, REASON_UNBOUNDED_HARM, waiting_text(review));
         } else if (was_revived_by_a_reload(review, i)) {
             verdict_page_add_once(
                 review, REASON_NOT_MEASURED,
                 "the page was reloaded while the nodes were away or hardly back, and nobody knows "
                 "whether it would have come back by itself; let 'patience' outlast the fault");
+        } else if (is_failure_unbounded(review, record)) {
+            verdict_page_add_once(review, REASON_UNBOUNDED_HARM,
+                                  unwell_text(review, "saw an error or had to reload"));
+        } else if (is_wait_unbounded(review, i)) {
+            verdict_page_add_once(review, REASON_UNBOUNDED_HARM, waiting_text(review));
         }
     }
     if (review->scenario->expectation_count > 0 && is_long_in_the_dark(review)) {
