@@ -49,6 +49,13 @@ export const withoutIds = (path) => path.replace(ID, '/*');
 /** Two questions may differ only at the end of a long body. @param {string} text */
 const digestOf = (text) => createHash('sha256').update(text).digest('hex');
 
+/** The browser tells a body that is a Blob only if it is asked. That is worth it unless it may be a large upload.
+ * @param {{ hasPostData?: boolean, postData?: string, headers: Record<string, string> }} request */
+export function hidesItsQuestion({ hasPostData, postData, headers }) {
+    const type = Object.entries(headers).find(([name]) => /^content-type$/i.test(name))?.[1] ?? '';
+    return hasPostData && postData === undefined && /json|graphql|urlencoded|^text\/plain;/i.test(type);
+}
+
 /** @type {Map<string, number>} */
 const questionNumbers = new Map();
 

@@ -1,17 +1,18 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
-import { describeCall, questionNumber } from './call.mjs';
+import { describeCall, hidesItsQuestion, questionNumber } from './call.mjs';
 import { Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
-import { now, oneLine } from './tell.mjs';
+import { now, oneLine, within } from './tell.mjs';
 
 const LOOP = { count: 40, within: 3000 };
 // The time or a random number in a query only keeps caches away. Under another name the time may be a cursor.
 const CACHE_BUSTER = /(?<=[?&])(((_|_?t|cb|nocache|cachebust\w*)=)?1\d{12}|(\w+=)?0\.\d{12,})(?=&|$)/gi;
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
+const BODY_WITHIN = 2000; // the browser hands over the body of a request so soon, or never
 const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
 const BINARY = 2; // the opcode of such frames of a WebSocket, which may hold JSON all the same
 const TELL_EVERY = 250; // of the data that go on coming over one call
@@ -117,8 +118,14 @@ export class Network {
             const pagesLeft = this.#pagesLeft;
             this.caughtUp = this.caughtUp.then(() => pagesLeft === this.#pagesLeft && take(event));
         });
-        on('Network.requestWillBeSent', ({ requestId, request, type = '', timestamp }) =>
-            this.#begin(requestId, request, type, timestamp * 1000));
+        on('Network.requestWillBeSent', async ({ requestId, request, type = '', timestamp }) => {
+            const pagesLeft = this.#pagesLeft;
+            const body = hidesItsQuestion(request) &&
+                await within(BODY_WITHIN, session.send('Network.getRequestPostData', { requestId }).catch(() => ({})));
+            if (pagesLeft === this.#pagesLeft) {
+                this.#begin(requestId, { ...request, ...body }, type, timestamp * 1000);
+            }
+        });
         on('Network.webSocketCreated', ({ requestId, url }) =>
             this.#begin(requestId, { url, method: 'GET' }, 'WebSocket', now()));
         on('Network.responseReceived', (event) => this.#answer(event));

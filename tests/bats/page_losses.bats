@@ -242,3 +242,15 @@ YAML
     skip_if_busy
     is_doubted_for "is not among the calls that 'from' names"
 }
+
+@test "page: one failure under a short fault is not made good by a cloned request with another body" {
+    page "open: '/sly.html?sly=cloned', click: Load, see: Loaded, every: 100ms" <<'YAML'
+duration: 8s
+traffic: {slow: 3s}
+faults: [{at: 2s, for: 3s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'POST /api/reservations has failed or hung'
+}
