@@ -143,17 +143,17 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
 }
 
 @test "watch: no budget is kept by a server that stays closed to newcomers" {
-    misses_newcomers 'up to the end, no new' --settle 3s --within 6s --expect 'downtime < 1m' -- sh -c 'echo closed >mood'
+    misses_newcomers 'near the end, no new' --settle 3s --within 6s --expect 'downtime < 1m' -- sh -c 'echo closed >mood'
     rm mood hung-up
     # This one ends before that time is long enough to count by itself.
-    misses_newcomers 'up to the end, no new' --settle 200ms -- \
+    misses_newcomers 'near the end, no new' --settle 200ms -- \
         sh -c 'echo closed >mood; until [ -e hung-up ]; do sleep 0.05; done'
 }
 
 @test "watch: nor by one that fails a share of them for good, or keeps them all waiting" {
-    misses_newcomers 'up to the end, no new' --settle 2500ms --expect 'downtime < 1m' -- sh -c 'echo newcomers-fourth >mood'
+    misses_newcomers 'near the end, no new' --settle 2500ms --expect 'downtime < 1m' -- sh -c 'echo newcomers-fourth >mood'
     rm mood
-    misses_newcomers 'up to the end, no new' --settle 2s -- sh -c 'echo newcomers-slow >mood'
+    misses_newcomers 'near the end, no new' --settle 2s -- sh -c 'echo newcomers-slow >mood'
 }
 
 @test "watch: the repair of what was down runs, and is no pass" {

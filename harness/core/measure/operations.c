@@ -70,8 +70,10 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
     struct habit *habits =
         ARENA_ARRAY(m->scratch, struct habit, m->scenario->traffic.request_count);
 
+    /* Harm may come after all had settled. */
+    nanos until = m->ret->fault_count == 1 ? NANOS_NEVER : fault->cleared;
     for (size_t i = 0; i < m->disturbed_count; i++) {
-        if (m->disturbed[i].ended >= fault->onset && m->disturbed[i].due < fault->cleared) {
+        if (m->disturbed[i].ended >= fault->onset && m->disturbed[i].due < until) {
             return true;
         }
     }

@@ -91,7 +91,8 @@ static const char *closed_time_text(const struct review *review)
     if (has_budget && missed == NULL && !measurement->is_closed_at_end) {
         return NULL;
     }
-    nanos down = figure_with_newcomers(review, METRIC_DOWNTIME, last);
+    nanos down = figure_with_newcomers(review, METRIC_DOWNTIME, last) +
+                 rate_resolution(&review->scenario->traffic);
     const char *allowance =
         has_budget && missed != NULL && missed->metric != METRIC_DOWNTIME
             ? arena_printf(review->arena, ", for which '%s' has no room", missed->name)
@@ -102,7 +103,7 @@ static const char *closed_time_text(const struct review *review)
                         "for %s%s no new connection was served in time (%s), only those that were "
                         "open; " NEWCOMERS_ADVICE "%s",
                         verdict_nanos_text(review->arena, closed),
-                        measurement->is_closed_at_end ? " in all, up to the end," : "",
+                        measurement->is_closed_at_end ? " in all, and still near the end," : "",
                         fate_text(review->arena, last),
                         measurement->is_closed_at_end ? "" : allowance);
 }
