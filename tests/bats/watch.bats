@@ -306,3 +306,10 @@ refuses() { # refuses WORDS ARGUMENT...
     report reports/watch.json "$status == 1 or
         any(.reasons[]; (.code | IN($noise)) or (.text | test(\"no new connection\")))"
 }
+
+@test "watch: nor does a caller who is only slow" {
+    run bascule watch --settle 1s --slow 150ms --rate 2 "$url" --expect 'failed_requests == 0' -- \
+        sh -c 'touch hung-up; echo slow-closed >mood; tail -f hung-up | grep -m 5 once; rm mood'
+    report reports/watch.json "$status == 1 or
+        any(.reasons[]; (.code | IN($noise)) or (.text | test(\"no new connection\")))"
+}

@@ -372,7 +372,8 @@ struct measurement {
     size_t excused_silence_count;
     const char *closed_entrance; /* it served callers, and not the last newcomer; NULL */
     const char *newcomer_outcome;
-    nanos closed_to_newcomers; /* for so long only kept connections were served */
+    nanos closed_to_newcomers;   /* for so long only kept connections were served */
+    nanos downtime_of_newcomers; /* of the worst address, with that time */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     bool *was_stream_met;                           /* by a fault, for each entry of `streams` */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */

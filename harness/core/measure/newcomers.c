@@ -22,12 +22,37 @@ struct door {
     nanos shut_until; /* the last of a row of failed questions that chance does not explain */
 };
 
+/* Only a caller who fared as a question did explains its failure. */
+enum mishap { MISHAP_WRONG, MISHAP_LATE, MISHAP_BROKEN, MISHAPS };
+
 /* The callers of one address. */
 struct callers {
-    nanos unserved_at;                 /* when the last request was due that was not served */
+    nanos unserved_at[MISHAPS];        /* when the last request was due that fared so */
     nanos closed;                      /* in all */
+    nanos closed_while_up;             /* the part of it that is not downtime already */
     const struct callers *of_question; /* those who ask what bascule asks; NULL: nobody does */
 };
+
+static enum mishap mishap_of(uint8_t outcome)
+{
+    if (outcome == OUTCOME_ANSWER) {
+        return MISHAP_WRONG;
+    }
+    return outcome == OUTCOME_TIMEOUT ? MISHAP_LATE : MISHAP_BROKEN;
+}
+
+/* Several attempts may have fared in any way. */
+static bool has_suffered(const struct traffic *traffic, const struct request_record *record,
+                         enum mishap mishap)
+{
+    bool is_slow = record->ended - record->due > traffic->slow;
+
+    if (record->cancelled || (record->success && !is_slow)) {
+        return false;
+    }
+    return record->attempts > 1 || (is_slow && mishap == MISHAP_LATE) ||
+           (!record->success && mishap_of(record->outcome) == mishap);
+}
 
 static const struct event *question_from(const struct measure_state *m, uint16_t node, size_t *next)
 {
@@ -44,8 +69,7 @@ static bool has_refused(const struct door *door)
     return door->before != NULL && !door->before->asked.right;
 }
 
-/* Returns the share of callers who failed between two questions as the last did: with an answer, or
-   without. */
+/* Returns the share of callers who failed between two questions as the last did. */
 static double share_failing_alike(const struct measure_state *m, nanos from,
                                   const struct event *last)
 {
@@ -64,9 +88,7 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
             continue;
         }
         all++;
-        alike += record->ended - record->due > traffic->slow
-                     ? last->asked.outcome == OUTCOME_TIMEOUT
-                     : !record->success && is_answer == (record->outcome == OUTCOME_ANSWER);
+        alike += has_suffered(traffic, record, mishap_of(last->asked.outcome));
     }
     return alike / all;
 }
@@ -117,10 +139,11 @@ static bool is_only_way(const struct measure_state *m, uint16_t node,
    callers of one URL got as well is no sign that another URL of the server was closed. */
 static bool has_failed_alone(const struct event *question, const struct callers *callers)
 {
-    nanos unserved_at = callers->unserved_at;
+    enum mishap mishap = mishap_of(question->asked.outcome);
+    nanos unserved_at = callers->unserved_at[mishap];
 
-    if (question->asked.outcome == OUTCOME_ANSWER && callers->of_question != NULL) {
-        unserved_at = nanos_max(unserved_at, callers->of_question->unserved_at);
+    if (mishap == MISHAP_WRONG && callers->of_question != NULL) {
+        unserved_at = nanos_max(unserved_at, callers->of_question->unserved_at[mishap]);
     }
     return unserved_at < question->at - QUIET_NS;
 }
@@ -160,13 +183,13 @@ static bool is_closed_by_signal(const struct measure_state *m, uint16_t node,
 
 static bool owes_it_to_its_connection(const struct measure_state *m, struct door *doors,
                                       const struct callers *callers,
-                                      const struct request_record *record)
+                                      const struct request_record *record, bool is_slow)
 {
     for (uint16_t node = 0; node < m->scenario->process_count; node++) {
         advance(m, node, &doors[node], record->due);
     }
     for (uint16_t node = 0; node < m->scenario->process_count; node++) {
-        if (is_closed_by_signal(m, node, record) ||
+        if ((!is_slow && is_closed_by_signal(m, node, record)) ||
             is_closed_by_operation(m, doors, node, callers, record)) {
             return true;
         }
@@ -254,20 +277,32 @@ void measure_newcomers_fill(struct measure_state *m)
     struct callers *all = ARENA_ARRAY(m->scratch, struct callers, addresses);
 
     for (size_t i = 0; i < addresses; i++) {
-        all[i].unserved_at = INT64_MIN;
+        for (enum mishap mishap = 0; mishap < MISHAPS; mishap++) {
+            all[i].unserved_at[mishap] = INT64_MIN;
+        }
         all[i].of_question =
             get == NULL ? NULL : &all[(size_t)(get - traffic->requests) % addresses];
     }
     for (size_t i = 0; m->events[EVENT_ASKED].count > 0 && i < ret->request_count; i++) {
         const struct request_record *record = &ret->requests[i];
         struct callers *callers = &all[record->mix % addresses];
-        if (!record->success || record->ended - record->due > traffic->slow) {
-            callers->unserved_at = record->cancelled ? callers->unserved_at : record->due;
-        } else if (owes_it_to_its_connection(m, doors, callers, record)) {
-            callers->closed += rate_span(traffic, record->due, addresses);
+        bool is_slow = record->ended - record->due > traffic->slow;
+        for (enum mishap mishap = 0; mishap < MISHAPS; mishap++) {
+            if (has_suffered(traffic, record, mishap)) {
+                callers->unserved_at[mishap] = record->due;
+            }
+        }
+        if (record->success && owes_it_to_its_connection(m, doors, callers, record, is_slow)) {
+            nanos span = rate_span(traffic, record->due, addresses);
+            callers->closed += span;
+            callers->closed_while_up += is_slow ? 0 : span;
             ret->closed_to_newcomers = nanos_max(ret->closed_to_newcomers, callers->closed);
             ret->is_closed_at_end |= i + addresses >= ret->request_count;
         }
+    }
+    for (size_t i = 0; i < addresses; i++) {
+        ret->downtime_of_newcomers = nanos_max(ret->downtime_of_newcomers,
+                                               ret->addresses[i].downtime + all[i].closed_while_up);
     }
     ret->is_closed_at_end |= ret->closed_to_newcomers > 0 && are_unsettled(m);
     find_closed_entrance(m);

@@ -52,7 +52,10 @@ static int64_t figure_with_newcomers(const struct review *review, enum metric me
                         (metric == METRIC_ANSWERED_4XX && last->asked.status / 100 == 4))) {
         return own + failed;
     }
-    return metric == METRIC_DOWNTIME ? own + closed : metric == METRIC_OUTAGE ? closed : 0;
+    if (metric == METRIC_DOWNTIME) {
+        return review->measurement->downtime_of_newcomers;
+    }
+    return metric == METRIC_OUTAGE ? closed : 0;
 }
 
 static bool would_miss(const struct review *review, const struct expectation *bound,
