@@ -75,6 +75,36 @@ bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t nod
     return false;
 }
 
+/* Did streams of a built-in client go without data from a node that had to show some? It has to if
+   they are the only callers, or if one has tried it and moved on. An error is no data, nor is a
+   heartbeat where there was ever anything else. */
+static bool has_starved_streams(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
+    const struct event_list *ends = &m->events[EVENT_STREAM_END];
+    bool is_demanded = m->ret->request_count == 0;
+    bool had_data = false;
+
+    if (node >= m->scenario->node_count || !scenario_client_is_seen(&m->scenario->client)) {
+        return false;
+    }
+    for (size_t i = 0; i < events->count && events->events[i]->at < time.to; i++) {
+        const struct event *event = events->events[i];
+        bool is_data = !event->stream.is_error && !(event->stream.is_heartbeat && had_data);
+        if (is_data && event->node == node && event->at >= time.from) {
+            return false;
+        }
+        had_data |= is_data && !event->stream.is_heartbeat;
+    }
+    for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
+        const struct event *end = ends->events[i];
+        is_demanded |= end->node == node && end->at > time.from && end->stream.status != 0 &&
+                       end->stream.outcome != OUTCOME_UNFINISHED &&
+                       end->stream.outcome != OUTCOME_MOVED;
+    }
+    return is_demanded;
+}
+
 /* A version lasts until the next turn of its node. A second turn of one upgrade is the way back. */
 static struct interval find_time_of_version(const struct measure_state *m,
                                             struct fault_record *turn)
@@ -99,8 +129,7 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     uint16_t node = turn->targets[0];
     bool is_service = node >= m->scenario->node_count;
     bool has_fed = is_service || measure_presence_has_fed_stream(m, node, time);
-    bool may_have_fed = has_fed || !scenario_client_is_seen(&m->scenario->client);
-    bool has_kept_one = is_service || (m->ret->request_count == 0 && may_have_fed);
+    bool has_kept_one = is_service || m->ret->request_count == 0;
 
     m->ret->new_version_fed_stream |= !turn->is_way_back && has_fed;
     if (m->ret->met_new_version == NULL) {
@@ -117,7 +146,8 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
         }
     }
     /* Callers may all come, and all go on to another node. */
-    turn->was_shunned = !has_kept_one || measure_presence_came_nobody(m, node, time.from, time.to);
+    turn->was_shunned = !has_kept_one || has_starved_streams(m, node, time) ||
+                        measure_presence_came_nobody(m, node, time.from, time.to);
 }
 
 /* The pool for writes, say, may not hear of an order, and a failback may undo it. A node that a
@@ -157,14 +187,12 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
 static bool is_return_shunned(const struct measure_state *m, const struct fault_record *record)
 {
     struct interval since = {record->cleared, NANOS_NEVER};
-    bool by_streams = m->ret->request_count == 0 && scenario_client_is_seen(&m->scenario->client) &&
-                      m->scenario->faults[record->fault].parameters.data == DATA_LOST;
+    bool is_emptied = m->scenario->faults[record->fault].parameters.data == DATA_LOST;
 
     for (size_t i = 0; i < record->target_count; i++) {
         uint16_t node = record->targets[i];
-        bool came_nobody = by_streams ? node < m->scenario->node_count &&
-                                            !measure_presence_has_fed_stream(m, node, since)
-                                      : measure_presence_came_nobody(m, node, since.from, since.to);
+        bool came_nobody = measure_presence_came_nobody(m, node, since.from, since.to) ||
+                           (is_emptied && has_starved_streams(m, node, since));
         if (m->scenario->nodes[node].kind == NODE_STUB || !came_nobody) {
             return false;
         }

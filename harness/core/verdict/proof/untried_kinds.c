@@ -178,9 +178,9 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     }
     if (fault->parameters.data == DATA_LOST && record->was_shunned && has_served(review, record) &&
         !review->scenario->verify.enabled && !review->scenario->registers.enabled) {
-        return "the node that lost its data served no caller again; see in its log whether it "
-               "failed them; if none came, lengthen 'duration', stop the "
-               "other nodes afterwards, or add a 'register'";
+        return "the node that lost its data served no caller again, or no stream; see in its log "
+               "whether it failed them; if none came, stop the other nodes afterwards, lengthen "
+               "'duration', or add a 'register'";
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
         return "the node that lost its data answered no read at the end; see its log, or, if only "

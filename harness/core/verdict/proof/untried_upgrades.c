@@ -79,7 +79,7 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                "lengthen 'duration', or upgrade all nodes";
     }
     if (are_all_turns_shunned(review, record)) {
-        return "the new version served no caller, but perhaps for a trial; "
+        return "the new version served no caller or no stream, but perhaps for a trial; "
                "see in its log whether it failed them; if none came, upgrade all nodes, lengthen "
                "'each' and "
                "'duration', or spread the load ('order: round-robin')";
