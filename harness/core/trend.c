@@ -15,6 +15,7 @@
 
 /* A part of the points may rise so many times more slowly than all of them. */
 enum { UNEVENNESS = 4 };
+enum { FALLS_FROM = 5 /* times in a row */ };
 
 static bool rises_beyond_chance(const struct trend_point *points, size_t count)
 {
@@ -44,24 +45,27 @@ static nanos median_slope(const struct trend_point *points, size_t count)
     return stats_rank(slopes, pairs, 500);
 }
 
-/* Is the last eighth flat, or back among the lower half of all values? */
+/* Is the last eighth flat, or does it only fall? Are the last two back in the lower half? */
 static bool is_over(const struct trend_point *points, size_t count, nanos growth)
 {
     const struct trend_point *last = &points[count - 1];
     const struct trend_point *from = last - count / 8;
     nanos lowest = last->value;
     nanos highest = last->value;
+    bool only_falls = last - from >= FALLS_FROM;
     size_t higher = 0;
 
     for (const struct trend_point *point = from; point < last; point++) {
         lowest = nanos_min(lowest, point->value);
         highest = nanos_max(highest, point->value);
+        only_falls &= point[1].value < point->value;
     }
     for (size_t i = 0; i < count; i++) {
-        higher += points[i].value > highest;
+        higher += points[i].value > nanos_max(last->value, last[-1].value);
     }
-    return 2 * higher >= count || (double)(highest - lowest) * UNEVENNESS <
-                                      (double)growth * (double)(last->at - from->at) / NANOS_PER_S;
+    double expected = (double)growth * (double)(last->at - from->at) / NANOS_PER_S;
+
+    return only_falls || 2 * higher >= count || (double)(highest - lowest) * UNEVENNESS < expected;
 }
 
 nanos trend_growth(const struct trend_point *points, size_t count)

@@ -29,6 +29,7 @@ TEST(a_step_and_a_rise_that_is_over_are_no_trend)
 {
     assert_int_equal(growth_of("abababababababwzwzwzwzwzwzwz"), 0);
     assert_int_equal(growth_of("abcdefghijklmnopqrsttttt"), 0);
+    assert_int_equal(growth_of("aabbccddeeffgghhiijjkkllmmnnooppqqrrssttuzyxwvut"), 0);
     assert_int_equal(growth_of("aabbccddeeffgghhiijjkkllmmnnooppqqrrssttuhihihih"), 0);
 }
 

@@ -5,7 +5,7 @@
      the quickest answer in each      210 ms  263 ms  316 ms  368 ms     no bound is proved
 
    The quickest answer tells the length of the queue, where a busy machine delays only some.
-   A queue that grows slowly or unevenly shows only in the trend of all waits since the last fault.
+   A queue that grows slowly or unevenly shows only in the trend of many more waits.
    docs/metrics.md, "When a run may pass". */
 #include "base/search.h"
 #include "core/stats.h"
@@ -18,6 +18,9 @@ enum { STEPS = 4, ANSWERS_MIN = 10, TAIL_FROM = 25, ALL_ENTRIES = UINT16_MAX };
 #define TREND_SPAN_MIN   (3 * NANOS_PER_S)
 #define TREND_RISE_MIN   (100 * NANOS_PER_MS)
 #define TREND_GROWTH_MIN (2 * NANOS_PER_MS)
+
+/* A queue that keeps up may still swell for a while, to so many times its shortest wait. */
+enum { SWELLING = 8 };
 
 /* Whose answers are looked at. */
 struct queue {
@@ -122,8 +125,10 @@ static nanos growth_at_end(const struct measurement *measurement, struct queue q
 }
 
 /* Returns the same of the last `span` of traffic, by the mean waits of its equal parts. */
-static nanos growth_over(const struct measurement *measurement, struct queue queue, nanos span)
+static nanos growth_over(const struct measurement *measurement, struct queue queue, nanos span,
+                         nanos swelling)
 {
+    nanos shortest = NANOS_NEVER;
     struct trend_point points[TREND_POINTS_MAX];
     size_t count = 0;
     nanos from = measurement->traffic_end - span;
@@ -141,6 +146,7 @@ static nanos growth_over(const struct measurement *measurement, struct queue que
         }
         if (answers > 0) {
             points[count++] = (struct trend_point){.at = to, .value = waited / answers};
+            shortest = nanos_min(shortest, waited / answers);
         }
     }
     if (count == 0 || points[count - 1].at < measurement->traffic_end - 4 * span / (nanos)count) {
@@ -149,10 +155,13 @@ static nanos growth_over(const struct measurement *measurement, struct queue que
     nanos growth = trend_growth(points, count);
     double seconds = (double)(points[count - 1].at - points[0].at) / NANOS_PER_S;
 
-    return growth >= TREND_GROWTH_MIN && (double)growth * seconds >= TREND_RISE_MIN ? growth : 0;
+    return growth >= TREND_GROWTH_MIN && (double)growth * seconds >=
+                                             (double)nanos_max(TREND_RISE_MIN, swelling * shortest)
+               ? growth
+               : 0;
 }
 
-/* A queue may begin long after the last fault, so ever later halves are looked at too. */
+/* A queue may be as old as the first fault, begin with the last, or long after it. */
 static nanos growth_in(const struct measurement *measurement, struct queue queue, int64_t *samples)
 {
     nanos changed = measurement->settled == NANOS_NEVER ? 0 : measurement->settled - QUIET_NS;
@@ -161,9 +170,14 @@ static nanos growth_in(const struct measurement *measurement, struct queue queue
     for (size_t i = 0; growth == 0 && i < sizeof slopes / sizeof slopes[0]; i++) {
         growth = growth_at_end(measurement, queue, slopes[i], samples);
     }
-    for (nanos span = measurement->traffic_end - changed; growth == 0 && span >= TREND_SPAN_MIN;
-         span /= 2) {
-        growth = growth_over(measurement, queue, span);
+    nanos since_first = measurement->traffic_end - nanos_min(measurement->usual_until, changed);
+    nanos since_last = measurement->traffic_end - changed;
+
+    if (growth == 0 && since_last >= TREND_SPAN_MIN && since_last < since_first) {
+        growth = growth_over(measurement, queue, since_last, 0);
+    }
+    for (nanos span = since_first; growth == 0 && span >= TREND_SPAN_MIN; span /= 2) {
+        growth = growth_over(measurement, queue, span, span == since_first ? 0 : SWELLING);
     }
     return growth;
 }
