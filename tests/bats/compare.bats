@@ -477,3 +477,20 @@ YAML
     compared 3 base head
     compared 0 head base
 }
+
+@test "compare: nor a node that crashes, a queue that grows, or a return that never comes" {
+    scenario late <<'YAML'
+duration: 14s
+nodes: [{name: blue}, {name: green}, {name: spare}]
+traffic: {rate: 50/s, slow: 1s}
+faults: [{at: 1s, for: 3s, pause: blue}]
+expect: {switchover: < 1s, failback: < 200ms}
+YAML
+    run -1 bascule simulate --seed 1 --repeat 6 --report -o base late.yaml
+    local change
+    for change in nodes.2.stub.exit_after=8s nodes.0.stub.capacity=48/s client.failback=sticky; do
+        run -1 bascule simulate --seed 1 --repeat 6 --report -o head late.yaml --set "$change"
+        compared 3 base head
+        [[ $output == *"HEAD is no pass for more than these figures"* ]]
+    done
+}

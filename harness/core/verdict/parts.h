@@ -218,9 +218,9 @@ bool verdict_doubt_answers(const struct review *review);
 /* Adds the reason for which a pass of this run would prove nothing. Returns false if there is
    none. */
 bool verdict_find_hollow(const struct review *review, struct run_result *run);
-/* Adds the reason if what the figures take for served was not. A run that fails has to tell that
-   too, or whoever compares it with another would believe them. */
-void verdict_find_false_successes(const struct review *review);
+/* Adds the reason if successes were false, or a queue still grew. A run that fails has to tell that
+   too, or whoever compares it with another would believe its figures. */
+void verdict_find_what_figures_hide(const struct review *review);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 const char *verdict_why_kind_is_unfelt(const struct review *review,

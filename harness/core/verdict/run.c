@@ -402,7 +402,7 @@ static void conclude(const struct review *review, struct run_result *run, enum r
         run->verdict = VERDICT_INCONCLUSIVE;
     }
     if (run->verdict == VERDICT_FAIL && !is_excused && run->reasons.count == 0) {
-        verdict_find_false_successes(review);
+        verdict_find_what_figures_hide(review);
     }
 }
 

@@ -119,7 +119,7 @@ static void take_flaws(struct arena *arena, const struct document *document, siz
                        struct archive_report *ret)
 {
     static const char *const reasons[] = {"unbounded_harm", "not_measured", "page_invents",
-                                          "page_request_loop"};
+                                          "page_request_loop", "node_died"};
 
     for (size_t i = 0; i < sizeof reasons / sizeof reasons[0]; i++) {
         if (has_reason(&document->runs[run], reasons[i])) {
@@ -132,10 +132,13 @@ static void take_flaws(struct arena *arena, const struct document *document, siz
             !is_compared(bound, &document->runs[run])) {
             /* What chaos draws is another fault in each run. */
             bool is_written = bound->fault != NULL && !text_has_prefix(bound->fault, "chaos-");
-            count_flaw(arena,
-                       is_written ? arena_printf(arena, "%s of %s", bound->metric, bound->fault)
-                                  : arena_printf(arena, "%s", bound->metric),
-                       run, ret);
+            const char *name = is_written
+                                   ? arena_printf(arena, "%s of %s", bound->metric, bound->fault)
+                                   : arena_printf(arena, "%s", bound->metric);
+            count_flaw(arena, name, run, ret);
+            if (bound->actual.state == DOCUMENT_NEVER) {
+                count_flaw(arena, arena_printf(arena, "%s never", name), run, ret);
+            }
         }
     }
 }
