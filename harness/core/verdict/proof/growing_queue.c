@@ -23,7 +23,7 @@ enum { STEPS = 4, ANSWERS_MIN = 10, TAIL_FROM = 25, ALL_ENTRIES = UINT16_MAX };
 enum { SWELLING = 8 };
 
 /* Whose answers are looked at. */
-struct queue {
+struct answer_source {
     uint16_t node; /* NODE_NONE: nobody knows who served */
     size_t mix;
 };
@@ -92,14 +92,14 @@ static nanos growth_of(const struct waits steps[STEPS], nanos growth_min, bool i
     return by_median && fewest >= ANSWERS_MIN ? last->median - last[-1].median : 0;
 }
 
-static bool went_through(const struct request_record *record, struct queue queue)
+static bool went_through(const struct request_record *record, struct answer_source queue)
 {
     return record->success && (record->node == queue.node || record->place == queue.node) &&
            (queue.mix == ALL_ENTRIES || record->mix == queue.mix);
 }
 
 /* Returns the growth a second, or 0. */
-static nanos growth_at_end(const struct measurement *measurement, struct queue queue,
+static nanos growth_at_end(const struct measurement *measurement, struct answer_source queue,
                            struct slope slope, int64_t *samples)
 {
     struct waits steps[STEPS];
@@ -125,8 +125,8 @@ static nanos growth_at_end(const struct measurement *measurement, struct queue q
 }
 
 /* Returns the same of the last `span` of traffic, by the mean waits of its equal parts. */
-static nanos growth_over(const struct measurement *measurement, struct queue queue, nanos span,
-                         nanos swelling)
+static nanos growth_over(const struct measurement *measurement, struct answer_source queue,
+                         nanos span, nanos swelling)
 {
     nanos shortest = NANOS_NEVER;
     struct trend_point points[TREND_POINTS_MAX];
@@ -162,7 +162,8 @@ static nanos growth_over(const struct measurement *measurement, struct queue que
 }
 
 /* A queue may be as old as the first fault, begin with the last, or long after it. */
-static nanos growth_in(const struct measurement *measurement, struct queue queue, int64_t *samples)
+static nanos growth_in(const struct measurement *measurement, struct answer_source queue,
+                       int64_t *samples)
 {
     nanos changed = measurement->settled == NANOS_NEVER ? 0 : measurement->settled - QUIET_NS;
     nanos growth = 0;
@@ -186,11 +187,12 @@ static nanos growth_in(const struct measurement *measurement, struct queue queue
 static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t *samples)
 {
     size_t entries = review->scenario->traffic.request_count;
-    nanos growth = growth_in(review->measurement, (struct queue){node, ALL_ENTRIES}, samples);
+    nanos growth =
+        growth_in(review->measurement, (struct answer_source){node, ALL_ENTRIES}, samples);
 
     for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
-        growth =
-            nanos_max(growth, growth_in(review->measurement, (struct queue){node, mix}, samples));
+        growth = nanos_max(
+            growth, growth_in(review->measurement, (struct answer_source){node, mix}, samples));
     }
     return growth;
 }
