@@ -199,8 +199,9 @@ faults: [{at: 0s, for: 1s, slow: primary, by: 2500ms}, {at: 4s, kill: primary}]
 expect: {page_well: 100%}
 YAML
     judge it.yaml
-    jq -e '.runs[-1].page.starved_ms < 1000' "$result" || skip "the machine is too busy"
-    report "$result" '.runs[-1].page.pictures[] | select(.kind == "worst") | .at_ms >= 4000'
+    local is_of_error='any(.runs[-1].page.pictures[]; .kind == "worst" and .at_ms >= 4000)'
+    jq -e "$is_of_error or .runs[-1].page.starved_ms < 1000" "$result" || skip "the machine is too busy"
+    report "$result" "$is_of_error"
 }
 
 @test "page: what people see is seen, and what is hidden from them is not" {
