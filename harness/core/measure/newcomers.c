@@ -8,6 +8,7 @@
 
    A program that is told to end is asked often (shutdown.c), what an operation may hit seldom. */
 #include "base/search.h"
+#include "base/text.h"
 #include "core/client/policy.h"
 #include "core/measure/shutdown.h"
 #include "scenario/rate.h"
@@ -82,7 +83,9 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
     for (size_t i = COUNT_UP_TO(m->ret->requests, m->ret->request_count, due, from);
          i < m->ret->request_count && m->ret->requests[i].due < last->at; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        bool is_other_server = scenario_names_nodes(traffic) && record->node != last->node;
+        const char *server = traffic->requests[record->mix].node;
+        bool is_other_server =
+            server != NULL && !text_equal(server, m->scenario->nodes[last->node].name);
         if (is_other_server ||
             (is_answer && get != NULL && record->mix != get - traffic->requests)) {
             continue;
@@ -149,7 +152,7 @@ static bool has_failed_alone(const struct event *question, const struct callers 
 }
 
 /* The last question has failed while no caller did. A newcomer who has the choice goes on to
- * another node. */
+   another node. */
 static bool is_closed_by_operation(const struct measure_state *m, const struct door *doors,
                                    uint16_t node, const struct callers *callers,
                                    const struct request_record *record)
