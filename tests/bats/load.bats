@@ -135,3 +135,18 @@ YAML
     [[ $output == *"all inconclusive"* && $output == *"a queue was still growing"* ]]
     bascule simulate --seed 1 --seeds 100 --set nodes.0.stub.capacity=60/s --set traffic.rate=50/s creeping.yaml
 }
+
+@test "load: faults that slow a node step by step are no queue" {
+    scenario stairs <<'YAML'
+duration: 16s
+client: {health_check: none}
+traffic: {rate: 20/s, slow: 1s}
+faults:
+  - {at: 2s, slow: primary, by: 100ms, jitter: 50ms}
+  - {at: 5s, slow: primary, by: 200ms, jitter: 50ms}
+  - {at: 8s, slow: primary, by: 300ms, jitter: 50ms}
+  - {at: 12s, slow: primary, by: 400ms, jitter: 50ms}
+expect: {failed_requests: 0, latency.max: < 1s}
+YAML
+    bascule simulate --seed 1 --seeds 100 stairs.yaml
+}

@@ -154,24 +154,45 @@ static nanos growth_over(const struct measurement *measurement, struct answer_so
     }
     nanos growth = trend_growth(points, count);
     double seconds = (double)(points[count - 1].at - points[0].at) / NANOS_PER_S;
+    nanos rise_min = nanos_max(TREND_RISE_MIN, swelling * shortest);
 
-    return growth >= TREND_GROWTH_MIN && (double)growth * seconds >=
-                                             (double)nanos_max(TREND_RISE_MIN, swelling * shortest)
-               ? growth
-               : 0;
+    return growth >= TREND_GROWTH_MIN && (double)growth * seconds >= (double)rise_min ? growth : 0;
+}
+
+/* Faults that slow answers step by step look like a queue. Returns when the last of several came
+   that held up to the last points of a trend, or INT64_MIN. */
+static nanos last_stair(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos lately = measurement->traffic_end / TREND_POINTS_MAX * (TREND_POINTS_MAX - 2);
+    nanos last = INT64_MIN;
+    bool follows_another = false;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        enum fault_kind kind = review->scenario->faults[record->fault].kind;
+        if (!record->changed_nothing && record->applied != NANOS_NEVER &&
+            (kind == FAULT_SLOW || kind == FAULT_DELAY || kind == FAULT_THROTTLE ||
+             kind == FAULT_TRICKLE || kind == FAULT_DISK || kind == FAULT_LOSS)) {
+            last = follows_another && record->cleared > lately ? record->applied : last;
+            follows_another = true;
+        }
+    }
+    return last;
 }
 
 /* A queue may be as old as the first fault, begin with the last, or long after it. */
-static nanos growth_in(const struct measurement *measurement, struct answer_source queue,
-                       int64_t *samples)
+static nanos growth_in(const struct review *review, struct answer_source queue, int64_t *samples)
 {
+    const struct measurement *measurement = review->measurement;
     nanos changed = measurement->settled == NANOS_NEVER ? 0 : measurement->settled - QUIET_NS;
     nanos growth = 0;
 
     for (size_t i = 0; growth == 0 && i < sizeof slopes / sizeof slopes[0]; i++) {
         growth = growth_at_end(measurement, queue, slopes[i], samples);
     }
-    nanos since_first = measurement->traffic_end - nanos_min(measurement->usual_until, changed);
+    nanos since_first = measurement->traffic_end -
+                        nanos_max(nanos_min(measurement->usual_until, changed), last_stair(review));
     nanos since_last = measurement->traffic_end - changed;
 
     if (growth == 0 && since_last >= TREND_SPAN_MIN && since_last < since_first) {
@@ -187,18 +208,16 @@ static nanos growth_in(const struct measurement *measurement, struct answer_sour
 static nanos worst_growth_at(const struct review *review, uint16_t node, int64_t *samples)
 {
     size_t entries = review->scenario->traffic.request_count;
-    nanos growth =
-        growth_in(review->measurement, (struct answer_source){node, ALL_ENTRIES}, samples);
+    nanos growth = growth_in(review, (struct answer_source){node, ALL_ENTRIES}, samples);
 
     for (size_t mix = 0; entries > 1 && mix < entries; mix++) {
-        growth = nanos_max(
-            growth, growth_in(review->measurement, (struct answer_source){node, mix}, samples));
+        growth = nanos_max(growth, growth_in(review, (struct answer_source){node, mix}, samples));
     }
     return growth;
 }
 
 /* Mostly nobody waited in the later half as long as the least queue demands, which spares the
- * search. */
+   search. */
 static bool has_late_waits(const struct measurement *measurement)
 {
     nanos from = measurement->traffic_end / 2;
