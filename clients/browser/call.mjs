@@ -49,10 +49,14 @@ export const withoutIds = (path) => path.replace(ID, '/*');
 /** Two questions may differ only at the end of a long body. @param {string} text */
 const digestOf = (text) => createHash('sha256').update(text).digest('hex');
 
+/** @param {Record<string, string>} headers @param {string} wanted in small letters */
+export const headerOf = (headers, wanted) =>
+    Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1];
+
 /** The browser tells a body that is a Blob only if it is asked. That is worth it unless it may be a large upload.
  * @param {{ hasPostData?: boolean, postData?: string, headers: Record<string, string> }} request */
 export function hidesItsQuestion({ hasPostData, postData, headers }) {
-    const type = Object.entries(headers).find(([name]) => /^content-type$/i.test(name))?.[1] ?? '';
+    const type = headerOf(headers, 'content-type') ?? '';
     return hasPostData && postData === undefined && /json|graphql|urlencoded|^text\/plain;/i.test(type);
 }
 

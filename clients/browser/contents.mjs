@@ -3,7 +3,8 @@ import { within } from './tell.mjs';
 
 const ERROR_CODE_MIN = 400;
 const BODY_MAX = 1 << 20;
-const BODY_WITHIN = 1000;
+const GUARD = /^\uFEFF?(while ?\(1\);|for ?\(;;\);)/; // It keeps other pages from running JSON as a script.
+export const BODY_WITHIN = 1000;
 
 /** @param {unknown} value */
 const holdsSomething = (value) => value === true || Object.keys(value ?? {}).length > 0;
@@ -80,8 +81,8 @@ export class Feed {
 }
 
 export class JsonAnswers {
-    /** @type {Set<string>} The patterns of the calls whose JSON could once be read. */
-    #readable = new Set();
+    /** @type {Map<string, boolean>} The patterns whose JSON could once be read, and whether it was behind a guard. */
+    #readable = new Map();
 
     /** Returns whether the whole answer cannot be read, as those before it could.
      * @param {import('./call.mjs').Call} call @param {() => Promise<{ body: string, base64Encoded: boolean }>} ask */
@@ -92,12 +93,13 @@ export class JsonAnswers {
             return false;
         }
         const text = answer.base64Encoded ? Buffer.from(answer.body, 'base64').toString() : answer.body;
+        const isGuarded = this.#readable.get(pattern) ?? GUARD.test(text);
         try {
-            JSON.parse(text.replace(/^\uFEFF?(\)]}',?|while ?\(1\);|for ?\(;;\);)?/, ''));
+            JSON.parse((isGuarded ? text.replace(GUARD, '') : text).replace(/^\uFEFF?(\)]}',?)?/, ''));
         } catch {
             return this.#readable.has(pattern);
         }
-        this.#readable.add(pattern);
+        this.#readable.set(pattern, isGuarded);
         return false;
     }
 }

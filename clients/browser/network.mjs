@@ -1,7 +1,7 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
-import { describeCall, hidesItsQuestion, questionNumber } from './call.mjs';
-import { Feed, JsonAnswers } from './contents.mjs';
+import { describeCall, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
+import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
@@ -12,7 +12,6 @@ const LOOP = { count: 40, within: 3000 };
 const CACHE_BUSTER = /(?<=[?&])(((_|_?t|cb|nocache|cachebust\w*)=)?1\d{12}|(\w+=)?0\.\d{12,})(?=&|$)/gi;
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
-const BODY_WITHIN = 2000; // the browser hands over the body of a request so soon, or never
 const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
 const BINARY = 2; // the opcode of such frames of a WebSocket, which may hold JSON all the same
 const TELL_EVERY = 250; // of the data that go on coming over one call
@@ -193,9 +192,7 @@ export class Network {
             return;
         }
         const { status, headers, mimeType, fromDiskCache } = event.response;
-        const header = (/** @type {string} */ wanted) =>
-            Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1];
-        const named = header('x-bascule-node'); // a stub tells its name, also through a proxy
+        const named = headerOf(headers, 'x-bascule-node'); // a stub tells its name, also through a proxy
         if (named && call.isWanted && !call.isStray) {
             Object.assign(call, { node: named, isData: true });
             this.#ofNodes.add(call.name);
@@ -222,7 +219,7 @@ export class Network {
             this.open.delete(event.requestId);
             this.owed.learn(call);
             this.owed.settle(call);
-        } else if (call.isPart && !call.isWanted && status === 200 && header('content-length') === '0') {
+        } else if (call.isPart && !call.isWanted && status === 200 && headerOf(headers, 'content-length') === '0') {
             this.#fail(call, event.timestamp, 'a 200 without a byte');
         } else if ((call.isData || (call.isPart && !call.isScripted)) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {

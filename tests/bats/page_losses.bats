@@ -254,3 +254,8 @@ YAML
     skip_if_busy
     is_doubted_for 'POST /api/reservations has failed or hung'
 }
+
+@test "page: JSON behind a guard is read only if it had one from the start" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/guards.mjs"
+}

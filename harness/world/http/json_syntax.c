@@ -185,6 +185,7 @@ static enum syntax_state in_guard(struct json_syntax *syntax, uint8_t byte)
         syntax->word = "lse";
         return WORD;
     }
+    syntax->has_mistake = true; /* Callers who have never met it cannot read on. */
     if (*syntax->word == '(' && byte == ' ') {
         return GUARD;
     }
@@ -289,7 +290,7 @@ void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t lengt
     for (; i < length && !syntax->skims; i++) {
         enum syntax_state next = next_state(syntax, state, (uint8_t)bytes[i]);
         if (next == WRONG || next == TOO_DEEP) {
-            syntax->has_mistake = next == WRONG;
+            syntax->has_mistake |= next == WRONG;
             syntax->skims = true;
             break;
         }

@@ -37,7 +37,7 @@ static void add_absence(const struct measure_state *m, struct absences *absences
     absences->longest_row =
         absences->row > absences->longest_row ? absences->row : absences->longest_row;
     /* The person waits for what is missing, so a short fault may leave no time for a second
-     * absence. */
+       absence. */
     for (size_t i = 0; !touches_dark && absences->lasts_until == 0 && i < m->ret->fault_count;
          i++) {
         const struct fault_record *fault = &m->ret->faults[i];
