@@ -184,9 +184,10 @@ SH
     cat >node.sh <<SH
 mkdir -p "\$1"; echo data >"\$1/file"
 mkdir "\$1.once" || takes=500
-exec $python $root/tests/situations/server 127.0.0.1 "\$2" "takes=\${takes:-201}"
+exec $python $root/tests/situations/server 127.0.0.1 "\$2" "takes=\${takes:-201}" drains=0.5
 SH
     scenario half <<'YAML'
+seed: 7
 duration: 4s
 nodes: [{name: a, command: [sh, node.sh, $(dir)/$(name), $(port)]}]
 client: {profile: none}

@@ -129,7 +129,8 @@ static bool may_be_idle_service(const struct run_result *run, const struct fault
                 .disturbed;
 }
 
-/* Did the node serve an entry of the mix before the fault, and never since? */
+/* Did the node serve an entry of the mix before the fault, and never since? The old process may
+   serve on until it has ended. */
 static bool has_lost_an_entry(const struct run_result *run, const struct fault_record *record)
 {
     for (size_t mix = 0; mix < run->scenario->traffic.request_count; mix++) {
@@ -141,7 +142,7 @@ static bool has_lost_an_entry(const struct run_result *run, const struct fault_r
                 last = request->due;
             }
         }
-        if (last < record->applied) {
+        if (last < record->effective) {
             return true;
         }
     }
