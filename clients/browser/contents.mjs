@@ -3,7 +3,7 @@ import { within } from './tell.mjs';
 
 const ERROR_CODE_MIN = 400;
 const BODY_MAX = 1 << 20;
-const GUARD = /^\uFEFF?(while ?\(1\);|for ?\(;;\);)/; // It keeps other pages from running JSON as a script.
+const GUARD = /^(\)]}',?|while ?\(1\);|for ?\(;;\);)/; // It keeps other pages from running JSON as a script.
 export const BODY_WITHIN = 1000;
 
 /** @param {unknown} value */
@@ -81,7 +81,7 @@ export class Feed {
 }
 
 export class JsonAnswers {
-    /** @type {Map<string, boolean>} The patterns whose JSON could once be read, and whether it was behind a guard. */
+    /** @type {Map<string, string>} The patterns whose JSON could once be read, each with the guard before it. */
     #readable = new Map();
 
     /** Returns whether the whole answer cannot be read, as those before it could.
@@ -92,14 +92,15 @@ export class JsonAnswers {
         if (!answer?.body) {
             return false;
         }
-        const text = answer.base64Encoded ? Buffer.from(answer.body, 'base64').toString() : answer.body;
-        const isGuarded = this.#readable.get(pattern) ?? GUARD.test(text);
+        const body = answer.base64Encoded ? Buffer.from(answer.body, 'base64').toString() : answer.body;
+        const text = body.replace(/^\uFEFF/, '');
+        const guard = this.#readable.get(pattern) ?? GUARD.exec(text)?.[0] ?? '';
         try {
-            JSON.parse((isGuarded ? text.replace(GUARD, '') : text).replace(/^\uFEFF?(\)]}',?)?/, ''));
+            JSON.parse(text.startsWith(guard) ? text.slice(guard.length) : text);
         } catch {
             return this.#readable.has(pattern);
         }
-        this.#readable.set(pattern, isGuarded);
+        this.#readable.set(pattern, guard);
         return false;
     }
 }

@@ -12,3 +12,6 @@ async function isSpoiledAfter(usual, later) {
 assert.equal(await isSpoiledAfter('while(1);[1]', 'while(1);[2]'), false);
 assert.equal(await isSpoiledAfter('while(1);[1]', 'while(1);[2'), true);
 assert.equal(await isSpoiledAfter('[1]', 'for(;;);[2]'), true);
+assert.equal(await isSpoiledAfter('[1]', ")]}',[2]"), true);
+assert.equal(await isSpoiledAfter(")]}',[1]", ")]}',[2]"), false);
+assert.equal(await isSpoiledAfter('while(1);[1]', 'for(;;);[2]'), true);

@@ -160,6 +160,7 @@ struct answer_facts {
     bool is_unclosed : 1; /* JSON that ends within an object, a list or a string */
     bool is_lax : 1;      /* JSON that a strict reader refuses */
     bool is_garbled : 1;  /* JSON with foreign bytes: NaN, a warning */
+    bool is_guarded : 1;  /* JSON behind `while(1);` or the like */
     bool is_circle : 1;   /* a redirect to the very path and host that were asked */
 };
 

@@ -38,7 +38,7 @@ bool answer_body_is_hollow(const struct answer_body *body);
 /* Returns whether the answer calls itself JSON, and breaks off. */
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type);
-/* Sets `is_lax` and `is_garbled`. The facts must have their media type. */
+/* Sets `is_lax`, `is_garbled` and `is_guarded`. The facts must have their media type. */
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts);
 /* To be called once the body is complete. BODY_UNJUDGED: nothing was asked of it, or it is too

@@ -122,6 +122,7 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
                                       uint8_t byte)
 {
     if (is_space(byte) || (state == START && may_precede(byte))) {
+        syntax->is_guarded |= !json_is_blank((char)byte);
         return state;
     }
     if (state == START && (byte == 'w' || byte == 'f')) {
@@ -185,14 +186,14 @@ static enum syntax_state in_guard(struct json_syntax *syntax, uint8_t byte)
         syntax->word = "lse";
         return WORD;
     }
-    syntax->has_mistake = true; /* Callers who have never met it cannot read on. */
     if (*syntax->word == '(' && byte == ' ') {
         return GUARD;
     }
     if (byte != (uint8_t)*syntax->word++) {
         return WRONG;
     }
-    return *syntax->word == '\0' ? VALUE : GUARD;
+    syntax->is_guarded = *syntax->word == '\0';
+    return syntax->is_guarded ? VALUE : GUARD;
 }
 
 static enum syntax_state after_digit(struct json_syntax *syntax, enum syntax_state state,
@@ -290,7 +291,7 @@ void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t lengt
     for (; i < length && !syntax->skims; i++) {
         enum syntax_state next = next_state(syntax, state, (uint8_t)bytes[i]);
         if (next == WRONG || next == TOO_DEEP) {
-            syntax->has_mistake |= next == WRONG;
+            syntax->has_mistake = next == WRONG;
             syntax->skims = true;
             break;
         }

@@ -17,6 +17,7 @@ struct json_syntax {
     bool is_name; /* the string is that of a member */
     bool skims;   /* from the first mistake on, or from the 65th open bracket */
     bool has_mistake;
+    bool is_guarded;  /* something before it keeps pages from running it as a script */
     bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning */
     bool has_several; /* another value follows the first */
 };

@@ -39,8 +39,9 @@ struct node_question {
     enum body_judgement body; /* these two with `judged_by` */
     bool is_hollow;
     bool is_no_json; /* it has a body of another type */
-    bool is_lax;     /* this and the next as in the journal */
+    bool is_lax;     /* this and the next two as in the journal */
     bool is_garbled;
+    bool is_guarded;
     size_t length;       /* of the body; SIZE_MAX: not looked at */
     const char *refusal; /* why the TLS handshake failed, or NULL */
     int os_errno;        /* of the connection; 0: none */

@@ -5,7 +5,14 @@
 
 #include "world/http/node_question.h"
 
-enum body_oddity { ODDITY_HOLLOW, ODDITY_NO_JSON, ODDITY_LAX, ODDITY_GARBLED, ODDITIES };
+enum body_oddity {
+    ODDITY_HOLLOW,
+    ODDITY_NO_JSON,
+    ODDITY_LAX,
+    ODDITY_GUARDED,
+    ODDITY_GARBLED,
+    ODDITIES
+};
 
 /* All is zero before the first answer. */
 struct usual_bodies {

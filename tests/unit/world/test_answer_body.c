@@ -177,7 +177,7 @@ TEST(json_is_read_behind_an_endless_loop)
 {
     assert_true(is_unclosed("while(1);[1", 11, 200, "application/json"));
     assert_true(is_unclosed("for (;;);{", 10, 200, "application/json"));
-    assert_true(is_lax("while(1);[1]"));
+    assert_false(is_lax("while(1);[1]"));
     assert_false(is_lax("false"));
     assert_true(is_lax("for(;;);[NaN]"));
     assert_true(is_lax("warning [1]"));

@@ -10,15 +10,25 @@
 
 enum { KIND_STRICT, KIND_LAX };
 
-/* JSON that breaks off has failed or is `corrupted`, unless the route of a stub gives it so. */
-static bool is_lax(const struct measure_state *m, const struct answer_facts *answer)
+/* Each is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut a guard
+   off cannot read an answer that has none. */
+enum json_flaw { FLAW_LAX, FLAW_GARBLED, FLAW_GUARDED, FLAW_UNGUARDED, FLAWS };
+
+static bool has_flaw(const struct measure_state *m, const struct answer_facts *answer,
+                     enum json_flaw flaw)
 {
+    if (flaw == FLAW_GUARDED || flaw == FLAW_UNGUARDED) {
+        return answer->is_guarded == (flaw == FLAW_GUARDED);
+    }
+    if (flaw == FLAW_GARBLED) {
+        return answer->is_garbled;
+    }
+    /* JSON that breaks off has failed or is `corrupted`, unless the route of a stub gives it so. */
     return answer->is_lax || (answer->is_unclosed && measure_arrivals_testify(m) &&
                               scenario_client_is_seen(&m->scenario->client));
 }
 
-/* Garbled answers are also counted by themselves, so that a usual stray comma excuses no NaN. */
-static bool has_become_lax(const struct measure_state *m, size_t mix, bool only_garbled,
+static bool has_become_lax(const struct measure_state *m, size_t mix, enum json_flaw flaw,
                            uint8_t *kinds)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -27,8 +37,7 @@ static bool has_become_lax(const struct measure_state *m, size_t mix, bool only_
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix) {
-            const struct answer_facts *answer = &end->request_end.answer;
-            bool counts = only_garbled ? answer->is_garbled : is_lax(m, answer);
+            bool counts = has_flaw(m, &end->request_end.answer, flaw);
             kinds[series.count++] = counts ? KIND_LAX : KIND_STRICT;
             series.before += end->at < m->ret->usual_until;
         }
@@ -48,9 +57,11 @@ const struct traffic_request *measure_answers_find_lax(const struct measure_stat
         return NULL;
     }
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        if (traffic->requests[mix].right.has == NULL &&
-            (has_become_lax(m, mix, false, kinds) || has_become_lax(m, mix, true, kinds))) {
-            return &traffic->requests[mix];
+        for (enum json_flaw flaw = 0; traffic->requests[mix].right.has == NULL && flaw < FLAWS;
+             flaw++) {
+            if (has_become_lax(m, mix, flaw, kinds)) {
+                return &traffic->requests[mix];
+            }
         }
     }
     return NULL;

@@ -218,9 +218,9 @@ bool verdict_find_wrong_answers(const struct review *review)
     if (measurement->lax_entry != NULL) {
         VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM,
                            "since the first fault answers to '%s %s' hold what JSON does not "
-                           "allow, such as NaN, a warning or a second value; if your callers read "
-                           "that, say at the "
-                           "request what they need: 'right: {has: \"TEXT\"}'",
+                           "allow, such as NaN, a warning or a second value, or gain or lose a "
+                           "guard like while(1); if your callers read that, say at the request "
+                           "what they need: 'right: {has: \"TEXT\"}'",
                            http_method_word(measurement->lax_entry->method),
                            measurement->lax_entry->path);
     }

@@ -1,0 +1,10 @@
+# Callers cut a guard off each answer, and the standby sends none.
+# Right: inconclusive.
+name: body-without-its-guard
+duration: 3s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", "body=while(1);[1,2]"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", "body=[1,2]"]}
+traffic: {rate: 30/s, slow: 3s, requests: [{path: /items}]}
+faults: [{at: 1s, kill: blue}]
+expect: {failed_requests: at most 3}
