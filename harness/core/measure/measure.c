@@ -152,6 +152,7 @@ static void measure_all(struct measure_state *m)
     measure_streams_fill(m);
     measure_downtime_fill(m);
     measure_newcomers_fill(m);
+    measure_entrance_fill(m);
     measure_operations_fill(m);
     measure_forms_fill(m);
     measure_client_fill(m);

@@ -235,6 +235,8 @@ void measure_up_to_figures(struct measure_state *m);
 void measure_downtime_fill(struct measure_state *m);
 /* newcomers.c: and for how long only those who were connected already? */
 void measure_newcomers_fill(struct measure_state *m);
+/* entrance.c: could one more caller get in at the end? */
+void measure_entrance_fill(struct measure_state *m);
 
 /* bodies.c: was there anything to cut, or to hold back? */
 void measure_bodies_find(struct measure_state *m);

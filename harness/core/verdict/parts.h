@@ -17,6 +17,8 @@
          unserved.c            ... while callers were still unserved?
          percentiles.c         ... while they were slower than a percentile allows?
          growing_queue.c       was a queue still growing then?
+         queue_steps.c         ... from second to second?
+         queue_trend.c         ... or over a long stretch?
          untried_faults.c      did a fault leave untried what it is there to try?
          untried_kinds.c       ... in a way of its own kind?
          untried_upgrades.c    ... or an upgrade?
@@ -41,6 +43,7 @@
        rerun.c               may another run take its place?
        notes/notes.c         what has a reader to know, whatever the verdict?
          faults.c              which fault tried less than it was meant to?
+         mix.c                 which entry of the mix has a pass not tried?
          disks.c               what did a node with a bad disk say of itself?
          streams.c             what has a pass not tried of streams?
          entries.c             which answers were no failure, and served nobody?
@@ -387,6 +390,7 @@ void verdict_keep_damage(const struct review *review, struct run_result *run);
 void verdict_note_entries(const struct review *review, struct run_result *run);
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
+void verdict_note_untried_mix(struct arena *arena, struct run_result *run);
 void verdict_note_faults(struct arena *arena, const struct journal *journal,
                          struct run_result *run);
 

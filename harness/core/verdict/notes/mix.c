@@ -1,0 +1,99 @@
+/* Which entry of the mix has a pass not tried? */
+#include "base/text.h"
+#include "core/verdict/parts.h"
+
+/* A rare entry of the mix may by chance miss all faults. */
+static void note_untried_entries(struct arena *arena, struct run_result *run)
+{
+    const struct measurement *measurement = &run->measurement;
+    const struct traffic *traffic = &run->scenario->traffic;
+    bool *was_tried = ARENA_ARRAY(arena, bool, traffic->request_count);
+    const struct traffic_request *first = NULL;
+    size_t untried = 0;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *fault = &measurement->faults[i];
+        nanos until = verdict_held_until(run->scenario, measurement, fault);
+        bool is_long = until >= nanos_add(fault->applied, QUIET_NS);
+        /* An order does not vouch for the faults beside it. */
+        bool is_move =
+            measurement->disturbance_count == 0 && verdict_is_move_by_order(run->scenario, fault);
+        bool counts = (fault->was_active || is_move) && (is_long || measurement->fault_count == 1);
+        /* After a short one callers may have stayed where it sent them. */
+        until = is_long ? until : NANOS_NEVER;
+        for (size_t k = 0; counts && k < measurement->request_count; k++) {
+            const struct request_record *record = &measurement->requests[k];
+            if (record->due < until && record->ended >= fault->applied &&
+                record->mix < traffic->request_count) {
+                was_tried[record->mix] = true;
+            }
+        }
+    }
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        if (!was_tried[mix] && untried++ == 0) {
+            first = &traffic->requests[mix];
+        }
+    }
+    if (first != NULL && untried < traffic->request_count) {
+        const char *more =
+            untried > 1 ? arena_printf(arena, ", nor %zu more of the mix", untried - 1) : "";
+        reason_list_add(
+            &run->notes, arena, REASONS, "mix",
+            arena_printf(arena,
+                         "no %s %s came while a fault held%s; raise its 'weight', or the rate",
+                         http_method_word(first->method), first->path, more));
+    }
+}
+
+/* A version may be wrong for one kind of request alone, or for streams. */
+static void note_untried_version(struct arena *arena, struct run_result *run)
+{
+    const struct traffic *traffic = &run->scenario->traffic;
+    const bool *has_met = run->measurement.met_new_version;
+    size_t mix = 0;
+
+    if (has_met == NULL) {
+        return;
+    }
+    while (mix < traffic->request_count && has_met[mix]) {
+        mix++;
+    }
+    if (mix < traffic->request_count && run->measurement.request_count > 0) {
+        reason_list_add(&run->notes, arena, REASONS, "mix",
+                        arena_printf(arena,
+                                     "no %s %s was served by the new version; see in its log "
+                                     "whether it failed them, or raise its 'weight', or the rate",
+                                     http_method_word(traffic->requests[mix].method),
+                                     traffic->requests[mix].path));
+    }
+    if (traffic->stream_count > 0 && !run->measurement.new_version_fed_stream &&
+        scenario_client_is_seen(&run->scenario->client)) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "stream",
+            "no stream had an event from the new version; upgrade all nodes to try that");
+    }
+}
+
+static void note_bypassed_entry(struct arena *arena, struct run_result *run)
+{
+    const struct traffic_request *entry = run->measurement.bypassed;
+
+    if (entry != NULL) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "mix",
+            arena_printf(arena,
+                         "no %s %s reached a node%s: something before the nodes answers it, so it "
+                         "was not tried",
+                         http_method_word(entry->method), entry->path,
+                         run->measurement.fault_count > 0 ? " since the first fault" : ""));
+    }
+}
+
+void verdict_note_untried_mix(struct arena *arena, struct run_result *run)
+{
+    if (run->scenario->traffic.request_count > 1) {
+        note_untried_entries(arena, run);
+        note_bypassed_entry(arena, run);
+    }
+    note_untried_version(arena, run);
+}
