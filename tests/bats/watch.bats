@@ -157,6 +157,13 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     misses_newcomers 'near the end, no new' --settle 2s -- sh -c 'echo newcomers-slow >mood'
 }
 
+@test "watch: a few errors at one URL do not hide that newcomers get errors at all of them" {
+    run bascule watch --slow 1s "$url" "${url}steady" --settle 1s --expect 'downtime < 2s' -- \
+        sh -c "echo twelfth-barred >mood; $(until_newcomers 10); rm mood"
+    [[ $status == [13] ]]
+    report reports/watch.json '.verdict == "fail" or is_busy or (.reasons | tostring | contains("new connection"))'
+}
+
 @test "watch: the repair of what was down runs, and is no pass" {
     server stop "$port"
     watches 3 "$url" --expect 'downtime < 1m' -- server start "$port"
