@@ -240,3 +240,13 @@ PYTHON
     run bascule run -o out plain.yaml
     report out/plain.json 'is_busy or .causes[0].code == "no_retry"'
 }
+
+@test "causes: a percentile that the nodes miss when they are well is not laid to the client" {
+    write median '' '{at: 2s, pause: a}' 'latency.p50: below 20ms' \
+        'nodes: [{name: a, stub: {latency: 30ms}}, {name: b, stub: {latency: 100ms}}]'
+    run -1 bascule simulate -o out median.yaml
+    report out/median.json '[.causes[]?.code] == []'
+    sed -i 's/p50: below 20ms/p99: below 1s/' median.yaml
+    run -1 bascule simulate -o out median.yaml
+    report out/median.json '[.causes[]?.code] == ["long_limit"]'
+}

@@ -100,6 +100,23 @@ static bool client_lagged(const struct inquest *q)
             q->blow_count > 0);
 }
 
+/* Would the percentile be missed even if no fault had kept anybody waiting? */
+static bool is_missed_anyway(const struct inquest *q)
+{
+    enum metric metric = q->missed->metric;
+    size_t beyond = 0;
+
+    if (!is_latency(metric) || metric == METRIC_WORST_LATENCY ||
+        measure_thousandths_beyond(metric) == 0) {
+        return false;
+    }
+    for (size_t i = 0; i < q->victim_count; i++) {
+        const struct trip *trip = q->victims[i];
+        beyond += !trip->record->disturbed && trip->attempts == 1 && trip->blow == NULL;
+    }
+    return beyond * 1000 > q->measurement->request_count * measure_thousandths_beyond(metric);
+}
+
 static void look_at_victims(struct inquest *q)
 {
     nanos until = 0;
@@ -112,7 +129,7 @@ static void look_at_victims(struct inquest *q)
             until = nanos_max(until, q->trips[i].record->ended);
         }
     }
-    if (q->victim_count > 0) {
+    if (q->victim_count > 0 && !is_missed_anyway(q)) {
         nanos from = q->victims[0]->record->due - CAUSE_MOMENT;
         cause_of_ejections(q, from, until);
         cause_of_false_returns(q, from, until);
