@@ -86,6 +86,7 @@ static struct fault_record make_record(const struct measure_state *m,
         .target_count = application->count,
         .planned = application->planned,
         .applied = application->applied,
+        .drain = {.served_until = application->applied},
         .effective = application->count == 0 ? application->effective : INT64_MIN,
         .cleared = application->count == 0 ? application->cleared : INT64_MIN,
         .was_active = fault->kind == FAULT_RUN, /* It may hit anything. */

@@ -125,10 +125,22 @@ static void find_servers(struct measure_state *m)
     }
 }
 
+static bool are_feeders_known(const struct measure_state *m)
+{
+    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
+    size_t named = 0;
+
+    while (named < events->count && events->events[named]->node < m->scenario->node_count) {
+        named++;
+    }
+    return scenario_client_is_seen(&m->scenario->client) || (named > 0 && named == events->count);
+}
+
 void measure_up_to_figures(struct measure_state *m)
 {
     read_journal(m);
     find_servers(m);
+    m->ret->are_feeders_known = are_feeders_known(m);
     measure_answers_judge(m);
     measure_streams_read(m);
     measure_dark_find(m);
@@ -149,6 +161,7 @@ static void measure_all(struct measure_state *m)
         return;
     }
     measure_up_to_figures(m);
+    measure_drains_fill(m);
     measure_streams_fill(m);
     measure_downtime_fill(m);
     measure_newcomers_fill(m);

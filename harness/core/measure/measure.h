@@ -101,6 +101,13 @@ struct operation_record {
     bool reached; /* a connection ended, an answer differed, or somebody was disturbed */
 };
 
+/* How callers fared with a program that served on after it was told to end (drains.c). */
+struct drain {
+    nanos served_until; /* without a drain, the application of the fault */
+    nanos hurt_for;     /* from then on */
+    bool was_relieved;  /* somebody else served callers before it was back */
+};
+
 /* One application of a fault to its targets. Each down phase of a flap is one. */
 struct fault_record {
     uint32_t fault; /* index into scenario.faults */
@@ -112,6 +119,7 @@ struct fault_record {
     nanos effective;      /* on the last of its targets; NANOS_NEVER: not on all */
     nanos cleared;        /* on the last of them; NANOS_NEVER: not before the end */
     nanos onset;          /* since when callers may notice it; NANOS_NEVER: never */
+    struct drain drain;
     uint64_t hits;
     enum confirmed_by confirmed_by;
     bool opens; /* it opens a disturbance: not a client command, nor the start of a dead node */
@@ -360,7 +368,8 @@ struct measurement {
     bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
     enum astray led_where;
     bool new_version_fed_stream;
-    uint16_t unjudged_mix; /* the entry of the first of the unjudged answers */
+    bool are_feeders_known; /* of each event of a stream it is known which node sent it */
+    uint16_t unjudged_mix;  /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */

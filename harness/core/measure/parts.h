@@ -231,6 +231,8 @@ struct measure_state {
    m up to `ret` are given. */
 void measure_up_to_figures(struct measure_state *m);
 
+/* drains.c: for how long did callers stay with a program that was told to end? */
+void measure_drains_fill(struct measure_state *m);
 /* downtime.c: for how long were callers not served? */
 void measure_downtime_fill(struct measure_state *m);
 /* newcomers.c: and for how long only those who were connected already? */

@@ -75,7 +75,7 @@ bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t nod
     return false;
 }
 
-/* Did streams of a built-in client go without data from a node that had to show some? It has to if
+/* Did streams go without data from a node that had to show some? It has to if
    they are the only callers, or if one has tried it and moved on. An error is no data, nor is a
    heartbeat where there was ever anything else. */
 static bool has_starved_streams(const struct measure_state *m, uint16_t node, struct interval time)
@@ -85,7 +85,7 @@ static bool has_starved_streams(const struct measure_state *m, uint16_t node, st
     bool is_demanded = m->ret->request_count == 0;
     bool had_data = false;
 
-    if (node >= m->scenario->node_count || !scenario_client_is_seen(&m->scenario->client)) {
+    if (node >= m->scenario->node_count || !m->ret->are_feeders_known) {
         return false;
     }
     for (size_t i = 0; i < events->count && events->events[i]->at < time.to; i++) {

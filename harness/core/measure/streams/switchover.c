@@ -165,6 +165,20 @@ static nanos last_ended(const struct measure_state *m, const struct caller *call
     return ended;
 }
 
+/* A program may feed its streams until it ends, long after it has closed its port. */
+static nanos last_blow(const struct measure_state *m, const struct disturbance *disturbance)
+{
+    nanos last = disturbance->onset;
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        if (fault->drain.served_until > fault->applied && fault->effective < m->ret->traffic_end) {
+            last = nanos_max(last, fault->effective);
+        }
+    }
+    return last;
+}
+
 /* A stream that said nothing since it was struck may be dead, however long its interval. Any may
    have run through a service, and one whose node nobody tells may have been at any. */
 static void find_struck(struct measure_state *m, uint32_t index)
@@ -186,7 +200,7 @@ static void find_struck(struct measure_state *m, uint32_t index)
 
         disturbance->met_stream |= was_met;
         m->ret->was_stream_met[caller->entry] |= was_met;
-        bool is_mute = last < disturbance->onset + under_way_ns;
+        bool is_mute = last < last_blow(m, disturbance) + under_way_ns;
         bool is_anywhere = count > 0 && caller->events.events[count - 1]->node == NODE_NONE &&
                            disturbance->target_count > 0;
         if ((is_operation && last <= ended) || (is_mute && (hits_service || is_anywhere)) ||

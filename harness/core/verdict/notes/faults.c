@@ -59,8 +59,7 @@ static bool can_touch_a_stream(const struct traffic *traffic, const struct fault
 static bool has_spared_streams(const struct run_result *run, const struct fault_record *record)
 {
     if (run->verdict != VERDICT_PASS || record->disturbance == DISTURBANCE_NONE ||
-        !verdict_are_streams_judged(run->scenario) ||
-        !scenario_client_is_seen(&run->scenario->client)) {
+        !verdict_are_streams_judged(run->scenario) || !run->measurement.are_feeders_known) {
         return false;
     }
     const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];

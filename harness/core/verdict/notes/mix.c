@@ -15,6 +15,9 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
         const struct fault_record *fault = &measurement->faults[i];
         nanos until = verdict_held_until(run->scenario, measurement, fault);
         bool is_long = until >= nanos_add(fault->applied, QUIET_NS);
+        /* What the old process served while it drained was not tried. */
+        nanos left = fault->drain.served_until;
+        nanos from = until >= nanos_add(left, QUIET_NS) ? left : fault->applied;
         /* An order does not vouch for the faults beside it. */
         bool is_move =
             measurement->disturbance_count == 0 && verdict_is_move_by_order(run->scenario, fault);
@@ -23,7 +26,7 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
         until = is_long ? until : NANOS_NEVER;
         for (size_t k = 0; counts && k < measurement->request_count; k++) {
             const struct request_record *record = &measurement->requests[k];
-            if (record->due < until && record->ended >= fault->applied &&
+            if (record->due < until && record->ended > from &&
                 record->mix < traffic->request_count) {
                 was_tried[record->mix] = true;
             }
@@ -66,11 +69,12 @@ static void note_untried_version(struct arena *arena, struct run_result *run)
                                      http_method_word(traffic->requests[mix].method),
                                      traffic->requests[mix].path));
     }
-    if (traffic->stream_count > 0 && !run->measurement.new_version_fed_stream &&
-        scenario_client_is_seen(&run->scenario->client)) {
-        reason_list_add(
-            &run->notes, arena, REASONS, "stream",
-            "no stream had an event from the new version; upgrade all nodes to try that");
+    if (traffic->stream_count > 0 && !run->measurement.new_version_fed_stream) {
+        reason_list_add(&run->notes, arena, REASONS, "stream",
+                        run->measurement.are_feeders_known
+                            ? "no stream had an event from the new version; see in its log whether "
+                              "it failed them, or upgrade all nodes"
+                            : "nobody sees whether the new version fed a stream; see its log");
     }
 }
 

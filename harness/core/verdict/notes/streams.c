@@ -61,10 +61,11 @@ void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run)
 {
     if (run->verdict == VERDICT_PASS && verdict_are_streams_judged(run->scenario) &&
-        scenario_client_is_seen(&run->scenario->client)) {
+        run->measurement.are_feeders_known) {
         note_spared_entries(arena, run);
         note_restarted_nodes(arena, journal, run);
-        if (verdict_have_orders_left_streams(run->scenario, journal, &run->measurement)) {
+        if (scenario_client_is_seen(&run->scenario->client) &&
+            verdict_have_orders_left_streams(run->scenario, journal, &run->measurement)) {
             reason_list_add(&run->notes, arena, REASONS, "stream",
                             "'switch_to' moved no stream, so the bounds on streams say nothing of "
                             "the new node; 'isolate' the old one");

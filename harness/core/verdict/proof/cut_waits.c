@@ -160,14 +160,16 @@ static const char *late_fault_text(const struct review *review, const struct exp
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        nanos left = measurement->traffic_end - record->onset;
+        nanos left =
+            measurement->traffic_end - nanos_max(record->onset, record->drain.served_until);
         if (record->was_active && left > 0 && left < QUIET_NS &&
             record->cleared >= measurement->traffic_end && !fault->by_chance &&
             fault->kind != FAULT_FLAP) {
-            return arena_printf(review->arena,
-                                "'%s' came only %s before the end, and the last caller was still "
-                                "hurt; a longer 'duration' tells whether '%s' holds",
-                                fault->id, verdict_nanos_text(review->arena, left), bound->name);
+            return arena_printf(
+                review->arena,
+                "'%s' reached callers only %s before the end, and the last caller was still "
+                "hurt; a longer 'duration' tells whether '%s' holds",
+                fault->id, verdict_nanos_text(review->arena, left), bound->name);
         }
     }
     return NULL;

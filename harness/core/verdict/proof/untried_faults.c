@@ -31,6 +31,17 @@ static bool has_joined_unseen(const struct review *review, const struct fault_re
            review->scenario->traffic.stream_count == 0 && !verdict_met_by(review, record).any;
 }
 
+/* A program may end only after the last caller has come, as while writes are verified. */
+static bool is_still_draining(const struct review *review, const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t count = measurement->request_count;
+    nanos end = count > 0 ? measurement->requests[count - 1].due : measurement->traffic_end;
+
+    return record->was_active && record->effective >= end &&
+           record->drain.served_until > nanos_max(record->applied, end - QUIET_NS);
+}
+
 static bool has_any_request_arrived(const struct journal *journal)
 {
     for (size_t i = 0; i < journal->count; i++) {
@@ -58,16 +69,17 @@ static bool were_all_unused(const struct review *review, const struct fault_reco
 }
 
 /* Did a fault hold for a second or more while the register was not both written and read? */
-static bool is_register_idle(const struct review *review, const struct fault_record *record)
+static bool is_register_idle(const struct review *review, const struct fault_record *record,
+                             nanos from)
 {
     const struct measurement *measurement = review->measurement;
 
     if (!review->scenario->registers.enabled || !record->opens ||
-        nanos_min(record->cleared, measurement->traffic_end) < nanos_add(record->onset, QUIET_NS)) {
+        nanos_min(record->cleared, measurement->traffic_end) < nanos_add(from, QUIET_NS)) {
         return false;
     }
     struct requests_met met =
-        verdict_requests_met(review->scenario, measurement, record->onset, record->cleared);
+        verdict_requests_met(review->scenario, measurement, from, record->cleared);
     return measurement->registers.any_value && !(met.register_write && met.register_read);
 }
 
@@ -141,8 +153,10 @@ static bool has_write_come(const struct review *review, nanos from, nanos to)
 
 /* Are writes so rare that none came in a fault whose turns add up to a second? A short one that no
    write follows lasts to the end, since callers may have stayed where it sent them. What chance
-   drew counts as one fault. That of a spare tries nothing but `duplicates`. */
-static bool were_writes_spared(const struct review *review, const struct fault *fault)
+   drew counts as one fault. That of a spare tries nothing but `duplicates`. A program that
+   drains takes writes as if nothing had happened, so the time after that is looked at by itself. */
+static bool were_writes_spared(const struct review *review, const struct fault *fault,
+                               bool after_drain)
 {
     const struct scenario *scenario = review->scenario;
     bool is_asked = scenario->expectation_count > 0 && !scenario->client.page.given &&
@@ -156,14 +170,15 @@ static bool were_writes_spared(const struct review *review, const struct fault *
             continue;
         }
         nanos until = verdict_held_until(scenario, review->measurement, record);
-        if (has_write_come(review, record->applied, until)) {
+        nanos from = after_drain ? nanos_add(record->drain.served_until, 1) : record->applied;
+        if (has_write_come(review, from, until)) {
             return false;
         }
         if ((record->opens && (record->was_active || counts_all)) ||
             verdict_is_move_by_order(scenario, record)) {
             until = has_write_come(review, until, NANOS_NEVER) ? until
                                                                : review->measurement->traffic_end;
-            untried += until - nanos_min(record->applied, until);
+            untried += until - nanos_min(from, until);
         }
     }
     return untried >= QUIET_NS;
@@ -198,7 +213,11 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         review->scenario->client.page.given) {
         return why;
     }
-    if (is_register_idle(review, record)) {
+    if (is_still_draining(review, record)) {
+        return "its process was still serving the callers when the run ended; lengthen 'duration'";
+    }
+    if (is_register_idle(review, record, record->onset) ||
+        is_register_idle(review, record, nanos_max(record->onset, record->drain.served_until))) {
         return "the register was not both written and read while it held; raise the rate, or the "
                "'weight' of 'register'";
     }
@@ -261,7 +280,8 @@ const char *verdict_unfelt_fault(const struct review *review)
                                 "or raise the rate",
                                 review->scenario->faults[i].id);
         }
-        if (were_writes_spared(review, &review->scenario->faults[i])) {
+        if (were_writes_spared(review, &review->scenario->faults[i], false) ||
+            were_writes_spared(review, &review->scenario->faults[i], true)) {
             return arena_printf(
                 review->arena,
                 "no write%s came while fault '%s' held, so nobody knows what becomes of "
