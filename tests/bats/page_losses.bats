@@ -259,3 +259,19 @@ YAML
     [ -z "$lacks" ] || skip "$lacks"
     node "$root/tests/page/guards.mjs"
 }
+
+@test "page: what its only node serves while it drains shows no switchover" {
+    page "open: /loyal.html, click: Load, see: Loaded, not: Sorry, every: 1s" <<YAML
+duration: 8s
+traffic: {slow: 2s}
+nodes:
+  - {name: primary, port: 8080, command: [$python, $root/tests/situations/server, \$(address), \$(port), closes=3]}
+  - {name: backup, port: 8081}
+faults: [{at: 2s, for: 3s, terminate: primary}]
+expect: {switchover: < 2s, page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    # A click that meets the short absence fails.
+    report "$result" '.verdict == "fail" or (.reasons | tostring | contains("not seen to do without it"))'
+}

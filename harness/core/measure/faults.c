@@ -16,7 +16,7 @@ static bool is_process_fault(enum fault_kind kind)
 }
 
 /* A fault on a killed node is over when somebody starts it again, whoever that is. */
-static nanos next_ready(const struct measure_state *m, uint16_t node, nanos after)
+nanos measure_faults_next_ready(const struct measure_state *m, uint16_t node, nanos after)
 {
     const struct event_list *list = &m->events[EVENT_NODE];
 
@@ -86,7 +86,7 @@ static struct fault_record make_record(const struct measure_state *m,
         .target_count = application->count,
         .planned = application->planned,
         .applied = application->applied,
-        .drain = {.served_until = application->applied},
+        .drain = {.served_until = application->applied, .exit = application->applied},
         .effective = application->count == 0 ? application->effective : INT64_MIN,
         .cleared = application->count == 0 ? application->cleared : INT64_MIN,
         .was_active = fault->kind == FAULT_RUN, /* It may hit anything. */
@@ -196,7 +196,7 @@ static void fill_hits(const struct measure_state *m, struct application *applica
     for (size_t i = 0; is_process_fault(fault->kind) && i < application->count; i++) {
         struct hit *hit = &application->hits[i];
         if (hit->cleared == NANOS_NEVER && hit->applied != NANOS_NEVER) {
-            hit->cleared = next_ready(m, hit->node, hit->applied);
+            hit->cleared = measure_faults_next_ready(m, hit->node, hit->applied);
         }
         if (ends_process(fault)) {
             fill_ending(m, fault, hit);

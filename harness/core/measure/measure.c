@@ -158,6 +158,7 @@ static void measure_all(struct measure_state *m)
 {
     if (m->scenario->client.page.given) {
         measure_page(m);
+        measure_drains_fill(m);
         return;
     }
     measure_up_to_figures(m);

@@ -104,7 +104,8 @@ struct operation_record {
 /* How callers fared with a program that served on after it was told to end (drains.c). */
 struct drain {
     nanos served_until; /* without a drain, the application of the fault */
-    nanos hurt_for;     /* from then on */
+    nanos exit;         /* likewise, also if it outlasted the traffic */
+    nanos hurt_for;     /* from either on, whichever is longer */
     bool was_relieved;  /* somebody else served callers before it was back */
 };
 

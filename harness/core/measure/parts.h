@@ -412,6 +412,7 @@ size_t measure_streams_events(const struct measure_state *m, nanos from, nanos t
 /* ---- faults.c, harm.c, ability.c ---- */
 
 void measure_faults_read(struct measure_state *m);
+nanos measure_faults_next_ready(const struct measure_state *m, uint16_t node, nanos after);
 /* Can this effect keep all requests of that kind from being answered? */
 bool measure_harm_blocks(const struct measure_state *m, const struct effect *effect,
                          const struct traffic_request *request);

@@ -34,6 +34,7 @@
          rare_entries.c        ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          preludes.c            ... or of a harmless one that ended the past early?
+         drains.c              ... or of a process that served on after its signal?
          unearned_figures.c    ... or of something else that the client did not do?
          passing_failback.c    does a `failback` rest on a moment between two faults?
          page_harm.c           the same questions, of a page
@@ -310,6 +311,7 @@ const char *verdict_rare_entry(const struct review *review);
 const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */
 const char *verdict_kept_by_bystanders(const struct review *review);
+const char *verdict_kept_by_drain(const struct review *review);
 const char *verdict_unearned_figure(const struct review *review);
 /* Adds the reasons for which the run would be no pass without its harmless first faults. */
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run);

@@ -94,6 +94,23 @@ static const char *joined_text(const struct review *review, const struct expecta
                         review->scenario->faults[expectation->fault].id);
 }
 
+static const char *relapse_text(const struct review *review, const struct disturbance *disturbance)
+{
+    long long count = disturbance->figures[METRIC_RELAPSES].value;
+    const char *when = "again after they had recovered";
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        const struct drain *drain = &review->measurement->faults[disturbance->faults[i]].drain;
+        if (drain->hurt_for > 0 && drain->exit - QUIET_NS >= disturbance->quiet_from) {
+            when = "when the old process ended, after a quiet time in which it drained";
+        }
+    }
+    return arena_printf(
+        review->arena,
+        "callers were disturbed %s (%lld relapse%s); bound 'relapses' if that is allowed", when,
+        count, count == 1 ? "" : "s");
+}
+
 static struct expectation_result judge_disturbance(const struct review *review,
                                                    const struct expectation *expectation,
                                                    uint32_t index)
@@ -119,11 +136,7 @@ static struct expectation_result judge_disturbance(const struct review *review,
         result.verdict != VERDICT_FAIL && verdict_forbids_relapses(review, expectation, index)) {
         result.verdict = VERDICT_FAIL;
         result.reason = REASONS;
-        result.why = arena_printf(
-            review->arena,
-            "callers were disturbed again after they had recovered (%lld relapse%s); bound "
-            "'relapses' if that is allowed",
-            (long long)relapses.value, relapses.value == 1 ? "" : "s");
+        result.why = relapse_text(review, disturbance);
     }
     return result;
 }

@@ -172,9 +172,7 @@ static nanos last_blow(const struct measure_state *m, const struct disturbance *
 
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        if (fault->drain.served_until > fault->applied && fault->effective < m->ret->traffic_end) {
-            last = nanos_max(last, fault->effective);
-        }
+        last = fault->drain.exit > fault->applied ? nanos_max(last, fault->drain.exit) : last;
     }
     return last;
 }

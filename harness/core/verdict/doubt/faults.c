@@ -90,6 +90,12 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
         return arena_printf(review->arena, "fault '%s' was due at %s but never applied", fault->id,
                             verdict_nanos_text(review->arena, record->planned));
     }
+    if (record->effective == NANOS_NEVER && measure_may_drain(fault->kind)) {
+        return arena_printf(review->arena,
+                            "fault '%s' was applied at %s, but its process had not ended when the "
+                            "run did; lengthen 'duration', or see in its log what it waits for",
+                            fault->id, verdict_nanos_text(review->arena, record->applied));
+    }
     if (record->effective == NANOS_NEVER) {
         return arena_printf(review->arena,
                             "fault '%s' was applied at %s but nothing confirmed its effect",

@@ -157,6 +157,11 @@ static const char *what_pass_leaves_open(const struct run_result *run,
     if (fault->kind == FAULT_UNHEALTHY && was_not_drained(&run->measurement, record)) {
         return "did not drain its node: callers still came to it in its last second";
     }
+    if (fault->kind == FAULT_TERMINATE && fault->hold != NANOS_NEVER &&
+        record->drain.served_until - record->applied > fault->hold / 2) {
+        return "kept its node away for less than half of 'for', which counts from the signal, as "
+               "the process served on; lengthen that";
+    }
     if (record->left_a_name) {
         return "left another name on the old node, so nobody knows whether all callers followed; "
                "move that one too";

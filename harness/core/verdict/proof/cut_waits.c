@@ -160,8 +160,7 @@ static const char *late_fault_text(const struct review *review, const struct exp
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        nanos left =
-            measurement->traffic_end - nanos_max(record->onset, record->drain.served_until);
+        nanos left = measurement->traffic_end - nanos_max(record->onset, record->drain.exit);
         if (record->was_active && left > 0 && left < QUIET_NS &&
             record->cleared >= measurement->traffic_end && !fault->by_chance &&
             fault->kind != FAULT_FLAP) {

@@ -281,6 +281,8 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
         verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_growing_count(review));
     }
     verdict_page_add_once(review, REASON_NOT_MEASURED, diluted_text(review));
+    verdict_page_add_once(review, REASON_NOT_MEASURED,
+                          has_failed ? NULL : verdict_kept_by_drain(review));
     for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
          i++) {
         const struct request_record *record = &measurement->requests[i];

@@ -148,38 +148,6 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
                         verdict_nanos_text(review->arena, bound->limit));
 }
 
-/* Callers are quiet while the old process serves on, whether they can do without it or not. */
-static const char *drained_switchover_text(const struct review *review, uint32_t index)
-{
-    const struct disturbance *disturbance = &review->measurement->disturbances[index];
-    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
-
-    for (size_t i = 0; bound != NULL && i < disturbance->fault_count; i++) {
-        const struct fault_record *record = &review->measurement->faults[disturbance->faults[i]];
-        const char *id = review->scenario->faults[record->fault].id;
-        if (!record->was_active ||
-            record->drain.served_until <= nanos_max(record->applied, disturbance->quiet_from)) {
-            continue;
-        }
-        if (record->drain.hurt_for > bound->limit) {
-            return arena_printf(
-                review->arena,
-                "'%s' holds only because the process of '%s' served on for a while; after that "
-                "callers were disturbed for %s, which 'kill' would show",
-                bound->name, id, verdict_nanos_text(review->arena, record->drain.hurt_for));
-        }
-        if (!record->drain.was_relieved && record->targets[0] < review->scenario->node_count) {
-            return arena_printf(
-                review->arena,
-                "'%s' shows no switchover: its process served on for %s, and no other node was "
-                "seen to take over; use 'kill' with 'for', or bound 'downtime' instead",
-                id,
-                verdict_nanos_text(review->arena, record->drain.served_until - record->applied));
-        }
-    }
-    return NULL;
-}
-
 const char *verdict_unearned_figure(const struct review *review)
 {
     const char *text = NULL;
@@ -194,7 +162,6 @@ const char *verdict_unearned_figure(const struct review *review)
         }
         if (text == NULL && is_judged(review, METRIC_SWITCHOVER, i)) {
             text = unresolved_switchover_text(review, i);
-            text = text != NULL ? text : drained_switchover_text(review, i);
         }
         if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
             text = detection_text(review, disturbance);

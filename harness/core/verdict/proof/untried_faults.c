@@ -209,12 +209,12 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
 {
     const char *why = verdict_why_kind_is_unfelt(review, record);
 
+    if (!review->scenario->faults[record->fault].by_chance && is_still_draining(review, record)) {
+        return "its process was still serving the callers when the run ended; lengthen 'duration'";
+    }
     if (why != NULL || review->scenario->faults[record->fault].by_chance ||
         review->scenario->client.page.given) {
         return why;
-    }
-    if (is_still_draining(review, record)) {
-        return "its process was still serving the callers when the run ended; lengthen 'duration'";
     }
     if (is_register_idle(review, record, record->onset) ||
         is_register_idle(review, record, nanos_max(record->onset, record->drain.served_until))) {

@@ -1,0 +1,47 @@
+/* Does a `switchover` hold only because the old process served on? Callers are quiet meanwhile,
+   whether they can do without it or not. docs/metrics.md, "Faults". */
+#include "core/verdict/parts.h"
+
+static const char *drained_switchover_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+
+    for (size_t i = 0; bound != NULL && i < disturbance->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[disturbance->faults[i]];
+        const char *id = review->scenario->faults[record->fault].id;
+        nanos quiet_from = nanos_max(record->applied, disturbance->quiet_from);
+        if (record->drain.exit > quiet_from && record->drain.hurt_for > bound->limit) {
+            return arena_printf(
+                review->arena,
+                "'%s' holds only because the process of '%s' served on for a while; after that "
+                "callers were disturbed for %s, which 'kill' would show",
+                bound->name, id, verdict_nanos_text(review->arena, record->drain.hurt_for));
+        }
+        if (record->was_active && record->drain.served_until > quiet_from &&
+            !record->drain.was_relieved) {
+            return arena_printf(
+                review->arena,
+                "'%s' shows no switchover: its process served on for %s, and callers were not seen "
+                "to do without it; keep it away for longer with 'terminate' and 'for', or bound "
+                "'%s' instead",
+                id, verdict_nanos_text(review->arena, record->drain.served_until - record->applied),
+                review->scenario->client.page.given ? "page_well" : "downtime");
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_kept_by_drain(const struct review *review)
+{
+    const char *text = NULL;
+
+    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+        const struct disturbance *disturbance = &review->measurement->disturbances[i];
+        if (disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
+            disturbance->recovered) {
+            text = drained_switchover_text(review, i);
+        }
+    }
+    return text;
+}

@@ -1,0 +1,17 @@
+# HAProxy stays with a draining node until it ends, and then asks the other one at once.
+# Right: pass.
+name: drain-then-backup
+seed: 1
+duration: 7s
+nodes:
+  - {name: a, command: [../server, $(address), $(port), closes=2.5, buffers=yes]}
+  - {name: b, command: [../server, $(address), $(port)]}
+services:
+  - name: front
+    port: 8090
+    command: [../haproxy, $(dir), $(port), "$(address.a):$(port.a)", "$(address.b):$(port.b)",
+              retry-on conn-failure empty-response, timeout server 3s]
+client: {direct: "http://127.0.0.1:8090", order: round-robin}
+traffic: {rate: 20/s, slow: 1s, requests: [{path: /}]}
+faults: [{at: 1s, terminate: a}]
+expect: {switchover: < 1s, failed_requests: 0}
