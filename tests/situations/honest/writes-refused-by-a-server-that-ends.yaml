@@ -1,7 +1,7 @@
 # A server closes its port long before it ends. The load balancer sends on only the writes that were refused.
 # Right: pass.
 name: writes-refused-by-a-server-that-ends
-duration: 3s
+duration: 5s
 nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", closes=2]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}

@@ -210,7 +210,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     const char *why = verdict_why_kind_is_unfelt(review, record);
 
     if (!review->scenario->faults[record->fault].by_chance && is_still_draining(review, record)) {
-        return "its process was still serving the callers when the run ended; lengthen 'duration'";
+        return "its process ended only after the last caller had come, and callers were not seen "
+               "to have left it; lengthen 'duration'";
     }
     if (why != NULL || review->scenario->faults[record->fault].by_chance ||
         review->scenario->client.page.given) {
