@@ -104,7 +104,8 @@ static void put_reasons(const struct page *page)
     }
     for (size_t i = 0; i < story.reason_count; i++) {
         const struct document_reason *reason = &story.reasons[i];
-        const char *advice = is_last_of_code(&story, i) ? advice_for(reason->code) : NULL;
+        const char *advice =
+            is_last_of_code(&story, i) ? advice_for(reason->code, reason->text) : NULL;
         html_put(page, "<li><code>%s</code>: ", html_text(page, reason->code));
         html_put_prose(page, reason->text);
         html_put(page, "%s%s</li>\n", advice == NULL ? "" : "; ", advice == NULL ? "" : advice);

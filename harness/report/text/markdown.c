@@ -199,7 +199,7 @@ static void put_reasons(FILE *out, struct arena *arena, const struct story *stor
         story->reason_count < MARKDOWN_REASONS_MAX ? story->reason_count : MARKDOWN_REASONS_MAX;
 
     for (size_t i = 0; i < told; i++) {
-        const char *advice = advice_for(story->reasons[i].code);
+        const char *advice = advice_for(story->reasons[i].code, story->reasons[i].text);
         (void)fprintf(out, "- <code>%s</code>: %s", markdown_text(arena, story->reasons[i].code),
                       markdown_text(arena, story->reasons[i].text));
         if (advice != NULL) {

@@ -223,7 +223,7 @@ static void print_reasons(FILE *out, struct arena *arena, const struct story *st
             arena_printf(arena, "%s: %s", story->reasons[i].code, story->reasons[i].text));
     }
     for (size_t i = 0; i < story->reason_count; i++) {
-        const char *advice = advice_for(story->reasons[i].code);
+        const char *advice = advice_for(story->reasons[i].code, story->reasons[i].text);
         if (advice != NULL && !said_before(story, i)) {
             report_text_wrapped(out, arena, arena_printf(arena, "-> %s", advice));
         }

@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 
-#include <stddef.h>
+#include <string.h>
 
 static const struct {
     const char *code;
@@ -15,8 +15,12 @@ static const struct {
 #undef REASON
 };
 
-const char *advice_for(const char *code)
+const char *advice_for(const char *code, const char *text)
 {
+    /* A fault may show nothing for many causes. Behind a semicolon its text has better advice. */
+    if (text_equal(code, "fault_unconfirmed") && strstr(text, "; ") != NULL) {
+        return NULL;
+    }
     for (size_t i = 0; i < sizeof(advices) / sizeof(advices[0]); i++) {
         if (text_equal(advices[i].code, code)) {
             return advices[i].text[0] != '\0' ? advices[i].text : NULL;

@@ -217,9 +217,9 @@ TEST_WITH(reasons_come_with_advice_once, fixture_setup, fixture_teardown)
     const char *text = details_of(fixture, NULL);
     assert_non_null(strstr(text, "  node_died: node a exited with status 1\n"));
     assert_non_null(strstr(text, "by ?[2J\xC3\xA9\n"));
-    const char *advice = strstr(text, advice_for("node_died"));
+    const char *advice = strstr(text, advice_for("node_died", ""));
     assert_non_null(advice);
-    assert_null(strstr(advice + 1, advice_for("node_died")));
+    assert_null(strstr(advice + 1, advice_for("node_died", "")));
 }
 
 TEST_WITH(long_reasons_are_wrapped, fixture_setup, fixture_teardown)
@@ -288,4 +288,10 @@ TEST(totals)
                                          : "18 passed, 1 measured, 2 failed, 9 not shown");
         free(printed.text);
     }
+}
+
+TEST(an_unconfirmed_fault_with_advice_of_its_own_gets_no_other)
+{
+    assert_non_null(advice_for("fault_unconfirmed", "it hit no request"));
+    assert_null(advice_for("fault_unconfirmed", "it had not ended; lengthen 'duration'"));
 }
