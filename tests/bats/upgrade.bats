@@ -131,3 +131,26 @@ YAML
     run -2 bascule run missing.yaml
     [[ $output == *"missing.yaml:8:"*"'./api-2' is not in the scenario's folder"* ]]
 }
+
+# draining NAME SECONDS FAULT: the first node serves on for so long after its signal.
+draining() {
+    local server="$python, $root/tests/situations/server, 127.0.0.1, \$(port)" port
+    port=$(free_ports 2)
+    scenario "$1" <<YAML
+seed: 7
+warmup: 300ms
+duration: 5s
+nodes: [{name: a, port: $port, command: [$server, drains=$2]}, {name: b, port: $((port + 1)), command: [$server]}]
+traffic: {rate: 20/s, slow: 2s, requests: [{path: /items}]}
+faults: [$3]
+expect: {failed_requests: at most 3}
+YAML
+    witnessed "$1"
+}
+
+@test "a run tells of a drain that uses up the time of its fault, or outlasts the traffic" {
+    draining long 1 '{at: 300ms, for: 1200ms, terminate: a}'
+    report out/long.json 'is_busy or (.notes | tostring | contains("away for less than half"))'
+    draining endless 4 '{at: 3s, terminate: a}'
+    report out/endless.json '.reasons | tostring | contains("its process had not ended")'
+}
