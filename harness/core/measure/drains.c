@@ -1,5 +1,5 @@
-/* For how long did callers stay with a program that was told to end? Until then its fault has tried
-   nothing of them, although it may have closed its port, which is the onset:
+/* For how long did callers stay with a program that was told to end? Their failover is not tried
+   until they leave it, which may be long after the onset, when it closed its port:
 
                  signal   onset                  exit
      callers     a  a  a  a  a  a  a  a  a  a  a  x  x  x  b  b  b
@@ -53,7 +53,7 @@ static void add_serving(struct drain_walk *walk, enum serving_side side, struct 
 }
 
 /* Where nodes serve by turns, a few answers of the others would have come anyway. A built-in client
-   never waits for a node that refuses it, and people do too little for such a row. */
+   never waits for a node that refuses it, and a page asks too seldom for ten in a row. */
 static bool has_shown_relief(const struct measure_state *m, const struct drain_walk *walk)
 {
     const struct scenario *scenario = m->scenario;

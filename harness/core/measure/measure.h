@@ -103,9 +103,9 @@ struct operation_record {
 
 /* How callers fared with a program that served on after it was told to end (drains.c). */
 struct drain {
-    nanos served_until; /* without a drain, the application of the fault */
-    nanos exit;         /* likewise, also if it outlasted the traffic */
-    nanos hurt_for;     /* from either on, whichever is longer */
+    nanos served_until; /* its last answer or event; `applied` if there was none */
+    nanos exit;         /* `applied` if no program ended during the traffic */
+    nanos hurt_for;     /* how long callers were disturbed after `served_until` or `exit` */
     bool was_relieved;  /* somebody else served callers before it was back */
 };
 

@@ -8,7 +8,7 @@ nodes:
        'follows=$(address.blue):$(port.blue)']}
 services:
   - {name: front, port: 8090, command: [../balancer, $(address), $(port), '$(address.blue):$(port.blue)',
-       '$(address.green):$(port.green)']}
+       '$(address.green):$(port.green)', checks]}
 client: {direct: 'http://127.0.0.1:8090'}
 traffic: {rate: 20/s, slow: 1s, requests: [{path: /items}]}
 faults: [{at: 500ms, terminate: blue}]

@@ -166,7 +166,8 @@ static nanos last_ended(const struct measure_state *m, const struct caller *call
 }
 
 /* A program may feed its streams until it ends, long after it has closed its port. */
-static nanos last_blow(const struct measure_state *m, const struct disturbance *disturbance)
+static nanos onset_or_last_exit(const struct measure_state *m,
+                                const struct disturbance *disturbance)
 {
     nanos last = disturbance->onset;
 
@@ -198,7 +199,7 @@ static void find_struck(struct measure_state *m, uint32_t index)
 
         disturbance->met_stream |= was_met;
         m->ret->was_stream_met[caller->entry] |= was_met;
-        bool is_mute = last < last_blow(m, disturbance) + under_way_ns;
+        bool is_mute = last < onset_or_last_exit(m, disturbance) + under_way_ns;
         bool is_anywhere = count > 0 && caller->events.events[count - 1]->node == NODE_NONE &&
                            disturbance->target_count > 0;
         if ((is_operation && last <= ended) || (is_mute && (hits_service || is_anywhere)) ||
