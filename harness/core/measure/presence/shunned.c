@@ -1,5 +1,6 @@
 /* An upgrade, an order and the move of a name put something new before callers. Did they come? */
 #include "core/measure/presence/presence.h"
+#include "core/measure/shutdown.h"
 
 enum { STAYED_REQUESTS = 3 };
 
@@ -75,14 +76,31 @@ bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t nod
     return false;
 }
 
+/* Did a stream lose its node in that time, so that it had to look for another one? */
+static bool was_stream_driven_off(const struct measure_state *m, struct interval time)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *record = &m->ret->faults[i];
+        enum fault_kind kind = m->scenario->faults[record->fault].kind;
+        if ((kind == FAULT_KILL || measure_may_drain(kind)) && record->applied > time.from &&
+            record->applied < time.to &&
+            measure_streams_met(m, record, record->applied, record->applied)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Did streams go without data from a node that had to show some? It has to if
-   they are the only callers, or if one has tried it and moved on. An error is no data, nor is a
-   heartbeat where there was ever anything else. */
+   they are the only callers, or if one has tried it and moved on, as one of a client program may
+   have unseen. An error is no data, nor is a heartbeat where there was ever anything else. */
 static bool has_starved_streams(const struct measure_state *m, uint16_t node, struct interval time)
 {
     const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
     const struct event_list *ends = &m->events[EVENT_STREAM_END];
-    bool is_demanded = m->ret->request_count == 0;
+    bool is_demanded =
+        m->ret->request_count == 0 ||
+        (!scenario_client_is_seen(&m->scenario->client) && was_stream_driven_off(m, time));
     bool had_data = false;
 
     if (node >= m->scenario->node_count || !m->ret->are_feeders_known) {
