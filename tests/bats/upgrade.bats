@@ -154,3 +154,23 @@ YAML
     draining endless 4 '{at: 3s, terminate: a}'
     report out/endless.json '.reasons | tostring | contains("its process had not ended")'
 }
+
+# on_free_ports NAME OPTION...: an honest situation, which has two nodes and a balancer.
+on_free_ports() {
+    local port
+    port=$(free_ports 3)
+    sed -e "s/\b8080/$port/; s/\b8081/$((port + 1))/; s/\b8090/$((port + 2))/; s|\[\.\./|[$root/tests/situations/|" \
+        "$root/tests/situations/honest/$1.yaml" >"$1.yaml"
+    witnessed "$@"
+}
+
+@test "a run tells how long callers were disturbed at the end of a drain" {
+    on_free_ports able-first-harm-at-the-end-of-a-drain
+    report out/able-first-harm-at-the-end-of-a-drain.json \
+        'is_busy or (.notes | tostring | test("disturbed for [0-9.]+ms when the process"))'
+}
+
+@test "a run says what to write for a restarted node that speaks TLS" {
+    on_free_ports direct-balancer-that-speaks-tls --set duration=6s
+    report out/direct-balancer-that-speaks-tls.json 'is_busy or (.notes | tostring | contains("begin with https://"))'
+}

@@ -104,9 +104,10 @@ struct operation_record {
 /* How callers fared with a program that served on after it was told to end (drains.c). */
 struct drain {
     nanos served_until; /* its last answer or event; `applied` if there was none */
+    nanos needed_until; /* likewise, to callers whom nobody else served before it was back */
     nanos exit;         /* `applied` if no program ended during the traffic */
     nanos hurt_for;     /* how long callers were disturbed after `served_until` or `exit` */
-    bool was_relieved;  /* somebody else served callers before it was back */
+    nanos only_harm;    /* how long, if they were only at the exit, and recovered; else 0 */
 };
 
 /* One application of a fault to its targets. Each down phase of a flap is one. */

@@ -46,6 +46,7 @@
          faults.c              which fault tried less than it was meant to?
          mix.c                 which entry of the mix has a pass not tried?
          disks.c               what did a node with a bad disk say of itself?
+         restarts.c            what do the figures not tell of a program that ended or began?
          streams.c             what has a pass not tried of streams?
          entries.c             which answers were no failure, and served nobody?
        met.c                 whom did a fault meet?
@@ -161,7 +162,8 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
                                    uint32_t fault);
 
 /* True if callers of this disturbance must not be disturbed again once they had recovered: the
-   scenario has an upper bound for `switchover` and says nothing about `relapses`. */
+   scenario has an upper bound for `switchover` and says nothing about `relapses`, unless it was the
+   switchover itself, at the end of a drain. */
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance);
 
@@ -312,6 +314,8 @@ const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */
 const char *verdict_kept_by_bystanders(const struct review *review);
 const char *verdict_kept_by_drain(const struct review *review);
+/* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */
+bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit);
 const char *verdict_unearned_figure(const struct review *review);
 /* Adds the reasons for which the run would be no pass without its harmless first faults. */
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run);
@@ -390,6 +394,8 @@ void verdict_keep_damage(const struct review *review, struct run_result *run);
 /* ---- notes/ ---- */
 
 void verdict_note_entries(const struct review *review, struct run_result *run);
+void verdict_note_restarts(struct arena *arena, const struct journal *journal,
+                           struct run_result *run);
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
 void verdict_note_untried_mix(struct arena *arena, struct run_result *run);

@@ -60,7 +60,8 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance)
 {
-    if (expectation->metric != METRIC_SWITCHOVER || !verdict_is_upper_bound(expectation)) {
+    if (expectation->metric != METRIC_SWITCHOVER || !verdict_is_upper_bound(expectation) ||
+        verdict_is_relapse_at_exit(review->measurement, disturbance, expectation->limit)) {
         return false;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
@@ -102,7 +103,10 @@ static const char *relapse_text(const struct review *review, const struct distur
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct drain *drain = &review->measurement->faults[disturbance->faults[i]].drain;
         if (drain->hurt_for > 0 && drain->exit - QUIET_NS >= disturbance->quiet_from) {
-            when = "when the old process ended, after a quiet time in which it drained";
+            when = arena_printf(
+                review->arena,
+                "for %s when the old process ended, after a quiet time in which it drained",
+                verdict_nanos_text(review->arena, drain->hurt_for));
         }
     }
     return arena_printf(

@@ -316,32 +316,6 @@ static void note_upgraded_service(struct arena *arena, struct run_result *run)
     }
 }
 
-/* A server may load its application at the first request, and ours come before those of callers. */
-static void note_cold_starts(struct arena *arena, const struct journal *journal,
-                             struct run_result *run)
-{
-    const struct scenario *scenario = run->scenario;
-    bool *is_back = ARENA_ARRAY(arena, bool, scenario->process_count);
-
-    for (size_t i = 0; i < journal->count; i++) {
-        const struct event *event = journal_at(journal, i);
-        if (event->kind == EVENT_NODE) {
-            is_back[event->node] = event->at > 0 && event->node_change.state == NODE_STATE_READY;
-        } else if (event->kind == EVENT_ASKED && is_back[event->node] && event->asked.right) {
-            is_back[event->node] = false;
-        } else if (event->kind == EVENT_ASKED && is_back[event->node] &&
-                   event->asked.outcome == OUTCOME_TIMEOUT) {
-            reason_list_add(
-                &run->notes, arena, REASONS, "fault",
-                arena_printf(arena,
-                             "'%s' was ready again and kept bascule's own first request waiting; "
-                             "if it loads at its first request, that spared callers the wait",
-                             scenario->nodes[event->node].name));
-            return;
-        }
-    }
-}
-
 static void note_unasked_paths(struct arena *arena, const struct journal *journal,
                                struct run_result *run)
 {
@@ -385,6 +359,6 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
         note_thin_chaos(arena, run);
         note_unasked_paths(arena, journal, run);
         note_upgraded_service(arena, run);
-        note_cold_starts(arena, journal, run);
+        verdict_note_restarts(arena, journal, run);
     }
 }

@@ -1,4 +1,4 @@
-/* Does a `switchover` hold only because the old process served on? Callers are quiet meanwhile,
+/* Does a bound hold only because the old process served on? Callers are quiet meanwhile,
    whether they can do without it or not. docs/metrics.md, "Faults". */
 #include "core/verdict/parts.h"
 
@@ -18,18 +18,47 @@ static const char *drained_switchover_text(const struct review *review, uint32_t
                 "callers were disturbed for %s, which 'kill' would show",
                 bound->name, id, verdict_nanos_text(review->arena, record->drain.hurt_for));
         }
-        if (record->was_active && record->drain.served_until > quiet_from &&
-            !record->drain.was_relieved) {
+        if (record->was_active && record->drain.needed_until > quiet_from) {
             return arena_printf(
                 review->arena,
                 "'%s' shows no switchover: its process served on for %s, and callers were not seen "
                 "to do without it; keep it away for longer with 'terminate' and 'for', or bound "
                 "'%s' instead",
-                id, verdict_nanos_text(review->arena, record->drain.served_until - record->applied),
+                id, verdict_nanos_text(review->arena, record->drain.needed_until - record->applied),
                 review->scenario->client.page.given ? "page_well" : "downtime");
         }
     }
     return NULL;
+}
+
+/* `for` counts from the signal, so a drain may leave next to nothing of it. */
+static const char *used_up_text(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+    nanos drained = record->drain.needed_until - record->applied;
+
+    if (fault->kind != FAULT_TERMINATE || fault->by_chance || !record->was_active ||
+        fault->hold < QUIET_NS || drained <= fault->hold / 2 || fault->hold - drained >= QUIET_NS) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "'%s' hardly kept its node away: 'for' counts from the signal, the process served on for "
+        "%s, and callers were not seen to do without it; lengthen 'for' by that",
+        fault->id, verdict_nanos_text(review->arena, drained));
+}
+
+bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit)
+{
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+
+    for (size_t i = 0; i < disturbance->fault_count; i++) {
+        nanos harm = measurement->faults[disturbance->faults[i]].drain.only_harm;
+        if (harm > 0 && harm < limit - disturbance->lateness_max) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const char *verdict_kept_by_drain(const struct review *review)
@@ -42,6 +71,9 @@ const char *verdict_kept_by_drain(const struct review *review)
             disturbance->recovered) {
             text = drained_switchover_text(review, i);
         }
+    }
+    for (size_t i = 0; text == NULL && i < review->measurement->fault_count; i++) {
+        text = used_up_text(review, &review->measurement->faults[i]);
     }
     return text;
 }

@@ -1,0 +1,97 @@
+/* What the figures do not tell of programs that ended, or began again. docs/faults.md, "Programs
+ * that end or begin". */
+#include "core/verdict/parts.h"
+
+enum { HUNG_UP_QUESTIONS = 5 };
+
+/* A server may load its application at the first request, and ours come before those of callers. */
+static void note_cold_starts(struct arena *arena, const struct journal *journal,
+                             struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+    bool *is_back = ARENA_ARRAY(arena, bool, scenario->process_count);
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->kind == EVENT_NODE) {
+            is_back[event->node] = event->at > 0 && event->node_change.state == NODE_STATE_READY;
+        } else if (event->kind == EVENT_ASKED && is_back[event->node] && event->asked.right) {
+            is_back[event->node] = false;
+        } else if (event->kind == EVENT_ASKED && is_back[event->node] &&
+                   event->asked.outcome == OUTCOME_TIMEOUT) {
+            reason_list_add(
+                &run->notes, arena, REASONS, "fault",
+                arena_printf(arena,
+                             "'%s' was ready again and kept bascule's own first request waiting; "
+                             "if it loads at its first request, that spared callers the wait",
+                             scenario->nodes[event->node].name));
+            return;
+        }
+    }
+}
+
+/* Did the node hang up on several questions since it was last ready, and never answer one? */
+static bool has_only_hung_up(const struct journal *journal, uint16_t node)
+{
+    size_t hung_up = 0;
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->node == node && event->kind == EVENT_NODE &&
+            event->node_change.state == NODE_STATE_READY) {
+            hung_up = 0;
+        } else if (event->node == node && event->kind == EVENT_ASKED) {
+            if (event->asked.right || event->asked.outcome == OUTCOME_ANSWER) {
+                return false;
+            }
+            hung_up += event->asked.outcome == OUTCOME_RESET;
+        }
+    }
+    return hung_up >= HUNG_UP_QUESTIONS;
+}
+
+static void note_other_protocol(struct arena *arena, const struct journal *journal,
+                                struct run_result *run)
+{
+    for (size_t i = 0; i < run->measurement.fault_count; i++) {
+        const struct fault_record *record = &run->measurement.faults[i];
+        bool is_away = verdict_never_returned(
+            &run->measurement, &run->scenario->faults[record->fault], record, QUIET_NS);
+        for (size_t k = 0; is_away && k < record->target_count; k++) {
+            if (has_only_hung_up(journal, record->targets[k])) {
+                reason_list_add(
+                    &run->notes, arena, REASONS, "fault",
+                    arena_printf(
+                        arena,
+                        "'%s' took connections again, but hung up on each of bascule's own "
+                        "requests; if it speaks TLS, its 'url' has to begin with https://",
+                        run->scenario->nodes[record->targets[k]].name));
+                return;
+            }
+        }
+    }
+}
+
+static void note_harm_at_exit(struct arena *arena, struct run_result *run)
+{
+    for (size_t i = 0; run->verdict == VERDICT_PASS && i < run->measurement.fault_count; i++) {
+        const struct fault_record *record = &run->measurement.faults[i];
+        if (record->drain.only_harm > 0) {
+            reason_list_add(
+                &run->notes, arena, REASONS, "fault",
+                arena_printf(arena,
+                             "callers were disturbed for %s when the process of '%s' ended after "
+                             "its drain; the figures count that as a relapse",
+                             verdict_nanos_text(arena, record->drain.only_harm),
+                             run->scenario->faults[record->fault].id));
+        }
+    }
+}
+
+void verdict_note_restarts(struct arena *arena, const struct journal *journal,
+                           struct run_result *run)
+{
+    note_cold_starts(arena, journal, run);
+    note_other_protocol(arena, journal, run);
+    note_harm_at_exit(arena, run);
+}
