@@ -9,15 +9,19 @@ const PATTERN = /^\/(.+)\/(i?)$/;
 const QUOTED = /^text=(["'])(.*)\1$/;
 
 /** @param {string} text */
-const escaped = (text) =>
-    text.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]").replace(/\s+/g, ' ');
+const escaped = (text) => text.trim().replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, ' ');
+
+/** People type another apostrophe than pages print. @param {string} source of a pattern */
+const withAnyApostrophe = (source) =>
+    source.replace(/\\.|\[(\\.|[^\]])*]|['’]/g, (part) => (part.length === 1 ? "['’]" : part));
 
 /** Gives the name as a pattern for a text with single blanks. @param {string} name */
 function wordsOf(name) {
     const text = name.replace(/^text=/, '');
     const [, pattern, flags] = text.match(PATTERN) ?? [];
     const whole = name.match(QUOTED)?.[2];
-    return whole === undefined ? new RegExp(pattern ?? escaped(text), flags ?? 'i') : new RegExp(`^${escaped(whole)}$`);
+    return whole === undefined ? new RegExp(withAnyApostrophe(pattern ?? escaped(text)), flags ?? 'i')
+        : new RegExp(`^${withAnyApostrophe(escaped(whole))}$`);
 }
 
 /** @param {string} text of a dialog @param {string} name */
@@ -40,7 +44,7 @@ export async function readError(page, name) {
     }
     const words = wordsOf(name);
     const { content } = await read(findText(page, name), words);
-    if (content !== undefined || SELECTOR.test(name)) {
+    if (content !== undefined || (SELECTOR.test(name) && !name.startsWith('text='))) {
         return content;
     }
     // What is no valid selector was a text after all.

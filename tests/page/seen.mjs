@@ -67,8 +67,10 @@ await page.setContent(`<form><div class="error">Can’t pay</div><mat-error>
     wrong<br>again&nbsp;!
 </mat-error><time>notable</time></form>`);
 const meant = ['div.error', 'p.alert, div.error', 'form .error', 'form > div', 'mat-error', "Can't", '/fail|PAY/i',
-    '/went wrong|failed/i', '/went.*wrong/', '/^It went[ \\n]+wrong again !$/'];
-const others = ['div.other', 'time', 'time, re-try', 're-try (now!', '/fail|sorry/', '/no table/', '/^went wrong/'];
+    '/went wrong|failed/i', '/went.*wrong/', '/^It went[ \\n]+wrong again !$/', "/can't|sorry/i", "text=Can't",
+    'text="Can\'t pay"', 'text=wrong again'];
+const others = ['div.other', 'time', 'time, re-try', 're-try (now!', '/fail|sorry/', '/no table/', '/^went wrong/',
+    'text="Can\'t"', "/won't/"];
 for (const name of [...meant, ...others]) {
     if ((await readError(page, name) !== undefined) !== meant.includes(name)) {
         mistaken.push(name);
