@@ -149,3 +149,19 @@ YAML
     run bascule "${short[@]}" --set 'expect={failed_requests: 0}' --set 'faults.1.expect={switchover: < 1s}'
     report "out/$name.json" 'is_busy or .verdict == "pass"'
 }
+
+@test "a run tells if a name was followed only by a restart of the balancer" {
+    scenario restarted <<YAML
+seed: 7
+duration: 5s
+names: {db.local: primary}
+services: [{name: lb, port: 8090,
+  command: [$root/tests/situations/nginx, \$(dir), \$(port), "db.local:8080", "db.local:8080"]}]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s}
+faults: [$move, {at: 2s, restart: lb}]
+expect: {downtime: < 2s}
+YAML
+    witnessed restarted
+    report out/restarted.json 'is_busy or (.notes | tostring | contains("looks the name up by itself"))'
+}

@@ -128,7 +128,8 @@ static struct application *application_of(const struct measure_state *m, struct 
 static void note_event(const struct measure_state *m, struct application **last,
                        const struct event *event)
 {
-    if (event->fault.fault >= m->scenario->fault_count) {
+    if (event->fault.fault >= m->scenario->fault_count ||
+        (m->ignored_faults != NULL && m->ignored_faults[event->fault.fault])) {
         return;
     }
     struct application *application = application_of(m, &last[event->fault.fault], event);

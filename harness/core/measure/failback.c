@@ -53,14 +53,16 @@ static nanos next_fault_on(const struct measure_state *m, uint16_t node, nanos a
 static bool keeps_order(const struct measure_state *m, nanos at)
 {
     bool has_orders = scenario_has_fault(m->scenario, FAULT_SWITCH_TO);
+    bool is_pinned = false; /* to another node than the first */
 
     for (size_t i = 0; has_orders && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        if (m->scenario->faults[fault->fault].kind == FAULT_SWITCH_TO && fault->planned <= at) {
-            return false;
+        const struct fault *order = &m->scenario->faults[fault->fault];
+        if (order->kind == FAULT_SWITCH_TO && fault->planned <= at) {
+            is_pinned = !scenario_fault_names(order, 0);
         }
     }
-    return !scenario_client_spreads(&m->scenario->client);
+    return !is_pinned && !scenario_client_spreads(&m->scenario->client);
 }
 
 /* Should callers be on that node then, if it is well? Any other is owed no more than a trial. */
@@ -184,6 +186,17 @@ static nanos stuck_since(const struct measure_state *m, struct homecoming home)
     return since;
 }
 
+/* A load balancer that is started anew has forgotten which nodes it had given up. */
+static bool has_wiped_balancer(const struct measure_state *m, struct homecoming home,
+                               const struct effect *effect)
+{
+    return effect->node >= m->scenario->node_count && effect->fault != FAULT_NONE &&
+           !scenario_client_is_seen(&m->scenario->client) &&
+           measure_ends_process(measure_effect_fault(m, effect)) &&
+           effect->from > nanos_add(home.left, SAME_BLOW_NS) && effect->from < home.back &&
+           effect->to > home.able - QUIET_NS;
+}
+
 /* Did a node that served callers suffer before anything but trials had come to this one? */
 static bool is_driven_back(const struct measure_state *m, struct homecoming home)
 {
@@ -203,7 +216,8 @@ static bool is_driven_back(const struct measure_state *m, struct homecoming home
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
         is_driven |=
-            drives_back(m, home, effect->node, (struct interval){effect->from, effect->to});
+            drives_back(m, home, effect->node, (struct interval){effect->from, effect->to}) ||
+            has_wiped_balancer(m, home, effect);
     }
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *order = &m->ret->faults[i];

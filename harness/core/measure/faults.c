@@ -30,8 +30,7 @@ nanos measure_faults_next_ready(const struct measure_state *m, uint16_t node, na
     return NANOS_NEVER;
 }
 
-/* Does the fault end the process? */
-static bool ends_process(const struct fault *fault)
+bool measure_ends_process(const struct fault *fault)
 {
     return is_process_fault(fault->kind) && scenario_fault_acts_as(fault) != FAULT_PAUSE;
 }
@@ -51,7 +50,7 @@ static nanos onset_of(const struct measure_state *m, const struct fault *fault,
                               measure_is_call(m, fault, hit->node) ? hit->applied : hit->effective);
         onset = nanos_min(onset, application->hits[i].onset);
     }
-    if (!ends_process(fault)) {
+    if (!measure_ends_process(fault)) {
         onset = effective == NANOS_NEVER ? application->applied : effective;
     }
     return onset == NANOS_NEVER ? onset : nanos_max(onset, 0);
@@ -134,7 +133,8 @@ static void add_effects(struct measure_state *m, uint32_t index,
     }
     for (size_t i = 0; i < application->count; i++) {
         const struct hit *hit = &application->hits[i];
-        nanos from = ends_process(fault) ? hit->unable : nanos_min(hit->applied, hit->effective);
+        nanos from =
+            measure_ends_process(fault) ? hit->unable : nanos_min(hit->applied, hit->effective);
 
         /* It harms nobody to start a node that is down. */
         if (scenario_fault_acts_as(fault) == FAULT_RESTART && !hit->was_up) {
@@ -149,7 +149,7 @@ static void add_effects(struct measure_state *m, uint32_t index,
                 .unable = measure_harm_disables(fault),
             };
         }
-        if (ends_process(fault) && hit->applied != NANOS_NEVER) {
+        if (measure_ends_process(fault) && hit->applied != NANOS_NEVER) {
             add_drain(m, index, hit);
         }
     }
@@ -200,7 +200,7 @@ static void fill_hits(const struct measure_state *m, struct application *applica
         if (hit->cleared == NANOS_NEVER && hit->applied != NANOS_NEVER) {
             hit->cleared = measure_faults_next_ready(m, hit->node, hit->applied);
         }
-        if (ends_process(fault)) {
+        if (measure_ends_process(fault)) {
             fill_ending(m, fault, hit);
         }
     }

@@ -70,7 +70,8 @@ static nanos usual_until(const struct measure_state *m)
 static void read_journal(struct measure_state *m)
 {
     *m->ret = (struct measurement){.resolution = rate_resolution(&m->scenario->traffic),
-                                   .first_fault = NANOS_NEVER};
+                                   .first_fault = NANOS_NEVER,
+                                   .ignored_faults = m->ignored_faults};
     m->ret->nodes = ARENA_ARRAY(m->arena, struct node_measurement, m->scenario->process_count + 1);
     struct event_list all = {.events = journal_events(m->journal, m->scratch),
                              .count = m->journal->count};
@@ -196,9 +197,10 @@ void measure(struct arena *arena, struct arena *scratch, const struct scenario *
 
 void measure_with_longer_past(struct arena *arena, const struct scenario *scenario,
                               const struct journal *journal, nanos first_fault,
-                              struct measurement *ret)
+                              const bool *ignored_faults, struct measurement *ret)
 {
     struct measure_state m = {.later_fault = &first_fault,
+                              .ignored_faults = ignored_faults,
                               .arena = arena,
                               .scratch = arena,
                               .scenario = scenario,
@@ -213,6 +215,7 @@ void measure_without_bystanders(struct arena *arena, const struct scenario *scen
                                 struct measurement *ret)
 {
     struct measure_state m = {.whole = whole,
+                              .ignored_faults = whole->ignored_faults,
                               .arena = arena,
                               .scratch = arena,
                               .scenario = scenario,

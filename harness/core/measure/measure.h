@@ -138,7 +138,7 @@ struct fault_record {
                          or order; a page wrote nothing to the disk */
     bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
     bool met_no_body; /* it spoils bodies, and the answers to callers had none */
-    bool was_driven_back; /* Callers returned only when the node that served them was hit. */
+    bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
     const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */
     const char *survivor; /* a target that served on, though it was dead or frozen; NULL */
@@ -333,6 +333,7 @@ enum astray {
 };
 
 struct measurement {
+    const bool *ignored_faults; /* by fault of the scenario: measured as if it never came; NULL */
     struct request_record *requests; /* by due time */
     size_t request_count;
     struct fault_record *faults; /* by application */
@@ -422,16 +423,20 @@ struct measurement {
 void measure(struct arena *arena, struct arena *scratch, const struct scenario *scenario,
              const struct journal *journal, struct measurement *ret);
 
+/* Is it a fault of a process that does not leave it alive? */
+bool measure_ends_process(const struct fault *fault);
+
 /* Measures the disturbances of a run once more, as if its bystanders had opened, joined and ended
    none. Only `faults` and `disturbances` of ret are meant to be read. */
 void measure_without_bystanders(struct arena *arena, const struct scenario *scenario,
                                 const struct journal *journal, const struct measurement *whole,
                                 struct measurement *ret);
 
-/* Measures a run once more, with all before that time as what is usual. */
+/* Measures a run once more, with all before that time as what is usual, and without the ignored
+ * faults, which may be NULL. */
 void measure_with_longer_past(struct arena *arena, const struct scenario *scenario,
                               const struct journal *journal, nanos first_fault,
-                              struct measurement *ret);
+                              const bool *ignored_faults, struct measurement *ret);
 
 /* Does that line of a stub's log say that the request itself ran? */
 bool measure_is_execution_of(const struct event *logged, const struct traffic_request *sent);

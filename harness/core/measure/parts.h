@@ -182,6 +182,7 @@ struct measure_state {
     const struct measure_past *past; /* NULL: the journal is whole */
     const struct measurement *whole; /* of the same run: its bystanders are left out; NULL */
     const nanos *later_fault;        /* the time of one that counts as the first; NULL */
+    const bool *ignored_faults;      /* as in the measurement */
     struct arena *arena;
     struct arena *scratch;
     const struct scenario *scenario;

@@ -51,6 +51,7 @@
          entries.c             which answers were no failure, and served nobody?
        met.c                 whom did a fault meet?
        orders.c              whom did an order move?
+       backdrop.c            which faults only slowed callers a little, beside the others?
        not_shown.c           what cannot be asked of a client from the command line?
      scenario.c            what do all runs of a scenario say together?
        pool.c                which figure stands for several runs?
@@ -319,6 +320,8 @@ bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t 
 const char *verdict_unearned_figure(const struct review *review);
 /* Adds the reasons for which the run would be no pass without its harmless first faults. */
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run);
+/* Likewise without its backdrop. That may show the run to be idle. */
+bool verdict_rests_on_backdrop(const struct review *review, struct run_result *run);
 /* The longest interval between events that any stream of the scenario has. */
 nanos verdict_longest_interval(const struct scenario *scenario);
 /* The times in which nobody was answered, in order. */
@@ -390,6 +393,18 @@ const char *verdict_why_too_short(const struct review *review,
 
 /* Keeps a noisy run from being replaced if it shows damage that is unbounded, or misses a pool. */
 void verdict_keep_damage(const struct review *review, struct run_result *run);
+
+/* ---- backdrop.c ---- */
+
+bool verdict_only_slows(enum fault_kind kind);
+/* Tells by fault of the scenario whether it is backdrop. Returns NULL if none is, or all would be.
+ */
+const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
+                                  const struct measurement *measurement);
+
+/* Returns the first fault that is no backdrop. */
+const struct fault_record *verdict_first_in_front(const struct measurement *measurement,
+                                                  const bool *backdrop);
 
 /* ---- notes/ ---- */
 
@@ -471,6 +486,7 @@ static inline bool verdict_run_counts(const struct run_result *run)
 /* The figure that a pooled expectation is about. */
 struct pooled_actual {
     struct figure figure;
+    struct figure without_backdrop;
     nanos error; /* the largest error among the pooled figures */
     size_t n;    /* how many figures were pooled ... */
     size_t runs; /* ... and from how many runs */

@@ -12,9 +12,10 @@ static const int64_t infinite = INT64_MAX;
 struct pool_filter {
     enum metric metric;
     uint16_t node;
-    uint32_t fault; /* only disturbances of that fault; FAULT_NONE: every active one */
-    bool is_judged; /* only runs by which the scenario is judged */
-    bool is_met;    /* only runs in which a fault that chance aimed met callers */
+    uint32_t fault;      /* only disturbances of that fault; FAULT_NONE: every active one */
+    bool is_judged;      /* only runs by which the scenario is judged */
+    bool is_met;         /* only runs in which a fault that chance aimed met callers */
+    bool lacks_backdrop; /* no disturbances of a backdrop alone */
 };
 
 struct pool {
@@ -43,9 +44,33 @@ static bool lacks_figure(const struct disturbance *disturbance, enum metric metr
                0;
 }
 
+/* Returns the backdrop of the run, unless there are only orders beside it. */
+static const bool *backdrop_to_leave_out(struct arena *scratch, const struct run_result *run)
+{
+    const bool *backdrop = verdict_find_backdrop(scratch, run->scenario, &run->measurement);
+
+    for (size_t i = 0; backdrop != NULL && i < run->measurement.fault_count; i++) {
+        if (run->measurement.faults[i].opens && !backdrop[run->measurement.faults[i].fault]) {
+            return backdrop;
+        }
+    }
+    return NULL;
+}
+
+static bool is_of_backdrop(const struct measurement *measurement,
+                           const struct disturbance *disturbance, const bool *backdrop)
+{
+    bool is_alone = backdrop != NULL && disturbance->kind == DISTURBANCE_FAULT;
+
+    for (size_t i = 0; is_alone && i < disturbance->fault_count; i++) {
+        is_alone = backdrop[measurement->faults[disturbance->faults[i]].fault];
+    }
+    return is_alone;
+}
+
 /* Returns whether the run has given all that it should. A recovery alone shows no switchover. */
 static bool pool_disturbances(struct pool *pool, const struct measurement *measurement,
-                              const struct pool_filter *filter)
+                              const struct pool_filter *filter, const bool *backdrop)
 {
     bool any = false;
     bool any_lacking = false;
@@ -54,7 +79,7 @@ static bool pool_disturbances(struct pool *pool, const struct measurement *measu
         const struct disturbance *disturbance = &measurement->disturbances[i];
         struct figure figure = disturbance->figures[filter->metric];
         bool is_fault = disturbance->kind == DISTURBANCE_FAULT;
-        if (disturbance->was_active &&
+        if (disturbance->was_active && !is_of_backdrop(measurement, disturbance, backdrop) &&
             (filter->fault == FAULT_NONE ||
              verdict_disturbance_has_fault(measurement, i, filter->fault))) {
             pool_add(pool, figure, disturbance->lateness_max);
@@ -83,7 +108,9 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
             continue;
         }
         if (by_disturbance) {
-            pool.runs += pool_disturbances(&pool, measurement, filter);
+            const bool *backdrop =
+                filter->lacks_backdrop ? backdrop_to_leave_out(scratch, &result->runs[i]) : NULL;
+            pool.runs += pool_disturbances(&pool, measurement, filter, backdrop);
         } else {
             struct figure figure = verdict_run_figure(measurement, filter->metric, filter->node);
             pool_add(&pool, figure, verdict_run_error(measurement));
@@ -170,7 +197,13 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
     if (met.count > 0 && shortfall_of(&of_met, expectation) > shortfall_of(&summary, expectation)) {
         summary = of_met;
     }
+    filter.is_met = false;
+    filter.lacks_backdrop = expectation->fault == FAULT_NONE;
+    struct pool bare = pool_collect(scratch, result, &filter);
+    struct pooled_figure of_bare = bare.runs > 0 ? pool_summary(&bare) : (struct pooled_figure){0};
     return (struct pooled_actual){
+        .without_backdrop =
+            pick(bare.count < pool.count ? &of_bare : &summary, expectation->pooled),
         .figure = pick(&summary, expectation->pooled),
         .error = pool.error,
         .n = summary.n,

@@ -454,7 +454,8 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
     }
     struct reason_list not_shown = set_aside(&review, run);
     conclude(&review, run, doubt, breakage);
-    if (run->verdict == VERDICT_PASS && verdict_rests_on_prelude(&review, run)) {
+    if (run->verdict == VERDICT_PASS &&
+        (verdict_rests_on_prelude(&review, run) || verdict_rests_on_backdrop(&review, run))) {
         run->hollow = true;
         run->verdict = VERDICT_INCONCLUSIVE;
     }

@@ -138,6 +138,25 @@ static void doubt_missing_runs(struct arena *arena, const struct scenario_result
         measured, counted);
 }
 
+static void doubt_backdrop(struct arena *arena, struct figure without,
+                           struct expectation_result *pooled)
+{
+    const struct expectation *bound = pooled->expectation;
+
+    if (pooled->verdict == VERDICT_PASS &&
+        verdict_judge(bound, without, 0).verdict != VERDICT_PASS) {
+        pooled->verdict = VERDICT_INCONCLUSIVE;
+        pooled->reason = REASON_NOT_MEASURED;
+        pooled->why = arena_printf(
+            arena,
+            "'%s' holds only with the figures of a fault that did no harm; of the others it is %s; "
+            "write the bound at the fault that you mean",
+            bound->name,
+            without.state == FIGURE_ABSENT ? "not measured"
+                                           : verdict_figure_text(arena, bound->metric, without));
+    }
+}
+
 static struct expectation_result judge_pooled(struct arena *arena,
                                               const struct scenario_result *result,
                                               const struct expectation *expectation)
@@ -151,6 +170,7 @@ static struct expectation_result judge_pooled(struct arena *arena,
         fail_for_relapses(result, &pooled);
     }
     doubt_missing_runs(arena, result, actual.runs, &pooled);
+    doubt_backdrop(arena, actual.without_backdrop, &pooled);
     if (pooled.verdict == VERDICT_FAIL && doubt != REASONS &&
         !verdict_is_noise_proof(&pooled, &result->reasons)) {
         pooled.verdict = VERDICT_INCONCLUSIVE;

@@ -102,7 +102,7 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
     for (end, start), following in zip(served, ends[1:]):
         may_be_trial = start in trials if scene.run.looked_into else is_preferred and end - first < S
         until = first if scene.run.looked_into else end + S
-        if not may_be_trial or any(f.kind == "switch_to" and f.planned <= until for f in scene.faults):
+        if not may_be_trial or is_pinned(scene, until):
             break
         if min(following, limit) - end > max(S, load.span(scene.run.scenario, end, 10)):
             first = following
@@ -110,10 +110,16 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
     return None if first <= limit and scene.run.looked_into and only_trials else first
 
 
+def is_pinned(scene: Scene, until: int) -> bool:
+    """Had the last order by then named another node than the first?"""
+    orders = [f for f in scene.faults if f.kind == "switch_to" and f.planned <= until]
+    return bool(orders) and 0 not in max(orders, key=lambda f: f.planned).targets
+
+
 def keeps_order(scene: Scene, until: int) -> bool:
     """Is the client known to ask the first node that is well?"""
     return (scene.run.scenario["order"] == "primary-first" and scene.run.looked_into
-            and not any(f.kind == "switch_to" and f.planned <= until for f in scene.faults))
+            and not is_pinned(scene, until))
 
 
 def failback(scene: Scene, disturbance: Disturbance, states: States,
@@ -218,7 +224,7 @@ def figures(scene: Scene, disturbance: Disturbance, states: States) -> Event:
     if disturbance.unreached:
         found, why = dict.fromkeys(NOT_MEASURED), "no request reached a node"
     for operation in (fault for fault in disturbance.faults if fault.kind == "run"):
-        found |= dict.fromkeys(("switchover_ms", "first_success_ms", "relapses", "failback_ms"))
+        found |= dict.fromkeys(("switchover_ms", "first_success_ms", "relapses"))
         why = "the operation was not over" if operation.cleared == NEVER else None
     return found | {
         "kind": disturbance.kind,

@@ -176,6 +176,7 @@ void series_init(size_t run_count)
         series.disturbances[i][1] = healthy;
         series.runs[i] = fixture.run;
         series.runs[i].index = i;
+        series.runs[i].scenario = &fixture.scenario;
         series.runs[i].rerun_of = UINT32_MAX;
         series.runs[i].measurement.disturbances = series.disturbances[i];
     }

@@ -118,6 +118,27 @@ static const char *usually_slow_text(const struct review *review)
                         verdict_nanos_text(review->arena, slow));
 }
 
+/* A backdrop from the start leaves no baseline. A run that is meant to fail could then do so for a
+ * wrong path. */
+static bool has_failed_under_backdrop(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct measurement *measurement = review->measurement;
+    const bool *backdrop = scenario->must == MUST_FAIL || scenario->known_why != NULL
+                               ? verdict_find_backdrop(review->arena, scenario, measurement)
+                               : NULL;
+    nanos until =
+        backdrop == NULL ? INT64_MIN : verdict_first_in_front(measurement, backdrop)->applied;
+
+    for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < until;
+         i++) {
+        if (measurement->requests[i].failed && measurement->requests[i].ended < until) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void verdict_doubt_baseline(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -142,6 +163,11 @@ void verdict_doubt_baseline(const struct review *review)
                             "%llu of %llu requests failed before the first fault%s; what is broken "
                             "undisturbed cannot be judged",
                             (unsigned long long)failed, (unsigned long long)all,
+                            first_failure_text(review));
+    } else if (has_failed_under_backdrop(review)) {
+        text = arena_printf(review->arena,
+                            "requests failed before any fault that could explain it%s; what is "
+                            "broken undisturbed cannot be judged",
                             first_failure_text(review));
     } else if (slow * 2 > all) {
         text = usually_slow_text(review);

@@ -218,6 +218,9 @@ void verdict_doubt_faults(const struct review *review)
         find_bad_application(review, &review->measurement->faults[i]);
     }
     for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
-        find_missing_fault(review, i);
+        if (review->measurement->ignored_faults == NULL ||
+            !review->measurement->ignored_faults[i]) {
+            find_missing_fault(review, i);
+        }
     }
 }

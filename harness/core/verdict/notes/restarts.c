@@ -88,10 +88,36 @@ static void note_harm_at_exit(struct arena *arena, struct run_result *run)
     }
 }
 
+/* Every program looks a name up when it starts, also one that never does again. */
+static void note_look_up_by_restart(struct arena *arena, struct run_result *run,
+                                    const struct fault_record *move)
+{
+    const struct scenario *scenario = run->scenario;
+
+    for (size_t i = 0; move->followed_after > 0 && i < run->measurement.fault_count; i++) {
+        const struct fault_record *record = &run->measurement.faults[i];
+        if (measure_ends_process(&scenario->faults[record->fault]) && record->target_count > 0 &&
+            record->targets[record->target_count - 1] >= scenario->node_count &&
+            record->cleared > move->applied &&
+            record->applied < move->applied + move->followed_after + VERDICT_BLINK_NS) {
+            reason_list_add(
+                &run->notes, arena, REASONS, "fault",
+                arena_printf(arena,
+                             "callers followed '%s' only after '%s' had ended a service; to learn "
+                             "whether that looks the name up by itself, leave it running",
+                             scenario->faults[move->fault].id, scenario->faults[record->fault].id));
+            return;
+        }
+    }
+}
+
 void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run)
 {
     note_cold_starts(arena, journal, run);
     note_other_protocol(arena, journal, run);
     note_harm_at_exit(arena, run);
+    for (size_t i = 0; run->verdict == VERDICT_PASS && i < run->measurement.fault_count; i++) {
+        note_look_up_by_restart(arena, run, &run->measurement.faults[i]);
+    }
 }

@@ -63,6 +63,9 @@ static bool may_be_known(const struct review *review)
 
 const char *verdict_growing_queue(const struct review *review)
 {
+    if (review->measurement->ignored_faults != NULL) {
+        return NULL; /* The steps of an ignored delay would look like one. */
+    }
     const struct scenario *scenario = review->scenario;
 
     if (scenario->expectation_count == 0 || !has_late_waits(review->measurement) ||

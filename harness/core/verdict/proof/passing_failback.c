@@ -70,10 +70,11 @@ static const char *unearned_text(const struct review *review, const struct expec
             continue;
         }
         if (record->was_driven_back) {
-            return arena_printf(review->arena,
-                                "'%s' may be no choice of the client: after '%s' callers came back "
-                                "only when their other node was hit; let that come later",
-                                bound->name, fault->id);
+            return arena_printf(
+                review->arena,
+                "'%s' may be no choice of the client: after '%s' callers came back "
+                "only when their other node, or a service, was hit; let that come later",
+                bound->name, fault->id);
         }
         if (verdict_never_returned(measurement, fault, record, QUIET_NS)) {
             return arena_printf(review->arena,

@@ -8,6 +8,8 @@
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
    A rise of the load ends the past too, and so is a prelude to the first fault.
+   A backdrop (backdrop.c) may last, or come later. So the run is also judged as if it had never
+   come.
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/page.h"
@@ -28,7 +30,8 @@ static bool follows_preludes(const struct review *review, const struct fault_rec
     for (const struct fault_record *other = measurement->faults; other < record; other++) {
         if (other->fault == record->fault ||
             (!other->is_bystander && other->cleared > record->applied &&
-             review->scenario->faults[other->fault].kind != FAULT_RESET_FAILED)) {
+             review->scenario->faults[other->fault].kind != FAULT_RESET_FAILED &&
+             review->scenario->faults[other->fault].kind != FAULT_SWITCH_TO)) {
             return false;
         }
     }
@@ -41,25 +44,55 @@ static bool follows_preludes(const struct review *review, const struct fault_rec
     return true;
 }
 
+/* Where all other faults are orders, a bound on disturbances can only mean the ignored ones. */
+static bool is_on_ignored_fault(const struct measurement *measurement,
+                                const struct expectation *bound)
+{
+    if (measurement->ignored_faults == NULL) {
+        return false;
+    }
+    return bound->fault != FAULT_NONE ? measurement->ignored_faults[bound->fault]
+                                      : measurement->disturbance_count == 0 &&
+                                            verdict_is_per_disturbance(bound->metric, bound->fault);
+}
+
 static bool find_lost_bound(const struct review *review, const struct review *later)
 {
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->pooled == POOLED_MIN || bound->pooled == POOLED_P50 ||
-            verdict_judge_in_run(review, bound).verdict != VERDICT_PASS) {
+            is_on_ignored_fault(later->measurement, bound)) {
             continue;
         }
         struct expectation_result result = verdict_judge_in_run(later, bound);
+        enum verdict before = verdict_judge_in_run(review, bound).verdict;
+        /* A pool passes over the figure that a run lacks. */
+        if (before == VERDICT_FAIL || (before != VERDICT_PASS && result.verdict != VERDICT_FAIL)) {
+            continue;
+        }
+        if (result.reason == REASON_NOT_MEASURED) {
+            VERDICT_ADD_REASON(later, REASON_NOT_MEASURED, "%s",
+                               result.why != NULL ? result.why
+                                                  : verdict_why_not_measured(later, &result));
+            return true;
+        }
         if (result.verdict != VERDICT_PASS) {
             VERDICT_ADD_REASON(
                 later, REASON_NOT_MEASURED, "'%s' is %s", bound->name,
-                result.actual.state == FIGURE_ABSENT
-                    ? "not measured"
+                verdict_shortfall(result.actual, bound->comparison, bound->limit) <= 0 &&
+                        bound->metric == METRIC_SWITCHOVER
+                    ? "missed by a relapse"
                     : verdict_figure_text(later->arena, bound->metric, result.actual));
             return true;
         }
     }
     return false;
+}
+
+static bool find_hollow(const struct review *later, struct run_result *run)
+{
+    return later->scenario->client.page.given ? verdict_page_find_hollow(later, false)
+                                              : verdict_find_hollow(later, run);
 }
 
 static bool is_hollow_from(const struct review *review, struct run_result run,
@@ -75,10 +108,8 @@ static bool is_hollow_from(const struct review *review, struct run_result run,
 
     arena_init(&scratch, 0);
     measure_with_longer_past(&scratch, review->scenario, review->journal, first->applied,
-                             &run.measurement);
-    bool is_hollow = find_lost_bound(review, &later) ||
-                     (review->scenario->client.page.given ? verdict_page_find_hollow(&later, false)
-                                                          : verdict_find_hollow(&later, &run));
+                             review->measurement->ignored_faults, &run.measurement);
+    bool is_hollow = find_lost_bound(review, &later) || find_hollow(&later, &run);
     for (size_t i = 0; i < reasons.count; i++) {
         if (first == review->measurement->faults) {
             VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s", reasons.items[i].text);
@@ -116,4 +147,41 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
         count++;
     }
     return false;
+}
+
+bool verdict_rests_on_backdrop(const struct review *review, struct run_result *run)
+{
+    const bool *backdrop =
+        verdict_find_backdrop(review->arena, review->scenario, review->measurement);
+
+    if (backdrop == NULL) {
+        return false;
+    }
+    const struct fault_record *named = review->measurement->faults;
+    const struct fault_record *first = verdict_first_in_front(review->measurement, backdrop);
+    while (!backdrop[named->fault]) {
+        named++;
+    }
+    struct arena scratch;
+    struct run_result bare = *run;
+    struct reason_list reasons = {.count = 0};
+    struct review without = *review;
+    without.arena = &scratch;
+    without.measurement = &bare.measurement;
+    without.reasons = &reasons;
+
+    arena_init(&scratch, 0);
+    measure_with_longer_past(&scratch, review->scenario, review->journal, first->applied, backdrop,
+                             &bare.measurement);
+    bare.verdict = find_lost_bound(review, &without) ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
+    verdict_doubt_faults(&without);
+    bool is_hollow = find_hollow(&without, &bare) || reasons.count > 0 ||
+                     verdict_rests_on_prelude(&without, &bare);
+    for (size_t i = 0; i < reasons.count; i++) {
+        VERDICT_ADD_REASON(review, reasons.items[i].reason, "without '%s', which did no harm: %s",
+                           review->scenario->faults[named->fault].id, reasons.items[i].text);
+    }
+    run->idle = bare.idle;
+    arena_done(&scratch);
+    return is_hollow;
 }

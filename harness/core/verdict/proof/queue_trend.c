@@ -4,6 +4,9 @@
 #include "core/trend.h"
 #include "core/verdict/proof/queue.h"
 
+/* It would take ten such steps to look like a trend. */
+#define FLAT_STAIR_NS (10 * NANOS_PER_MS)
+
 /* A lesser trend may be that of a busy machine, or of a table that grows. */
 #define TREND_SPAN_MIN   (3 * NANOS_PER_S)
 #define TREND_RISE_MIN   (100 * NANOS_PER_MS)
@@ -58,10 +61,11 @@ static nanos last_stair(const struct review *review)
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
-        enum fault_kind kind = review->scenario->faults[record->fault].kind;
+        const struct fault *fault = &review->scenario->faults[record->fault];
+        bool is_flat = (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW) &&
+                       fault->parameters.by <= FLAT_STAIR_NS;
         if (!record->changed_nothing && record->applied != NANOS_NEVER &&
-            (kind == FAULT_SLOW || kind == FAULT_DELAY || kind == FAULT_THROTTLE ||
-             kind == FAULT_TRICKLE || kind == FAULT_DISK || kind == FAULT_LOSS)) {
+            verdict_only_slows(fault->kind) && !is_flat) {
             last = follows_another && record->cleared > lately ? record->applied : last;
             follows_another = true;
         }

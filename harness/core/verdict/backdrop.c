@@ -1,0 +1,73 @@
+/* Which faults are only the backdrop of the others? People add 10 ms of `delay` to have a real
+ * network. That meets every caller and hurts none, so it has the best of figures, and would vouch
+ * for a fault that has none. docs/metrics.md, "When a run may pass". */
+#include "core/verdict/parts.h"
+
+bool verdict_only_slows(enum fault_kind kind)
+{
+    return kind == FAULT_SLOW || kind == FAULT_DELAY || kind == FAULT_THROTTLE ||
+           kind == FAULT_TRICKLE || kind == FAULT_DISK || kind == FAULT_LOSS;
+}
+
+/* Such a fault is harmless whatever happens beside it. */
+static bool is_slight(const struct scenario *scenario, const struct fault_record *record)
+{
+    const struct fault *fault = &scenario->faults[record->fault];
+
+    if (fault->kind == FAULT_PARTITION) {
+        return record->hits == 0;
+    }
+    return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW ||
+            fault->kind == FAULT_SLOW_CLOSE) &&
+           fault->parameters.by + fault->parameters.jitter <= scenario->traffic.slow / 4;
+}
+
+/* Did it meet callers, and neither disturb nor move one? */
+static bool has_gone_unnoticed(const struct scenario *scenario,
+                               const struct measurement *measurement,
+                               const struct fault_record *record)
+{
+    if (!verdict_only_slows(scenario->faults[record->fault].kind) || !record->was_active ||
+        record->disturbance == DISTURBANCE_NONE) {
+        return false;
+    }
+    const struct figure *figures = measurement->disturbances[record->disturbance].figures;
+
+    return figures[METRIC_FAILED_REQUESTS].value == 0 && figures[METRIC_SLOW_REQUESTS].value == 0 &&
+           figures[METRIC_SWITCHOVER].state == FIGURE_VALUE &&
+           figures[METRIC_SWITCHOVER].value == 0 &&
+           figures[METRIC_DETECTION].state != FIGURE_VALUE &&
+           (figures[METRIC_FIRST_SUCCESS].state != FIGURE_VALUE ||
+            scenario_client_spreads(&scenario->client));
+}
+
+const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
+                                  const struct measurement *measurement)
+{
+    bool *is_backdrop = ARENA_ARRAY(arena, bool, scenario->fault_count + 1);
+    bool any = false;
+    bool any_other = false;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        const struct fault *fault = &scenario->faults[record->fault];
+        bool has_nothing_to_reset = fault->kind == FAULT_RESET_FAILED && !any_other;
+        is_backdrop[record->fault] =
+            !fault->by_chance && (has_nothing_to_reset || is_slight(scenario, record) ||
+                                  has_gone_unnoticed(scenario, measurement, record));
+        any |= is_backdrop[record->fault];
+        any_other |= !is_backdrop[record->fault] && record->applied < measurement->traffic_end;
+    }
+    return any && any_other ? is_backdrop : NULL;
+}
+
+const struct fault_record *verdict_first_in_front(const struct measurement *measurement,
+                                                  const bool *backdrop)
+{
+    const struct fault_record *first = measurement->faults;
+
+    while (backdrop[first->fault]) {
+        first++;
+    }
+    return first;
+}
