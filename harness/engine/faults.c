@@ -83,6 +83,9 @@ bool engine_fault_has_struck(const struct engine *engine, uint32_t fault, uint16
 {
     const struct fault_slot *slot = &engine->faults[fault];
 
+    if (scenario_fault_is_slight(engine->scenario, &engine->scenario->faults[fault])) {
+        return false;
+    }
     for (size_t i = 0; slot->nodes != NULL && i < slot->count; i++) {
         if (slot->nodes[i] == node) {
             return true;

@@ -182,6 +182,7 @@ void engine_streams_end(struct engine *engine);
 /* faults.c: the steps of the plan that are due. */
 void engine_do_faults(struct engine *engine);
 void engine_undo_fault(struct engine *engine, uint32_t fault);
+/* A slight fault strikes nobody: it must not excuse a node. */
 bool engine_fault_has_struck(const struct engine *engine, uint32_t fault, uint16_t node);
 
 /* upgrade.c. The end of a fault of another kind has no turn waiting for it. */

@@ -237,7 +237,8 @@ bool scenario_has_only_stubs(const struct scenario *scenario)
 bool scenario_has_only_operations(const struct scenario *scenario)
 {
     for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind != FAULT_RUN) {
+        if (scenario->faults[i].kind != FAULT_RUN &&
+            !scenario_fault_is_slight(scenario, &scenario->faults[i])) {
             return false;
         }
     }
@@ -263,6 +264,15 @@ bool scenario_fault_deposes(const struct scenario *scenario, const struct fault 
          !scenario_has_node(scenario, NODE_CONTAINER));
 
     return fault->target == TARGET_LEADER && !is_before_callers;
+}
+
+bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault)
+{
+    const nanos at_most = nanos_min(scenario->traffic.slow / 4, 125 * NANOS_PER_MS);
+
+    return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW ||
+            fault->kind == FAULT_SLOW_CLOSE) &&
+           fault->parameters.by + fault->parameters.jitter <= at_most;
 }
 
 bool scenario_fault_is_between_nodes(const struct fault *fault)

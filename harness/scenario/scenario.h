@@ -293,6 +293,9 @@ bool scenario_fault_may_hit(const struct scenario *scenario, const struct fault 
    and of an upgrade a restart. */
 enum fault_kind scenario_fault_acts_as(const struct fault *fault);
 
+/* Does it add so little to a wait that it explains no failure and no silence? */
+bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault);
+
 /* The parameters of a fault of that kind where nothing is said of them. */
 struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
@@ -314,7 +317,7 @@ bool scenario_request_is_plain_get(const struct traffic_request *request);
 bool scenario_leaves_no_choice(const struct scenario *scenario);
 /* Is each node a stub, whose log tells what it has done? Services do not count. */
 bool scenario_has_only_stubs(const struct scenario *scenario);
-/* Is each fault, if there is any, a `run`? */
+/* Is each fault, if there is any, a `run` or slight? */
 bool scenario_has_only_operations(const struct scenario *scenario);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 /* Does it hit the leader so that the other nodes may miss it, and not only its own callers? */

@@ -9,19 +9,6 @@ bool verdict_only_slows(enum fault_kind kind)
            kind == FAULT_TRICKLE || kind == FAULT_DISK || kind == FAULT_LOSS;
 }
 
-/* Such a fault is harmless whatever happens beside it. */
-static bool is_slight(const struct scenario *scenario, const struct fault_record *record)
-{
-    const struct fault *fault = &scenario->faults[record->fault];
-
-    if (fault->kind == FAULT_PARTITION) {
-        return record->hits == 0;
-    }
-    return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW ||
-            fault->kind == FAULT_SLOW_CLOSE) &&
-           fault->parameters.by + fault->parameters.jitter <= scenario->traffic.slow / 4;
-}
-
 /* Did it meet callers, and neither disturb nor move one? */
 static bool has_gone_unnoticed(const struct scenario *scenario,
                                const struct measurement *measurement,
@@ -52,8 +39,10 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &scenario->faults[record->fault];
         bool has_nothing_to_reset = fault->kind == FAULT_RESET_FAILED && !any_other;
+        bool has_split_nothing = fault->kind == FAULT_PARTITION && record->hits == 0;
         is_backdrop[record->fault] =
-            !fault->by_chance && (has_nothing_to_reset || is_slight(scenario, record) ||
+            !fault->by_chance && (has_nothing_to_reset || has_split_nothing ||
+                                  scenario_fault_is_slight(scenario, fault) ||
                                   has_gone_unnoticed(scenario, measurement, record));
         any |= is_backdrop[record->fault];
         any_other |= !is_backdrop[record->fault] && record->applied < measurement->traffic_end;

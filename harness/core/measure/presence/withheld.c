@@ -14,7 +14,7 @@ static const nanos noted_within_ns = 100 * NANOS_PER_MS;
    back goes out at once when the fault is undone, a little before that is confirmed. */
 static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t request)
 {
-    bool is_too_soon = false;
+    bool is_too_soon[FAULT_KINDS] = {false}; /* Of two of one kind the later one acts. */
 
     for (size_t i = 0; i < m->ret->fault_count && m->record_of[request] != RECORD_NONE; i++) {
         const struct request_record *record = &m->ret->requests[m->record_of[request]];
@@ -24,14 +24,15 @@ static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t 
             held->cleared < record->due) {
             continue;
         }
-        is_too_soon = held->effective <= record->due &&
-                      held->cleared >= nanos_add(record->ended, m->scenario->traffic.slow) &&
-                      record->ended - record->due < measure_harm_least_wait(fault);
-        if (!is_too_soon) {
-            break; /* this fault may have taken the place of another one */
+        is_too_soon[fault->kind] =
+            held->effective <= record->due &&
+            held->cleared >= nanos_add(record->ended, m->scenario->traffic.slow) &&
+            record->ended - record->due < measure_harm_least_wait(fault);
+        if (!scenario_fault_is_slight(m->scenario, fault) && !is_too_soon[fault->kind]) {
+            return false; /* This fault may have taken the place of another one. */
         }
     }
-    return is_too_soon;
+    return is_too_soon[FAULT_DELAY] || is_too_soon[FAULT_SLOW] || is_too_soon[FAULT_THROTTLE];
 }
 
 static bool was_slowed(const struct measure_state *m, const struct event *executed)
