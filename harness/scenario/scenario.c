@@ -268,7 +268,11 @@ bool scenario_fault_deposes(const struct scenario *scenario, const struct fault 
 
 bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault)
 {
-    const nanos at_most = nanos_min(scenario->traffic.slow / 4, 125 * NANOS_PER_MS);
+    bool gives_up =
+        scenario_client_is_seen(&scenario->client) && scenario->client.attempt_timeout > 0;
+    nanos patience = nanos_min(scenario->traffic.slow,
+                               gives_up ? scenario->client.attempt_timeout : NANOS_NEVER);
+    nanos at_most = nanos_min(patience / 4, 125 * NANOS_PER_MS);
 
     return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW ||
             fault->kind == FAULT_SLOW_CLOSE) &&

@@ -434,3 +434,15 @@ YAML
     wait_until "$patience_s" have_ended "${all[@]}"
     wait_until "$patience_s" rmdir "$folder"
 }
+
+@test "page: a throttle that nobody notices does not vouch for the kill of a spare" {
+    page "$signs_in" <<'YAML'
+duration: 6s
+traffic: {slow: 4s}
+faults: [{at: 0s, throttle: all, rate: 8KiB/s}, {at: 3s, kill: backup-2}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "inconclusive"'
+}

@@ -326,6 +326,27 @@ static bool joins_running(const struct measure_state *m, const struct running *r
     return !recovery.recovered && (has_met_callers || recovery.last_end > running->onset);
 }
 
+/* A fault that has joined only slight ones, before anybody was disturbed, leads the disturbance:
+ * the clock starts with it. */
+static void let_last_lead(const struct measure_state *m, struct running *running)
+{
+    uint32_t last = running->faults[running->fault_count - 1];
+    const struct fault_record *record = &m->ret->faults[last];
+
+    for (size_t i = 0; i < running->fault_count; i++) {
+        const struct fault *fault = &m->scenario->faults[m->ret->faults[running->faults[i]].fault];
+        if (scenario_fault_is_slight(m->scenario, fault) == (running->faults[i] == last)) {
+            return;
+        }
+    }
+    if (running->kind == DISTURBANCE_FAULT && record->was_active &&
+        measure_quiet_judge(m, running->onset, record->onset, true).last_end == running->onset) {
+        running->onset = record->onset;
+        running->faults[running->fault_count - 1] = running->faults[0];
+        running->faults[0] = last;
+    }
+}
+
 static void take_opening(struct measure_state *m, struct running *running,
                          struct opening_event opening)
 {
@@ -333,6 +354,7 @@ static void take_opening(struct measure_state *m, struct running *running,
         nanos end = natural_end(m, running);
         if (joins_running(m, running, opening, end)) {
             add_fault(m, running, opening.fault);
+            let_last_lead(m, running);
             return;
         }
         close_running(m, running, nanos_min(end, opening.at), opening.at <= end);

@@ -191,6 +191,7 @@ static bool has_wiped_balancer(const struct measure_state *m, struct homecoming 
                                const struct effect *effect)
 {
     return effect->node >= m->scenario->node_count && effect->fault != FAULT_NONE &&
+           m->ret->faults[effect->fault].was_active &&
            !scenario_client_is_seen(&m->scenario->client) &&
            measure_ends_process(measure_effect_fault(m, effect)) &&
            effect->from > nanos_add(home.left, SAME_BLOW_NS) && effect->from < home.back &&

@@ -19,13 +19,17 @@ static bool has_gone_unnoticed(const struct scenario *scenario,
         return false;
     }
     const struct figure *figures = measurement->disturbances[record->disturbance].figures;
+    /* The `switchover` of a page includes a good repetition. A fault on all nodes gets the
+     * `detection` of any that is given up. */
+    bool is_calm = figures[METRIC_SWITCHOVER].state == FIGURE_VALUE &&
+                   (figures[METRIC_SWITCHOVER].value == 0 || scenario->client.page.given);
+    enum metric move =
+        scenario_client_spreads(&scenario->client) ? METRIC_DETECTION : METRIC_FIRST_SUCCESS;
+    bool has_moved =
+        record->target_count < scenario->node_count && figures[move].state == FIGURE_VALUE;
 
-    return figures[METRIC_FAILED_REQUESTS].value == 0 && figures[METRIC_SLOW_REQUESTS].value == 0 &&
-           figures[METRIC_SWITCHOVER].state == FIGURE_VALUE &&
-           figures[METRIC_SWITCHOVER].value == 0 &&
-           figures[METRIC_DETECTION].state != FIGURE_VALUE &&
-           (figures[METRIC_FIRST_SUCCESS].state != FIGURE_VALUE ||
-            scenario_client_spreads(&scenario->client));
+    return is_calm && !has_moved && figures[METRIC_FAILED_REQUESTS].value == 0 &&
+           figures[METRIC_SLOW_REQUESTS].value == 0;
 }
 
 const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,

@@ -103,6 +103,9 @@ static json_t *faults_value(const struct scenario *scenario)
             value_put(value, "between_nodes",
                       json_boolean(fault->parameters.between == BETWEEN_NODES));
         }
+        if (scenario_fault_is_slight(scenario, fault)) {
+            value_put(value, "slight", json_true());
+        }
         value_put(value, "target", value_text(target_word_of(fault)));
         value_put(value, "acts_as", value_text(fault_kind_word(scenario_fault_acts_as(fault))));
         value_put(value, "hold_ns", nanos_value(fault->hold));

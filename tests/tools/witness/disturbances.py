@@ -227,6 +227,7 @@ def find_disturbances(scene: Scene) -> list[Disturbance]:
                 any(f.kind == "run" and onset < f.cleared for f in running.faults)
                 or has_to_recover(scene, running, onset)):
             join(running, fault, scene.run.traffic_end)
+            let_last_lead(scene, running)
             continue
         if running:
             running.end, running.cut = onset, True
@@ -302,6 +303,15 @@ def join(running: Disturbance, fault: Fault, traffic_end: int) -> None:
     running.targets |= set(fault.targets)
     running.end = min(max(running.end, fault.cleared), traffic_end)
     fault.disturbance = running
+
+
+def let_last_lead(scene: Scene, running: Disturbance) -> None:
+    """The clock starts anew with a fault that joins only slight ones, if nobody was disturbed yet."""
+    *earlier, last = running.faults
+    so_far = judge(scene, Disturbance(running.kind, running.onset, last.onset, cut=True))
+    if (running.kind == "fault" and last.was_active and not last.is_slight
+            and all(fault.is_slight for fault in earlier) and so_far.last_end == running.onset):
+        running.onset, running.faults = last.onset, [last, *earlier[1:], earlier[0]]
 
 
 def assign(scene: Scene, disturbances: list[Disturbance]) -> None:

@@ -77,6 +77,7 @@ class Fault:
     ratio: int
     statuses: list[int]
     deposes: bool  # it hits the leader, and not only between that and its callers
+    is_slight: bool
     targets: dict[int, OnTarget] = field(default_factory=dict)  # by node
     hits: int = 0
     confirmed_by: str | None = None
@@ -159,6 +160,7 @@ def describe(run: Run, parameters: dict[str, Event], index: int) -> Fault:
         index=index, id=described["id"], kind=described["kind"], acts_as=described["acts_as"],
         of=described["of_ppm"], after_bytes=described["after_bytes"], path=described["path"],
         ratio=described["ratio_ppm"], deposes=described["target"] == "leader" and not is_before_callers,
+        is_slight=described.get("slight", False),
         statuses=parameters.get(described["id"], {}).get("statuses", []))
 
 

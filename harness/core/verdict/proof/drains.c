@@ -31,21 +31,41 @@ static const char *drained_switchover_text(const struct review *review, uint32_t
     return NULL;
 }
 
-/* `for` counts from the signal, so a drain may leave next to nothing of it. */
+static bool has_substitute(const struct scenario *scenario, const struct fault_record *record)
+{
+    size_t nodes = 0;
+
+    for (size_t i = 0; i < record->target_count; i++) {
+        if (scenario_is_asked_directly(scenario, record->targets[i])) {
+            return false;
+        }
+        nodes += record->targets[i] < scenario->node_count;
+    }
+    return nodes < scenario->node_count;
+}
+
+/* The time until a node is started again counts from the signal, so a drain may leave next to
+ * nothing of it. */
 static const char *used_up_text(const struct review *review, const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
-    nanos drained = record->drain.needed_until - record->applied;
 
-    if (fault->kind != FAULT_TERMINATE || fault->by_chance || !record->was_active ||
-        fault->hold < QUIET_NS || drained <= fault->hold / 2 || fault->hold - drained >= QUIET_NS) {
+    if (fault->kind != FAULT_TERMINATE || !record->was_active ||
+        record->cleared >= review->measurement->traffic_end ||
+        !has_substitute(review->scenario, record)) {
         return NULL;
     }
-    return arena_printf(
-        review->arena,
-        "'%s' hardly kept its node away: 'for' counts from the signal, the process served on for "
-        "%s, and callers were not seen to do without it; lengthen 'for' by that",
-        fault->id, verdict_nanos_text(review->arena, drained));
+    nanos drained = record->drain.needed_until - record->applied;
+    nanos meant = nanos_min(fault->hold, record->cleared - record->applied);
+    if (meant < QUIET_NS || drained <= meant / 2 || meant - drained >= QUIET_NS) {
+        return NULL;
+    }
+    const char *time = fault->hold == NANOS_NEVER ? "the time until its restart" : "'for'";
+    return arena_printf(review->arena,
+                        "'%s' hardly kept its node away: the process served on for %s, and callers "
+                        "were not seen to do without it; lengthen %s by that",
+                        fault->id, verdict_nanos_text(review->arena, drained),
+                        fault->by_chance ? "'heal'" : time);
 }
 
 bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit)
