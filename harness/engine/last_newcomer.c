@@ -130,13 +130,6 @@ static struct event try_to_get_in(struct engine *engine, const struct last_calle
     return event;
 }
 
-static bool would_fail_over(const struct scenario *scenario, const struct event *tried)
-{
-    return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
-           (scenario->client.failover_on &
-            policy_failure_kind(tried->asked.outcome, tried->asked.status)) != 0;
-}
-
 static void follow_caller(struct engine *engine, const struct last_caller *last, uint16_t entrance)
 {
     const struct scenario *scenario = engine->scenario;
@@ -149,7 +142,7 @@ static void follow_caller(struct engine *engine, const struct last_caller *last,
     }
     struct event first = try_to_get_in(engine, last, entrance, true);
     bool is_over = first.asked.right || first.asked.outcome == OUTCOME_UNSENT ||
-                   !would_fail_over(scenario, &first);
+                   !measure_newcomer_would_move(scenario, &first);
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
         is_over = node != entrance && !is_kept_from_callers(engine, node) &&
                   try_to_get_in(engine, last, node, false).asked.right;

@@ -423,6 +423,9 @@ struct measurement {
 void measure(struct arena *arena, struct arena *scratch, const struct scenario *scenario,
              const struct journal *journal, struct measurement *ret);
 
+/* Would a built-in client ask another node after a try that went so? */
+bool measure_newcomer_would_move(const struct scenario *scenario, const struct event *tried);
+
 /* Is it a fault of a process that does not leave it alive? */
 bool measure_ends_process(const struct fault *fault);
 

@@ -151,6 +151,13 @@ static bool has_failed_alone(const struct event *question, const struct callers 
     return unserved_at < question->at - QUIET_NS;
 }
 
+bool measure_newcomer_would_move(const struct scenario *scenario, const struct event *tried)
+{
+    return !scenario_leaves_no_choice(scenario) && scenario->client.retry_attempts > 1 &&
+           (scenario->client.failover_on &
+            policy_failure_kind(tried->asked.outcome, tried->asked.status)) != 0;
+}
+
 /* The last question has failed while no caller did. A newcomer who has the choice goes on to
    another node. */
 static bool is_closed_by_operation(const struct measure_state *m, const struct door *doors,
@@ -164,9 +171,7 @@ static bool is_closed_by_operation(const struct measure_state *m, const struct d
     }
     /* No built-in client leaves a node for a 404, a redirect or an empty list. */
     bool would_stay = node == record->node && has_refused(&doors[node]) &&
-                      doors[node].before->asked.outcome == OUTCOME_ANSWER &&
-                      (policy_failure_kind(OUTCOME_ANSWER, doors[node].before->asked.status) &
-                       m->scenario->client.failover_on) == 0;
+                      !measure_newcomer_would_move(m->scenario, doors[node].before);
     return (have_all_refused || would_stay || is_only_way(m, node, record)) &&
            scenario_gets_newcomers(m->scenario, node) && doors[node].was_open &&
            has_refused(&doors[node]) &&
