@@ -65,18 +65,19 @@ static const bool *find_unanswered(const struct measure_state *m)
     return unanswered;
 }
 
-/* Did every success reach a node but for some in the first second of a fault? One that was due
-   before the fault was seen to hold may have come from the dying node, unless that was seen not to
-   answer it. */
+/* Did every success reach a node but for some in the first second of a fault, or while these
+   waited? One that was due before the fault was seen to hold may have come from the dying node,
+   unless that was seen not to answer it. */
 static bool come_with_faults(const struct measure_state *m, const bool *reached,
                              const bool *is_meant)
 {
     const bool *unanswered = find_unanswered(m);
     bool any = false;
+    nanos waited_until = INT64_MIN;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        bool is_near = false;
+        bool is_near = record->due < waited_until;
         if (!record->success || reached[record->request] || !is_meant[record->mix]) {
             continue;
         }
@@ -84,14 +85,18 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
             const struct fault_record *fault = &m->ret->faults[k];
             if (fault->opens && record->ended >= fault->applied &&
                 record->due < nanos_add(fault->effective, QUIET_NS)) {
+                bool has_lasted = m->scenario->faults[fault->fault].hold == NANOS_NEVER &&
+                                  fault->cleared >= m->ret->drain_end;
                 is_near = true;
                 any |= (record->due >= fault->effective || unanswered[record->request]) &&
-                       nanos_add(record->ended, m->scenario->traffic.slow) <= fault->cleared;
+                       (has_lasted ||
+                        nanos_add(record->ended, m->scenario->traffic.slow) <= fault->cleared);
             }
         }
         if (!is_near) {
             return false;
         }
+        waited_until = nanos_max(waited_until, record->ended);
     }
     return any;
 }
