@@ -327,7 +327,7 @@ static bool joins_running(const struct measure_state *m, const struct running *r
 }
 
 /* A fault that has joined only slight ones, before anybody was disturbed, leads the disturbance:
- * the clock starts with it. */
+   the clock starts with it. */
 static void let_last_lead(const struct measure_state *m, struct running *running)
 {
     uint32_t last = running->faults[running->fault_count - 1];

@@ -436,7 +436,7 @@ void measure_without_bystanders(struct arena *arena, const struct scenario *scen
                                 struct measurement *ret);
 
 /* Measures a run once more, with all before that time as what is usual, and without the ignored
- * faults, which may be NULL. */
+   faults, which may be NULL. */
 void measure_with_longer_past(struct arena *arena, const struct scenario *scenario,
                               const struct journal *journal, nanos first_fault,
                               const bool *ignored_faults, struct measurement *ret);

@@ -1,6 +1,6 @@
 /* Which faults are only the backdrop of the others? People add 10 ms of `delay` to have a real
- * network. That meets every caller and hurts none, so it has the best of figures, and would vouch
- * for a fault that has none. docs/metrics.md, "When a run may pass". */
+   network. That meets every caller and hurts none, so it has the best of figures, and would vouch
+   for a fault that has none. docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
 bool verdict_only_slows(enum fault_kind kind)
@@ -20,7 +20,7 @@ static bool has_gone_unnoticed(const struct scenario *scenario,
     }
     const struct figure *figures = measurement->disturbances[record->disturbance].figures;
     /* The `switchover` of a page includes a good repetition. A fault on all nodes gets the
-     * `detection` of any that is given up. */
+       `detection` of any that is given up. */
     bool is_calm = figures[METRIC_SWITCHOVER].state == FIGURE_VALUE &&
                    (figures[METRIC_SWITCHOVER].value == 0 || scenario->client.page.given);
     enum metric move =
@@ -54,8 +54,8 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
     return any && any_other ? is_backdrop : NULL;
 }
 
-const struct fault_record *verdict_first_in_front(const struct measurement *measurement,
-                                                  const bool *backdrop)
+const struct fault_record *verdict_first_besides_backdrop(const struct measurement *measurement,
+                                                          const bool *backdrop)
 {
     const struct fault_record *first = measurement->faults;
 

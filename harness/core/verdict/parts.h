@@ -403,8 +403,8 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
                                   const struct measurement *measurement);
 
 /* Returns the first fault that is no backdrop. */
-const struct fault_record *verdict_first_in_front(const struct measurement *measurement,
-                                                  const bool *backdrop);
+const struct fault_record *verdict_first_besides_backdrop(const struct measurement *measurement,
+                                                          const bool *backdrop);
 
 /* ---- notes/ ---- */
 

@@ -119,7 +119,7 @@ static const char *usually_slow_text(const struct review *review)
 }
 
 /* A backdrop from the start leaves no baseline. A run that is meant to fail could then do so for a
- * wrong path. */
+   wrong path. */
 static bool has_failed_under_backdrop(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -127,8 +127,8 @@ static bool has_failed_under_backdrop(const struct review *review)
     const bool *backdrop = scenario->must == MUST_FAIL || scenario->known_why != NULL
                                ? verdict_find_backdrop(review->arena, scenario, measurement)
                                : NULL;
-    nanos until =
-        backdrop == NULL ? INT64_MIN : verdict_first_in_front(measurement, backdrop)->applied;
+    nanos until = backdrop == NULL ? INT64_MIN
+                                   : verdict_first_besides_backdrop(measurement, backdrop)->applied;
 
     for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < until;
          i++) {

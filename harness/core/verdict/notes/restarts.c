@@ -1,5 +1,5 @@
 /* What the figures do not tell of programs that ended, or began again. docs/faults.md, "Programs
- * that end or begin". */
+   that end or begin". */
 #include "core/verdict/parts.h"
 
 enum { HUNG_UP_QUESTIONS = 5 };

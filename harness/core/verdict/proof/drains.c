@@ -45,7 +45,7 @@ static bool has_substitute(const struct scenario *scenario, const struct fault_r
 }
 
 /* The time until a node is started again counts from the signal, so a drain may leave next to
- * nothing of it. */
+   nothing of it. */
 static const char *used_up_text(const struct review *review, const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];

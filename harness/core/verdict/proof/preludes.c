@@ -158,7 +158,8 @@ bool verdict_rests_on_backdrop(const struct review *review, struct run_result *r
         return false;
     }
     const struct fault_record *named = review->measurement->faults;
-    const struct fault_record *first = verdict_first_in_front(review->measurement, backdrop);
+    const struct fault_record *first =
+        verdict_first_besides_backdrop(review->measurement, backdrop);
     while (!backdrop[named->fault]) {
         named++;
     }

@@ -148,6 +148,33 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
                         verdict_nanos_text(review->arena, bound->limit));
 }
 
+/* The waits under a slight fault are in no figure once another fault has restarted the clock. */
+static const char *early_wait_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
+
+    for (size_t i = 1;
+         bound != NULL && disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        const struct fault_record *early = &measurement->faults[disturbance->faults[i]];
+        for (size_t k = measure_requests_first_due(measurement, early->onset);
+             k < measurement->request_count && measurement->requests[k].due < disturbance->onset;
+             k++) {
+            nanos wait = measurement->requests[k].ended - measurement->requests[k].due;
+            if (wait > bound->limit) {
+                return arena_printf(review->arena,
+                                    "'%s' leaves out a wait of %s under '%s', before the next "
+                                    "fault joined it; let that come later",
+                                    bound->name, verdict_nanos_text(review->arena, wait),
+                                    review->scenario->faults[early->fault].id);
+            }
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_unearned_figure(const struct review *review)
 {
     const char *text = NULL;
@@ -168,6 +195,9 @@ const char *verdict_unearned_figure(const struct review *review)
         }
         if (text == NULL && is_judged(review, METRIC_RELAPSES, i)) {
             text = relapses_text(review, i);
+        }
+        if (text == NULL && is_judged(review, METRIC_WORST_LATENCY, i)) {
+            text = early_wait_text(review, i);
         }
     }
     return text;
