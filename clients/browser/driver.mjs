@@ -79,7 +79,7 @@ async function start(options) {
     tellStarving = starving.tell;
     for (let number = 0; number < options.tabs; number++) {
         const person = new Person(await Tab.open(browser, number, options, die), options, task);
-        const flaw = await person.rehearse(limit, starving.sum);
+        const flaw = await person.rehearse(limit, starving);
         if (flaw || number === 0) {
             await person.tab.photograph(flaw ? 'worst' : 'before');
         }

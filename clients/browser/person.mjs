@@ -253,20 +253,23 @@ export class Person {
 
     /**
      * Goes through the task once, unmeasured. Returns why that is not possible, if it is not.
-     * @param {number} limit @param {() => number} starved for how long the browser has not run so far
+     * @param {number} limit @param {Awaited<ReturnType<import('./starving.mjs').watchStarving>>} starving
      */
-    async rehearse(limit, starved) {
+    async rehearse(limit, starving) {
         const { network } = this.tab;
-        const ownTime = () => now() - starved();
+        const ownTime = () => now() - starving.sum();
         await this.tab.reset(true);
         this.#load();
         let loaded = ownTime();
+        /** @type {boolean | undefined} */
+        let isErrorExplained;
         while (now() < limit && ownTime() < loaded + this.options.patience && this.#sight.thrown === undefined) {
             const done = await this.#glance(limit, ownTime() > loaded + GLANCE);
             if (done) {
                 this.#tell('done', done.at, { node: done.node });
                 return network.falseNode ? wrongAddress(network.falseNode, this.options) : undefined;
             }
+            isErrorExplained = this.#sight.error === undefined ? undefined : isErrorExplained ?? starving.explainsError();
             // A development server translates the page when it is first asked for.
             loaded = this.#sight.step === 'the page to load' ? ownTime() : loaded;
         }
@@ -274,8 +277,11 @@ export class Person {
         if (flaw.reason === 'page_unreached') {
             return flaw;
         }
+        if (isErrorExplained) {
+            return { reason: 'browser_starved', text: `the browser could hardly run, and then ${flaw.text}` };
+        }
         const doubt = this.#sight.error === undefined ? '' : "; if that is no error, 'not' names too much";
-        return now() >= limit && starved() > this.options.patience
+        return now() >= limit && starving.sum() > this.options.patience
             ? { reason: 'browser_starved', text: 'the browser did not get to do the task once within a minute' }
             : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }

@@ -6,6 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { now, tell } from './tell.mjs';
 
 const PERIOD = 250;
+// Starving for half of this time explains an error at its end, since the page's own time limits run on meanwhile.
+const BEFORE_ERROR = 2000;
 // Each step of a task passes through these threads and the main ones, one after the other.
 const RELAYS = /IOT|DevToolsPipe|^Compositor|VizCompositor/;
 
@@ -42,6 +44,8 @@ export async function watchStarving(browser) {
     let waits = readWaits(processes);
     let since = now();
     let sum = 0;
+    /** @type {{ at: number, length: number }[]} */
+    let lately = [];
 
     function account() {
         const [before, at] = [waits, now()];
@@ -51,7 +55,13 @@ export async function watchStarving(browser) {
         const length = Math.min(span, Math.max(waited, span - PERIOD));
         tell(0, 'starved', { at, span, length });
         sum += length;
+        lately = [...lately.filter((spell) => spell.at > at - BEFORE_ERROR), { at, length }];
         since = at;
+    }
+
+    function explainsError() {
+        account();
+        return lately.reduce((all, { length }) => all + length, 0) >= BEFORE_ERROR / 2;
     }
 
     void (async () => {
@@ -61,5 +71,5 @@ export async function watchStarving(browser) {
             account();
         }
     })();
-    return { tell: account, sum: () => sum };
+    return { tell: account, sum: () => sum, explainsError };
 }

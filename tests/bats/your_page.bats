@@ -420,6 +420,12 @@ YAML
     wait_until "$patience_s" have_ended "${stopped[@]}"
 }
 
+@test "page: an error after a stall before the run is not held against the page, and the run is repeated" {
+    page "task: $root/tests/page/stalled.mjs, patience: 8s, see: Welcome, not: role=alert" <<<'duration: 1s'
+    judge it.yaml
+    report "$result" '(.runs | length) > 1 and .runs[0].reasons[0].code == "browser_starved"'
+}
+
 # Without namespaces, where the kernel does not clear up. The page asks nobody, so that no port of the host is.
 @test "page: nothing of the browser is left after SIGKILL" {
     web_port=$(free_ports 1)

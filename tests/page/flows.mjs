@@ -14,7 +14,8 @@ export default async function (page) {
     }
     const signOut = () => page.getByRole('link', { name: 'Sign out' }).click();
 
-    await page.goto('/');
+    // The stubs share no data, so a stall of the machine must not send the page on to the next one.
+    await page.goto('/?limit=60000');
     await signIn('provider', 'Opera');
     await page.getByLabel('Name').fill('Night bus');
     await page.getByLabel('Plate').fill('AB-123');

@@ -1,7 +1,7 @@
 // Requests and event streams that go on to the next node when one fails or is silent.
 import { flaw } from './flaw.mjs';
 
-const LIMIT = 1500; // milliseconds of silence
+const LIMIT = Number(new URLSearchParams(location.search).get('limit') ?? 1500); // milliseconds of silence
 const NEXT_TRY_AFTER = 10;
 const REOPEN_AFTER = 300;
 
