@@ -95,13 +95,19 @@ static struct api_answer execute(struct node *node, struct node_request request,
     return api_answer_of(&failure);
 }
 
+/* A client may copy the headers of a caller to its probes, and with them the number. */
+static bool is_probe(const struct node *node, struct node_request request)
+{
+    return !node->settings.do_callers_ask_health && text_equal(request.path, HEALTH_PATH);
+}
+
 /* Returns whether the log tells of the request: not of health probes, nor of requests without one
    of the harness's numbers. Clients open streams without a number, as often as they like; the first
    one shows that they came. */
 static bool is_logged(struct node *node, struct node_request request,
                       const struct exchange *exchange, bool named)
 {
-    if (text_equal(request.path, HEALTH_PATH) || exchange->method == HTTP_METHODS) {
+    if (is_probe(node, request) || exchange->method == HTTP_METHODS) {
         return false;
     }
     bool is_first_stream = !named && exchange->answer.stream != NULL && !node->nameless_stream;
@@ -153,7 +159,7 @@ static void log_hang(struct node *node, struct node_request request, nanos start
     uint32_t run = 0;
     uint32_t number = 0;
 
-    if (request.key != NULL || text_equal(request.path, HEALTH_PATH) ||
+    if (request.key != NULL || is_probe(node, request) ||
         !request_id_parse(request.id, &run, &number)) {
         return;
     }

@@ -49,6 +49,7 @@ struct control_settings {
     uint32_t route_count;
     struct stub_capacity capacity;
     bool peer_has_tls;
+    bool do_callers_ask_health; /* the mix has /api/health, which is then logged like any path */
     char identity[CONTROL_FILE_MAX]; /* a PEM file with certificate and key; "": no TLS */
     uint32_t value_capacity;         /* 0: stubs share no values */
     nanos copy;

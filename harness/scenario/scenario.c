@@ -426,3 +426,33 @@ bool scenario_needs_host(const struct scenario *scenario)
     return scenario_has_node(scenario, NODE_EXTERNAL) ||
            scenario_has_node(scenario, NODE_CONTAINER);
 }
+
+bool scenario_judges_streams(const struct scenario *scenario)
+{
+    bool is_judged = scenario->expectation_count == 0 || scenario->traffic.request_count == 0;
+
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        enum metric metric = scenario->expectations[i].metric;
+        is_judged |= metric == METRIC_SWITCHOVER || metric == METRIC_STREAM_SWITCHOVER ||
+                     metric == METRIC_STREAM_GAP || metric == METRIC_STREAM_LOST ||
+                     metric == METRIC_STREAM_DUPLICATED;
+    }
+    return is_judged && scenario->traffic.stream_count > 0;
+}
+
+bool scenario_is_health(const char *path)
+{
+    static const struct fault_parameters health = {.path = HEALTH_PATH};
+
+    return scenario_fault_covers_path(&health, path);
+}
+
+bool scenario_asks_health(const struct traffic *traffic)
+{
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        if (scenario_is_health(traffic->requests[i].path)) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -239,6 +239,10 @@ nanos scenario_longest(const struct scenario *scenario);
 /* Must it run on the host's network, for an external node, a container or an operation? */
 bool scenario_needs_host(const struct scenario *scenario);
 
+/* Are there streams, and would a bound tell what became of them? Then they have met a fault that
+   came between two requests. */
+bool scenario_judges_streams(const struct scenario *scenario);
+
 /* Does each entry of the mix name the node that it asks? They take turns then. */
 static inline bool scenario_names_nodes(const struct traffic *traffic)
 {
@@ -250,6 +254,10 @@ static inline size_t scenario_addresses(const struct traffic *traffic)
 {
     return scenario_names_nodes(traffic) ? traffic->request_count : 1;
 }
+
+/* Is it the health of stubs, whatever its query? Does the mix ask for that? */
+bool scenario_is_health(const char *path);
+bool scenario_asks_health(const struct traffic *traffic);
 
 /* Returns whether the fault has no `path`, or this one, whatever its query. */
 bool scenario_fault_covers_path(const struct fault_parameters *fault, const char *path);

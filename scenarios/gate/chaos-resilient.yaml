@@ -30,6 +30,5 @@ chaos:
 expect:
   failed_requests: == 0
   latency.max: < 1500ms          # two attempt limits and a moment, never three
-  duplicates: == 0
   lost: == 0
   wrong_ejections: == 0

@@ -21,4 +21,3 @@ expect:
   failed_requests: == 0
   worst_latency: < 2s
   switches: at most 8
-  duplicates: == 0

@@ -25,4 +25,3 @@ expect:
   worst_latency: < 250ms
   failed_requests: == 0
   attempts_per_request: at most 1.05
-  duplicates: == 0

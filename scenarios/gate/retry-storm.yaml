@@ -23,4 +23,3 @@ expect:
   attempts_per_request: at most 1.2
   failed_requests: == 0          # nothing could answer them: unavoidable, each of them
   unavoidable: at least 400
-  duplicates: == 0

@@ -81,6 +81,15 @@ YAML
     [[ $output == *"failed 1"* && $output != *"no fault met"* ]]
 }
 
+@test "lies: a pass names a fault that met only streams, and a bound on duplicates that no request could miss" {
+    local it=$situations/honest/presence-of-a-bounded-stream-alone.yaml
+    run -0 bascule simulate --seed 1 --set expect.duplicates=0 "$it"
+    [[ $output == *"'kill-2' met only streams"* && $output == *"'duplicates' says nothing"* ]]
+    run -0 bascule simulate --seed 1 --set expect.duplicates=0 \
+        "$situations/honest/writes-rare-and-failing-like-all-others.yaml"
+    [[ $output != *"'duplicates' says nothing"* ]]
+}
+
 @test "lies: a pass names the entry of the mix that missed all faults" {
     scenario rare <<'YAML'
 duration: 5s

@@ -20,7 +20,7 @@ client: {profile: none}
 traffic: {rate: 100/s}
 faults:
   - {at: 500ms..1400ms, kill: primary}
-expect: {failed_requests: at most 70, successes: at least 1}
+expect: {failed_requests: at most 70, successes: < 150}
 YAML
 }
 

@@ -20,7 +20,8 @@ static bool were_all_answers_empty(const struct measure_state *m, const struct f
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
-        if (event->executed.end < held->applied || event->at > held->cleared ||
+        if (event->executed.request >= m->request_ids || event->executed.end < held->applied ||
+            event->at > held->cleared ||
             !measure_is_among(held->targets, held->target_count, event->node)) {
             continue;
         }
@@ -36,7 +37,7 @@ void measure_bodies_find(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
 
-    for (size_t i = 0; traffic->stream_count == 0 && i < m->ret->fault_count; i++) {
+    for (size_t i = 0; !scenario_judges_streams(m->scenario) && i < m->ret->fault_count; i++) {
         struct fault_record *held = &m->ret->faults[i];
         enum fault_kind kind = m->scenario->faults[held->fault].kind;
         held->met_no_body =

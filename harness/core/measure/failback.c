@@ -143,12 +143,18 @@ struct homecoming {
     uint16_t node;
 };
 
+/* Callers have not found another node by a retry that strayed there. */
 static bool has_third_served(const struct measure_state *m, struct homecoming home, uint16_t hit,
                              nanos since)
 {
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
-        if (node != home.node && node != hit && has_served(m, node, since, home.back)) {
-            return true;
+        const struct serving *successes = m->successes[node];
+        size_t count = node == home.node || node == hit ? 0 : m->success_counts[node];
+        for (size_t i = COUNT_UP_TO(successes, count, ended, since);
+             i < count && successes[i].ended <= home.back; i++) {
+            if (!successes[i].is_unchosen) {
+                return true;
+            }
         }
     }
     return false;

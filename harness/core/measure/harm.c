@@ -2,8 +2,6 @@
    impaired, unable". */
 #include "core/measure/parts.h"
 
-#include <string.h>
-
 static bool has_full_ratio(const struct fault *fault)
 {
     return fault->parameters.ratio_ppm >= RATIO_ONE;
@@ -22,15 +20,10 @@ static bool only_fails(const struct fault *fault, const struct traffic_request *
     return true;
 }
 
-static bool is_health(const char *path)
-{
-    return strcmp(path, HEALTH_PATH) == 0;
-}
-
 static bool respond_blocks(const struct fault *fault, const struct traffic_request *request)
 {
     bool matches = fault->parameters.path == NULL
-                       ? !is_health(request->path)
+                       ? !scenario_is_health(request->path)
                        : scenario_fault_covers_path(&fault->parameters, request->path);
 
     return matches && has_full_ratio(fault) && only_fails(fault, request);
@@ -64,14 +57,14 @@ static bool fault_blocks(const struct fault *fault, const struct traffic_request
     case FAULT_RESPOND:
         return respond_blocks(fault, request);
     case FAULT_GRAY:
-        return !is_health(request->path) && only_fails(fault, request);
+        return !scenario_is_health(request->path) && only_fails(fault, request);
     case FAULT_HANG:
     case FAULT_STALL:
     case FAULT_TRUNCATE:
         return scenario_fault_covers_path(&fault->parameters, request->path) &&
                has_full_ratio(fault);
     case FAULT_UNHEALTHY:
-        return is_health(request->path);
+        return scenario_is_health(request->path);
     case FAULT_WRONG_ROLE:
         return measure_is_write(request->method);
     case FAULT_SLOW:

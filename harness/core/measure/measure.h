@@ -125,9 +125,11 @@ struct fault_record {
     uint64_t hits;
     enum confirmed_by confirmed_by;
     bool opens; /* it opens a disturbance: not a client command, nor the start of a dead node */
-    bool was_active; /* a target was serving callers at the onset, or they missed it */
-    bool was_met;    /* a caller's request or stream was on a target while it held */
-    bool was_idle;   /* no target was serving at the onset, though callers may have missed one */
+    bool was_active;  /* a target was serving callers at the onset, or they missed it */
+    bool was_met;     /* a caller's request or stream was on a target while it held */
+    bool met_stream;  /* a stream was on a target at the onset */
+    bool met_request; /* requests were going there then, or came while it held */
+    bool was_idle;    /* no target was serving at the onset, though callers may have missed one */
     bool changed_nothing; /* it is a bystander, or was idle while callers suffered already */
     bool is_bystander;    /* it struck where nobody was, and is not what callers suffered from */
     bool is_way_back;     /* a turn of an upgrade to the old version */

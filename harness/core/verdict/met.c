@@ -65,6 +65,15 @@ bool verdict_had_no_turn(const struct scenario *scenario, const struct measureme
             measurement->nodes[record->targets[0]].requests == 0);
 }
 
+bool verdict_met_only_streams(const struct scenario *scenario,
+                              const struct measurement *measurement,
+                              const struct fault_record *record)
+{
+    return record->met_stream && !record->met_request && measurement->request_count > 0 &&
+           record->target_count > 0 && record->targets[0] < scenario->node_count &&
+           !verdict_requests_met(scenario, measurement, record->onset, record->cleared).disturbed;
+}
+
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
 {
     if (fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) {

@@ -50,6 +50,7 @@
          streams.c             what has a pass not tried of streams?
          entries.c             which answers were no failure, and served nobody?
        met.c                 whom did a fault meet?
+       groups.c              which requests are looked at together?
        orders.c              whom did an order move?
        backdrop.c            which faults only slowed callers a little, beside the others?
        not_shown.c           what cannot be asked of a client from the command line?
@@ -370,9 +371,8 @@ static inline void uncounted_add(struct uncounted *callers, nanos wait)
 /* Returns the bound on that disturbance which these callers alone would have missed, or NULL. */
 const struct expectation *verdict_missed_bound(const struct review *review, uint32_t disturbance,
                                                struct uncounted callers);
-/* Are there streams, and would a bound tell what became of them? Then they have met a fault that
-   came between two requests. */
-bool verdict_are_streams_judged(const struct scenario *scenario);
+/* Does a bound on `successes` say that callers may go unserved for good? */
+bool verdict_allows_lasting_harm(const struct review *review);
 /* Is there a bound on how long the callers of that disturbance waited who were served in the end,
    or those who were not? */
 bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbance, bool was_served);
@@ -430,6 +430,16 @@ bool verdict_have_orders_left_streams(const struct scenario *scenario,
 /* Is it an order that the client took, and that may send callers to another node? */
 bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record);
 
+/* ---- groups.c ---- */
+
+/* Requests are looked at in groups: each entry of the mix, all reads, all writes, and all. A mix
+   from an access log has so many entries that none has a row of its own. */
+size_t verdict_group_count(const struct traffic *traffic);
+bool verdict_is_in_group(const struct traffic *traffic, const struct request_record *record,
+                         size_t group);
+/* Returns "GET /seats", "read", "write" or "request". */
+const char *verdict_group_name(const struct review *review, size_t group);
+
 /* ---- met.c ---- */
 
 /* Returns until when requests try the fault: a `switch_to` holds until the next, and an operation
@@ -456,6 +466,10 @@ static inline struct requests_met verdict_met_by(const struct review *review,
 }
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record);
+/* Streams stay at a node that requests have left, or never ask. */
+bool verdict_met_only_streams(const struct scenario *scenario,
+                              const struct measurement *measurement,
+                              const struct fault_record *record);
 /* When is the restart due of a process that the fault ended? NANOS_NEVER if there is none. */
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record);
 /* Was its process started again longer than `grace` before the end, and not ready by the end? */

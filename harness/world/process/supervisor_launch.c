@@ -39,6 +39,7 @@ static void send_settings(struct process *process)
                 .port = process_port(process),
                 .peer_port = scenario->node_count > 1 ? peer->port : 0,
                 .peer_has_tls = scenario->node_count > 1 && peer->url.is_tls,
+                .do_callers_ask_health = scenario_asks_health(&scenario->traffic),
                 .node = process->node,
                 .incarnation = process->incarnation,
                 .address = process_address(process),

@@ -67,7 +67,7 @@ static void message_init(struct sim_message *message, const char *path,
 {
     *message = (struct sim_message){
         .asks = {.path = path, .method = request != NULL ? request->method : METHOD_GET},
-        .logged = request != NULL && strcmp(path, HEALTH_PATH) != 0,
+        .logged = request != NULL,
         .path_hash = text_hash(path),
     };
     if (request != NULL && request->body != NULL) {

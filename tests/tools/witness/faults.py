@@ -138,14 +138,14 @@ class Fault:
         if self.kind == "wrong_role":
             return request["method"] in WRITES
         if self.kind == "unhealthy":
-            return request["path"] == HEALTH
+            return request["path"].partition("?")[0] == HEALTH
         if self.kind in MILD or self.kind not in OPENING or not self.always:
             return False
         if any(judge_status(request, status) != FAILED for status in self.statuses):
             return False
         if self.path is not None:
             return self.path == request["path"].partition("?")[0]
-        return self.kind not in ("respond", "gray") or request["path"] != HEALTH
+        return self.kind not in ("respond", "gray") or request["path"].partition("?")[0] != HEALTH
 
 
 # ---- Which event tells of which application ----------------------------------------------------

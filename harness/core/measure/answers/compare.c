@@ -23,18 +23,20 @@
 enum { HOLLOW_FROM = 10 };
 
 /* If the scenario names several 2xx, any of them may come. But that says nothing about bodies, so
-   these are compared within one status: the lowest that callers used to get. */
+   these are compared within one status: the lowest that callers used to get, or without a past the
+   first that they got. */
 static void choose_compared_statuses(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     size_t mixes = m->scenario->traffic.request_count;
 
     m->compared_statuses = ARENA_ARRAY(m->scratch, uint16_t, mixes + 1);
-    for (size_t i = 0; i < ends->count && ends->events[i]->at < m->ret->usual_until; i++) {
+    for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix < mixes) {
             uint16_t *lowest = &m->compared_statuses[m->replies[end->request_end.request].mix];
-            if (*lowest == 0 || end->request_end.status < *lowest) {
+            if (*lowest == 0 ||
+                (end->at < m->ret->usual_until && end->request_end.status < *lowest)) {
                 *lowest = end->request_end.status;
             }
         }

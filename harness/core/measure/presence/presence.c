@@ -163,8 +163,8 @@ static bool may_be_next(const struct survey *survey, uint16_t node, nanos at)
            (has_requests || measure_streams_look_for_nodes(survey->m, at));
 }
 
-static bool is_active(const struct survey *survey, const struct presence *presence,
-                      const struct fault_record *fault)
+static bool serves_requests(const struct survey *survey, const struct presence *presence,
+                            const struct fault_record *fault)
 {
     const struct measure_state *m = survey->m;
     nanos at = presence->now.at;
@@ -180,14 +180,13 @@ static bool is_active(const struct survey *survey, const struct presence *presen
             return true;
         }
     }
-    return measure_streams_met(m, fault, at, at) ||
-           (survey->arrivals != NULL && !are_hidden_containers(survey, fault) &&
-            (measure_presence_arrivals_hold(survey->arrivals, fault) ||
-             is_any_unwatched(survey, fault)));
+    return survey->arrivals != NULL && !are_hidden_containers(survey, fault) &&
+           (measure_presence_arrivals_hold(survey->arrivals, fault) ||
+            is_any_unwatched(survey, fault));
 }
 
-static bool is_met(const struct measure_state *m, const struct presence *presence,
-                   const struct fault_record *fault)
+static bool has_request_come(const struct measure_state *m, const struct presence *presence,
+                             const struct fault_record *fault)
 {
     for (size_t i = 0; i < fault->target_count; i++) {
         uint16_t node = fault->targets[i];
@@ -196,7 +195,7 @@ static bool is_met(const struct measure_state *m, const struct presence *presenc
             return true;
         }
     }
-    return measure_streams_met(m, fault, fault->onset, fault->cleared);
+    return false;
 }
 
 static void answer_query(struct survey *survey, const struct query *query)
@@ -207,10 +206,15 @@ static void answer_query(struct survey *survey, const struct query *query)
         survey->client != NULL ? measure_presence_client_at(survey->client, query->moment)
                                : measure_presence_arrivals_at(survey->arrivals, query->moment);
 
-    fault->was_met = fault->was_met || is_met(m, presence, fault);
-    if (query->strikes) {
-        fault->was_active = fault->was_active || is_active(survey, presence, fault);
-    }
+    bool has_come = has_request_come(m, presence, fault);
+    bool was_serving = query->strikes && serves_requests(survey, presence, fault);
+
+    fault->met_request |= has_come || was_serving;
+    fault->met_stream |=
+        query->strikes && measure_streams_met(m, fault, presence->now.at, presence->now.at);
+    fault->was_met =
+        fault->was_met || has_come || measure_streams_met(m, fault, fault->onset, fault->cleared);
+    fault->was_active |= was_serving || fault->met_stream;
     if (query->strikes && survey->arrivals != NULL &&
         m->scenario->faults[fault->fault].target != TARGET_LEADER) {
         fault->twin = measure_presence_arrivals_twin(survey->arrivals, fault);

@@ -196,7 +196,7 @@ static void find_untouched_disturbances(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (verdict_are_streams_judged(review->scenario)) {
+    if (scenario_judges_streams(review->scenario)) {
         return;
     }
     for (size_t i = 0; i < measurement->disturbance_count; i++) {

@@ -59,7 +59,7 @@ static bool can_touch_a_stream(const struct traffic *traffic, const struct fault
 static bool has_spared_streams(const struct run_result *run, const struct fault_record *record)
 {
     if (run->verdict != VERDICT_PASS || record->disturbance == DISTURBANCE_NONE ||
-        !verdict_are_streams_judged(run->scenario) || !run->measurement.are_feeders_known) {
+        !scenario_judges_streams(run->scenario) || !run->measurement.are_feeders_known) {
         return false;
     }
     const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];
@@ -281,7 +281,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other, or only through a "
                "service";
-    } else if (record->applied >= 0 && run->scenario->traffic.stream_count == 0 &&
+    } else if (record->applied >= 0 && !scenario_judges_streams(run->scenario) &&
                !run->scenario->client.page.given && fault->kind != FAULT_RUN &&
                run->verdict == VERDICT_PASS &&
                !verdict_requests_met(run->scenario, measurement, record->applied, record->cleared)
@@ -290,6 +290,9 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (run->verdict == VERDICT_PASS &&
                verdict_had_no_turn(run->scenario, measurement, record)) {
         what = "met no caller: no request went to its node while it held";
+    } else if (run->verdict == VERDICT_PASS &&
+               verdict_met_only_streams(run->scenario, measurement, record)) {
+        what = "met only streams, so the bounds on requests say nothing of it";
     }
     if (what == NULL && run->verdict == VERDICT_PASS) {
         what = what_pass_leaves_open(run, record);

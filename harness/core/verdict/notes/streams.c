@@ -60,7 +60,7 @@ static void note_restarted_nodes(struct arena *arena, const struct journal *jour
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run)
 {
-    if (run->verdict == VERDICT_PASS && verdict_are_streams_judged(run->scenario) &&
+    if (run->verdict == VERDICT_PASS && scenario_judges_streams(run->scenario) &&
         run->measurement.are_feeders_known) {
         note_spared_entries(arena, run);
         note_restarted_nodes(arena, journal, run);

@@ -115,17 +115,26 @@ bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbanc
             verdict_is_bounded(review, METRIC_DOWNTIME, disturbance));
 }
 
-bool verdict_are_streams_judged(const struct scenario *scenario)
+/* A floor that was reached before the fault, and is far below what came, only asks whether there
+   was traffic. */
+bool verdict_allows_lasting_harm(const struct review *review)
 {
-    bool is_judged = scenario->expectation_count == 0 || scenario->traffic.request_count == 0;
+    const struct measurement *measurement = review->measurement;
+    int64_t before = 0;
 
-    for (size_t i = 0; i < scenario->expectation_count; i++) {
-        enum metric metric = scenario->expectations[i].metric;
-        is_judged |= metric == METRIC_SWITCHOVER || metric == METRIC_STREAM_SWITCHOVER ||
-                     metric == METRIC_STREAM_GAP || metric == METRIC_STREAM_LOST ||
-                     metric == METRIC_STREAM_DUPLICATED;
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        before += record->success && record->ended < measurement->usual_until;
     }
-    return is_judged && scenario->traffic.stream_count > 0;
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_SUCCESSES && speaks_for_worst_run(bound) &&
+            (bound->limit > before ||
+             2 * bound->limit >= measurement->metrics[METRIC_SUCCESSES].value)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const struct expectation *verdict_tightest_bound(const struct review *review, enum metric metric,

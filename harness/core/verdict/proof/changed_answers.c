@@ -28,7 +28,7 @@ static bool is_allowed(const struct review *review, const struct answer_change *
     return verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE) ||
            (change->usual != NULL && !asks_for_switchover(review->scenario) &&
             (verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE) ||
-             verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
+             verdict_allows_lasting_harm(review) ||
              verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)));
 }
 

@@ -27,17 +27,21 @@ static bool is_kept_in(const struct measurement *measurement, const struct expec
 static nanos unended_outage(const struct review *review, const struct expectation *expectation)
 {
     const struct measurement *measurement = review->measurement;
+    nanos next = NANOS_NEVER; /* the first answer after the end */
     nanos last = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (record->success && record->ended <= measurement->traffic_end) {
             last = nanos_max(last, record->ended);
+        } else if (record->success) {
+            next = nanos_min(next, record->ended);
         }
     }
     nanos gap = measurement->traffic_end - last;
-    if (gap <=
-        nanos_add(review->scenario->traffic.slow, rate_span(&review->scenario->traffic, last, 1))) {
+    bool was_missed_later = next != NANOS_NEVER && next - last > expectation->limit;
+    if (!was_missed_later && gap <= nanos_add(review->scenario->traffic.slow,
+                                              rate_span(&review->scenario->traffic, last, 1))) {
         return 0;
     }
     for (uint32_t i = 0; i < measurement->disturbance_count; i++) {
@@ -140,6 +144,10 @@ static bool is_let_through(const struct expectation *bound, const struct request
         return verdict_is_upper_bound(bound) && record->disturbed &&
                measure_ranked_time(bound->metric, record) > bound->limit;
     }
+    if (bound->metric == METRIC_SLOW_REQUESTS) {
+        return verdict_is_upper_bound(bound) && bound->limit > 0 && record->disturbed &&
+               !record->failed;
+    }
     return record->failed && record->disturbed &&
            (bound->metric == METRIC_SUCCESS_RATIO
                 ? !verdict_is_upper_bound(bound)
@@ -151,8 +159,7 @@ static const char *late_fault_text(const struct review *review, const struct exp
 {
     const struct measurement *measurement = review->measurement;
 
-    if (measurement->request_count == 0 ||
-        verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) ||
+    if (measurement->request_count == 0 || verdict_allows_lasting_harm(review) ||
         !is_let_through(bound, &measurement->requests[measurement->request_count - 1]) ||
         verdict_judge_in_run(review, bound).verdict != VERDICT_PASS) {
         return NULL;
@@ -163,6 +170,8 @@ static const char *late_fault_text(const struct review *review, const struct exp
         nanos left = measurement->traffic_end - nanos_max(record->onset, record->drain.exit);
         if (record->was_active && left > 0 && left < QUIET_NS &&
             record->cleared >= measurement->traffic_end && !fault->by_chance &&
+            (bound->fault == FAULT_NONE ||
+             verdict_disturbance_has_fault(measurement, record->disturbance, bound->fault)) &&
             fault->kind != FAULT_FLAP) {
             return arena_printf(
                 review->arena,

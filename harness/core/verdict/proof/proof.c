@@ -212,12 +212,9 @@ static const char *needless_reset_text(const struct review *review)
 static const char *unmissable_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
-    bool may_repeat_all = true;
+    bool may_repeat_all = !measure_has_single_writes(&scenario->traffic);
     const char *text = NULL;
 
-    for (size_t i = 0; i < scenario->traffic.request_count; i++) {
-        may_repeat_all &= scenario->traffic.requests[i].idempotent;
-    }
     for (size_t i = 0; i < scenario->expectation_count; i++) {
         enum metric metric = scenario->expectations[i].metric;
         if (metric == METRIC_FAILED_REQUESTS && review->measurement->request_count == 0) {
@@ -226,7 +223,8 @@ static const char *unmissable_text(const struct review *review)
         } else if (metric == METRIC_DUPLICATES && may_repeat_all) {
             text = "nothing could have been a duplicate, as every request may be repeated; add a "
                    "POST to 'traffic.requests'";
-        } else if (metric != METRIC_LOST || measure_has_writes(&scenario->traffic)) {
+        } else if (metric != METRIC_REQUESTS &&
+                   (metric != METRIC_LOST || measure_has_writes(&scenario->traffic))) {
             return NULL;
         }
     }

@@ -11,8 +11,10 @@
 
 /* Fewer may have met the few bad moments of a node that mostly answers. */
 enum { ROW_MIN = 5 };
+/* So many times the share of all callers is no accident, if it is that of ten or more. */
+enum { SHARE_FACTOR = 5 };
 
-/* Requests of one entry that got no right answer or were slow, without a good one between them. */
+/* Requests of one group that got no right answer or were slow, without a good one between them. */
 struct row {
     size_t count;
     nanos from;
@@ -34,13 +36,13 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
         return false;
     }
     enum metric count = record->unavoidable ? METRIC_UNAVOIDABLE : METRIC_FAILED_REQUESTS;
-    return !verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE) &&
+    return !verdict_allows_lasting_harm(review) &&
            !verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE) &&
            !verdict_is_bounded(review, record->answered_4xx ? METRIC_ANSWERED_4XX : count,
                                judged_in);
 }
 
-static struct row longest_row(const struct review *review, size_t mix)
+static struct row longest_row(const struct review *review, size_t group)
 {
     struct row longest = {.count = 0};
     struct row row = {.count = 0};
@@ -49,7 +51,7 @@ static struct row longest_row(const struct review *review, size_t mix)
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
-        if (record->mix != mix || record->cancelled) {
+        if (!verdict_is_in_group(&review->scenario->traffic, record, group) || record->cancelled) {
             continue;
         }
         was_served |= record->success;
@@ -69,30 +71,60 @@ static struct row longest_row(const struct review *review, size_t mix)
     return longest;
 }
 
+/* Returns the downtime that failures since the first fault make for the group alone, in a row or
+   not; 0 unless it is plainly more than that of all. */
+static nanos own_downtime(const struct review *review, size_t group)
+{
+    const struct measurement *measurement = review->measurement;
+    struct row failed = {.count = 0};
+    int64_t all = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (!verdict_is_in_group(&review->scenario->traffic, record, group)) {
+            continue;
+        }
+        all++;
+        if (record->failed && record->ended >= measurement->first_fault &&
+            is_left_to_downtime(review, record)) {
+            failed.from = failed.count++ == 0 ? record->due : failed.from;
+            failed.to = record->due;
+        }
+    }
+    if (failed.count < QUIET_REQUESTS) {
+        return 0;
+    }
+    nanos own =
+        nanos_min(measurement->traffic_end / all * (int64_t)failed.count, failed.to - failed.from);
+    return own / SHARE_FACTOR >= measurement->metrics[METRIC_DOWNTIME].value ? own : 0;
+}
+
 static const char *entry_text(const struct review *review, const struct expectation *bound)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
 
-    for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        struct row row = longest_row(review, mix);
+    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
+        struct row row = longest_row(review, group);
         if (row.to - row.from > bound->limit && !row.has_failures) {
             const char *who = arena_printf(
                 review->arena,
-                "'%s' counts only their share, but every %s %s was slow for %s, and callers waited",
-                bound->name, http_method_word(traffic->requests[mix].method),
-                traffic->requests[mix].path, verdict_nanos_text(review->arena, row.to - row.from));
+                "'%s' counts only their share, but every %s was slow for %s, and callers waited",
+                bound->name, verdict_group_name(review, group),
+                verdict_nanos_text(review->arena, row.to - row.from));
             return verdict_wait_text(review, who, measurement->metrics[METRIC_LATENCY_MAX].value,
                                      METRIC_LATENCY_MAX);
         }
-        if (row.to - row.from > bound->limit) {
+        bool is_row = row.to - row.from > bound->limit;
+        nanos down = is_row ? row.to - row.from : own_downtime(review, group);
+        if (down > bound->limit) {
             return arena_printf(
                 review->arena,
-                "no %s %s got a right answer in time for %s, which '%s' counts only by their share "
+                "no %s got a right answer in time for %s%s, which '%s' counts only by their share "
                 "of the requests; if that is allowed, add to expect: 'success_ratio: \">= "
                 "%lld%%\"'",
-                http_method_word(traffic->requests[mix].method), traffic->requests[mix].path,
-                verdict_nanos_text(review->arena, row.to - row.from), bound->name,
+                verdict_group_name(review, group), verdict_nanos_text(review->arena, down),
+                is_row ? "" : " in all", bound->name,
                 (long long)(measurement->metrics[METRIC_SUCCESSES].value * 100 /
                             (int64_t)measurement->request_count));
         }
@@ -101,16 +133,16 @@ static const char *entry_text(const struct review *review, const struct expectat
 }
 
 /* Any answer ends an `outage`, so reads hide that writes stand still. Returns the longest time in
-   which callers of the entry kept coming while none of them was answered. */
+   which callers of the group kept coming while none of them was answered. */
 static nanos longest_standstill(const struct review *review, const struct expectation *bound,
-                                size_t mix)
+                                size_t group)
 {
     struct row row = {.count = 0};
     nanos longest = 0;
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
-        if (record->mix != mix || !record->success) {
+        if (!verdict_is_in_group(&review->scenario->traffic, record, group) || !record->success) {
             continue;
         }
         if (!is_left_to_downtime(review, record) || record->disturbance == DISTURBANCE_NONE ||
@@ -133,13 +165,13 @@ static const char *standstill_text(const struct review *review, const struct exp
 {
     const struct traffic *traffic = &review->scenario->traffic;
 
-    for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        nanos time = longest_standstill(review, bound, mix);
+    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
+        nanos time = longest_standstill(review, bound, group);
         if (time > bound->limit) {
             const char *who = arena_printf(
-                review->arena, "any answer ends '%s', but no %s %s got one for %s: callers waited",
-                bound->name, http_method_word(traffic->requests[mix].method),
-                traffic->requests[mix].path, verdict_nanos_text(review->arena, time));
+                review->arena, "any answer ends '%s', but no %s got one for %s: callers waited",
+                bound->name, verdict_group_name(review, group),
+                verdict_nanos_text(review->arena, time));
             return verdict_wait_text(review, who,
                                      review->measurement->metrics[METRIC_LATENCY_MAX].value,
                                      METRIC_LATENCY_MAX);

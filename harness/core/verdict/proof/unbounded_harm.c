@@ -75,27 +75,31 @@ static const char *count_text(const struct review *review, uint64_t count, const
 
 /* ---- Failures ---- */
 
-/* Is that moment part of an outage that the scenario bounds? A node that ends or starts may fail a
-   few requests just before the gap, or just after it. Patience with slow answers is none with
-   errors, so a long `slow` does not widen that. */
+/* Is that moment part of the gap, and does the scenario bound that as an outage? A node that ends
+   or starts may fail a few requests just before the gap, or just after it. That margin is not for
+   the gaps that chance leaves in the midst of a fault that fails a share. */
+static bool is_bounded_by(const struct review *review, struct gap gap, nanos margin, nanos at)
+{
+    for (uint32_t k = 0; k < review->measurement->disturbance_count; k++) {
+        const struct disturbance *disturbance = &review->measurement->disturbances[k];
+        bool is_at_onset =
+            disturbance->onset >= gap.from - margin && disturbance->onset <= gap.to + margin;
+        if (disturbance->was_active && (is_at_onset || (gap.from <= at && at <= gap.to)) &&
+            disturbance->onset <= gap.to + review->scenario->traffic.slow &&
+            disturbance->end >= gap.from && verdict_is_bounded(review, METRIC_OUTAGE, k)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Patience with slow answers is none with errors, so a long `slow` does not widen the margin. */
 static bool is_in_bounded_outage(const struct review *review, const struct gaps *gaps, nanos at)
 {
-    const struct measurement *measurement = review->measurement;
     nanos margin = nanos_min(review->scenario->traffic.slow, 500 * NANOS_PER_MS);
-    size_t i = 0;
 
-    while (i < gaps->count && gaps->items[i].to + margin < at) {
-        i++;
-    }
-    if (i == gaps->count || gaps->items[i].from - margin > at) {
-        return false;
-    }
-    for (uint32_t k = 0; k < measurement->disturbance_count; k++) {
-        const struct disturbance *disturbance = &measurement->disturbances[k];
-        if (disturbance->was_active &&
-            disturbance->onset <= gaps->items[i].to + review->scenario->traffic.slow &&
-            disturbance->end >= gaps->items[i].from &&
-            verdict_is_bounded(review, METRIC_OUTAGE, k)) {
+    for (size_t i = 0; i < gaps->count && gaps->items[i].from - margin <= at; i++) {
+        if (gaps->items[i].to + margin >= at && is_bounded_by(review, gaps->items[i], margin, at)) {
             return true;
         }
     }

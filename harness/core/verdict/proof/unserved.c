@@ -25,17 +25,17 @@ static bool was_unserved(const struct traffic *traffic, const struct request_rec
 }
 
 /* Reads that are served must not hide that no write is. Returns for how long that had been so. */
-static nanos unended_entry(const struct review *review, enum unserved how)
+static nanos unended_row(const struct review *review, enum unserved how)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
 
-    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
         size_t count = 0;
         nanos since = 0;
         for (size_t i = measurement->request_count; i > 0; i--) {
             const struct request_record *record = &measurement->requests[i - 1];
-            if (record->mix != mix) {
+            if (!verdict_is_in_group(traffic, record, group)) {
                 continue;
             }
             if (!was_unserved(traffic, record, how)) {
@@ -115,7 +115,7 @@ nanos verdict_unended_downtime(const struct review *review)
             return rate_span(traffic, measurement->requests[since].due, count * addresses);
         }
     }
-    return nanos_max(unended_entry(review, UNSERVED_DOWN),
+    return nanos_max(unended_row(review, UNSERVED_DOWN),
                      unended_share(review, UNSERVED_DOWN, lately(review)));
 }
 
@@ -184,11 +184,11 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
     nanos wait = 0;
 
     if (verdict_gave_up_more(review, lately(review), NANOS_NEVER) > 0) {
-        wait = nanos_max(unended_entry(review, UNSERVED_GONE),
+        wait = nanos_max(unended_row(review, UNSERVED_GONE),
                          has_settled ? unended_share(review, UNSERVED_GONE, lately(review)) : 0);
     }
     return wait == 0 && has_settled && review->measurement->metrics[METRIC_CANCELLED].value > 0
-               ? unended_entry(review, UNSERVED_DOWN)
+               ? unended_row(review, UNSERVED_DOWN)
                : wait;
 }
 
@@ -208,17 +208,16 @@ static nanos unended_spending(const struct review *review, const struct expectat
         return unended_giving_up(review, has_settled);
     }
     if (bound->metric == METRIC_RELAPSES && is_upper && bound->limit > 0) { /* One may never end. */
-        return has_settled && is_of_the_end(measurement, bound)
-                   ? unended_entry(review, UNSERVED_DOWN)
-                   : 0;
+        return has_settled && is_of_the_end(measurement, bound) ? unended_row(review, UNSERVED_DOWN)
+                                                                : 0;
     }
     if (bound->metric == METRIC_SLOW_REQUESTS && is_upper) {
-        return is_of_the_end(measurement, bound) ? unended_entry(review, UNSERVED_SLOW) : 0;
+        return is_of_the_end(measurement, bound) ? unended_row(review, UNSERVED_SLOW) : 0;
     }
     if (!is_count && !is_ratio) {
         return verdict_ends_beyond_percentile(measurement, bound) ? 2 * QUIET_NS : 0;
     }
-    nanos wait = unended_entry(review, UNSERVED_FAILED);
+    nanos wait = unended_row(review, UNSERVED_FAILED);
     if (!has_settled) {
         return count > 0 && measurement->requests[count - 1].failed ? wait : 0;
     }
@@ -274,7 +273,7 @@ const char *verdict_open_budget(const struct review *review)
     nanos onset = last_onset(review);
     bool has_settled = onset <= review->measurement->traffic_end - 3 * QUIET_NS;
 
-    if (onset == NANOS_NEVER || verdict_is_bounded(review, METRIC_SUCCESSES, DISTURBANCE_NONE)) {
+    if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
         return NULL;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
@@ -286,12 +285,14 @@ const char *verdict_open_budget(const struct review *review)
         if (wait > 0) {
             bool is_of_waits =
                 bound->metric == METRIC_SLOW_REQUESTS || metric_unit(bound->metric) == UNIT_NANOS;
-            return arena_printf(review->arena,
-                                "some or all callers had %s for %s when the run ended; a longer "
-                                "'duration', or a fault that is over before the end, tells whether "
-                                "'%s' holds; if that may last for good, bound 'successes' too",
-                                is_of_waits ? "been kept waiting" : "gone unserved",
-                                verdict_nanos_text(review->arena, wait), bound->name);
+            return arena_printf(
+                review->arena,
+                "some or all callers had %s for %s when the run ended; a longer "
+                "'duration', or a fault that is over before the end, tells whether "
+                "'%s' holds; if that may last for good, bound 'successes' too, near "
+                "what came",
+                is_of_waits ? "been kept waiting" : "gone unserved",
+                verdict_nanos_text(review->arena, wait), bound->name);
         }
         const char *text = small_share_text(review, bound);
         if (text != NULL) {

@@ -9,7 +9,7 @@ static bool is_dark_unseen(const struct review *review, const struct fault_recor
     const struct measurement *measurement = review->measurement;
 
     if (!record->opens || record->disturbance == DISTURBANCE_NONE ||
-        verdict_are_streams_judged(review->scenario)) {
+        scenario_judges_streams(review->scenario)) {
         return false;
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];
@@ -28,7 +28,7 @@ static bool has_joined_unseen(const struct review *review, const struct fault_re
            review->measurement->disturbances[record->disturbance].fault_count > 1 &&
            kind != FAULT_FLAP && kind != FAULT_UPGRADE && kind != FAULT_RUN &&
            record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
-           review->scenario->traffic.stream_count == 0 && !verdict_met_by(review, record).any;
+           !scenario_judges_streams(review->scenario) && !verdict_met_by(review, record).any;
 }
 
 /* A program may end only after the last caller has come, as while writes are verified. */
@@ -92,7 +92,7 @@ static bool has_silenced_no_caller(const struct review *review, const struct fau
     return (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
            fault->parameters.of_ppm < RATIO_ONE && record->was_active &&
            !scenario_client_is_seen(&review->scenario->client) &&
-           review->scenario->traffic.stream_count == 0 &&
+           !scenario_judges_streams(review->scenario) &&
            !verdict_met_by(review, record).disturbed &&
            verdict_met_by(review, record).longest < VERDICT_BLINK_NS;
 }
@@ -191,7 +191,7 @@ static bool has_flapped_unseen(const struct review *review, uint32_t index)
     const struct fault *fault = &scenario->faults[index];
 
     if (fault->kind != FAULT_FLAP || fault->by_chance || scenario->client.page.given ||
-        verdict_are_streams_judged(scenario)) {
+        scenario_judges_streams(scenario)) {
         return false;
     }
     nanos down = 0;
@@ -203,6 +203,27 @@ static bool has_flapped_unseen(const struct review *review, uint32_t index)
         down += phase->fault == index ? fault->parameters.down : 0;
     }
     return down >= VERDICT_BLINK_NS;
+}
+
+static bool has_any_met_requests(const struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        if (measurement->faults[i].met_request) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A stream makes a fault active, and so gives it the times of requests that were elsewhere. */
+static bool has_borrowed_times(const struct review *review, const struct fault_record *record)
+{
+    return !scenario_judges_streams(review->scenario) && record->disturbance != DISTURBANCE_NONE &&
+           (verdict_is_bounded(review, METRIC_WORST_LATENCY, record->disturbance) ||
+            verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance) ||
+            verdict_is_bounded(review, METRIC_FIRST_SUCCESS, record->disturbance)) &&
+           verdict_met_only_streams(review->scenario, review->measurement, record) &&
+           !has_any_met_requests(review->measurement);
 }
 
 static const char *why_unfelt(const struct review *review, const struct fault_record *record)
@@ -228,6 +249,10 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     if (has_joined_unseen(review, record)) {
         return "no request came while it held; hold it longer, let it come sooner, or raise the "
                "rate";
+    }
+    if (has_borrowed_times(review, record)) {
+        return "it met only streams, and only requests are bounded; hit a node that these ask, or "
+               "add to expect: 'stream_gap: < 5s'";
     }
     if (were_all_unused(review, record)) {
         return "it hit all nodes, and no request of the run had reached any; see that the client's "

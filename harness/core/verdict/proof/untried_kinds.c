@@ -37,7 +37,8 @@ static bool is_left_out(const struct review *review, const struct fault_record *
 }
 
 /* A stub logs the requests that have a number, as those of callers do. If it refused more than
-   these, and nothing else comes without one, they were health checks. */
+   these and the streams that were seen to open, and nothing else comes without a number, they were
+   health checks. */
 static bool has_failed_health_checks(const struct review *review, const struct fault_record *record)
 {
     const struct scenario *scenario = review->scenario;
@@ -47,10 +48,13 @@ static bool has_failed_health_checks(const struct review *review, const struct f
     for (size_t i = 0; i < review->journal->count; i++) {
         const struct event *event = journal_at(review->journal, i);
         has_numbers |= event->kind == EVENT_EXECUTED;
-        refused += event->kind == EVENT_EXECUTED && !event->executed.executed &&
+        bool is_opening = event->kind == EVENT_STREAM_OPEN &&
+                          event->at >= record->applied - QUIET_NS && event->at <= record->cleared;
+        refused += (is_opening || (event->kind == EVENT_EXECUTED && !event->executed.executed)) &&
                    verdict_share_a_node(&event->node, 1, record->targets, record->target_count);
     }
-    return has_numbers && record->hits > refused && scenario->traffic.stream_count == 0 &&
+    return has_numbers && record->hits > refused &&
+           (scenario->traffic.stream_count == 0 || scenario_client_is_seen(&scenario->client)) &&
            !scenario->leader.enabled;
 }
 

@@ -1,0 +1,38 @@
+/* Which requests are looked at together? The groups are numbered: first the entries of the mix,
+   then those below. */
+#include "core/verdict/parts.h"
+
+enum { GROUP_READS, GROUP_WRITES, GROUP_ALL, WIDE_GROUPS };
+
+size_t verdict_group_count(const struct traffic *traffic)
+{
+    bool has_wide_ones = traffic->request_count > 1 && !scenario_names_nodes(traffic);
+
+    return traffic->request_count + (has_wide_ones ? WIDE_GROUPS : 0);
+}
+
+bool verdict_is_in_group(const struct traffic *traffic, const struct request_record *record,
+                         size_t group)
+{
+    if (record->mix >= traffic->request_count) {
+        return false;
+    }
+    if (group < traffic->request_count) {
+        return record->mix == group;
+    }
+    size_t wide = group - traffic->request_count;
+    return wide == GROUP_ALL ||
+           measure_is_write(traffic->requests[record->mix].method) == (wide == GROUP_WRITES);
+}
+
+const char *verdict_group_name(const struct review *review, size_t group)
+{
+    static const char *const words[WIDE_GROUPS] = {"read", "write", "request"};
+    const struct traffic *traffic = &review->scenario->traffic;
+
+    return group >= traffic->request_count
+               ? words[group - traffic->request_count]
+               : arena_printf(review->arena, "%s %s",
+                              http_method_word(traffic->requests[group].method),
+                              traffic->requests[group].path);
+}
