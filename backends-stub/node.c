@@ -101,18 +101,33 @@ static bool is_probe(const struct node *node, struct node_request request)
     return !node->settings.do_callers_ask_health && text_equal(request.path, HEALTH_PATH);
 }
 
+/* Notes the stream, and returns whether it is the first of its path. */
+static bool add_feed(struct node *node, struct node_request request)
+{
+    uint64_t form = request_form(request.method, request.path, request.has_query, false, 0);
+
+    for (size_t i = 0; i < node->feed_count; i++) {
+        if (node->feeds[i] == form) {
+            return false;
+        }
+    }
+    if (node->feed_count == sizeof node->feeds / sizeof node->feeds[0]) {
+        return false;
+    }
+    node->feeds[node->feed_count++] = form;
+    return true;
+}
+
 /* Returns whether the log tells of the request: not of health probes, nor of requests without one
    of the harness's numbers. Clients open streams without a number, as often as they like; the first
-   one shows that they came. */
+   one of each path shows that they came. */
 static bool is_logged(struct node *node, struct node_request request,
                       const struct exchange *exchange, bool named)
 {
     if (is_probe(node, request) || exchange->method == HTTP_METHODS) {
         return false;
     }
-    bool is_first_stream = !named && exchange->answer.stream != NULL && !node->nameless_stream;
-    node->nameless_stream = node->nameless_stream || is_first_stream;
-    return named || is_first_stream;
+    return named || (exchange->answer.stream != NULL && add_feed(node, request));
 }
 
 static void log_exchange(struct node *node, struct node_request request, struct exchange *exchange,

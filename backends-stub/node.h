@@ -14,6 +14,7 @@
 #include "base/request_id.h"
 #include "ipc/execution_log.h"
 #include "ipc/stub_control.h"
+#include "scenario/stub_routes.h"
 
 struct node {
     struct control_settings settings;
@@ -23,9 +24,11 @@ struct node {
     struct execution_log log;
     struct replays replays;
     nanos ready_at;
-    uint64_t unnumbered;  /* writes that came without an id */
-    bool refusing;        /* connections close after the answer that they wait for */
-    bool nameless_stream; /* one was opened without an id, and is in the log */
+    uint64_t unnumbered; /* writes that came without an id */
+    bool refusing;       /* connections close after the answer that they wait for */
+    /* The forms of the streams in the log that came without an id; a path has one with a query. */
+    uint64_t feeds[2 * STUB_FEEDS_MAX];
+    size_t feed_count;
 };
 
 /* What came in. Texts live as long as the call. */

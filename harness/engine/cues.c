@@ -11,6 +11,16 @@
    core/verdict/doubt/cues.c finds that it is missing. */
 #include "engine/parts.h"
 
+/* A program that is ready counts as able only with its first right answer, so a fault that came at
+   once would make it dark. The next question is waited for, but no longer than this: a program that
+   is ready too soon has to show. */
+#define HEARD_WITHIN_NS (100 * NANOS_PER_MS)
+
+struct comeback {
+    nanos right_at; /* when the last question began that got a right answer */
+    nanos ready_at; /* 0 once it has been heard since */
+};
+
 /* What has become of one fault so far. The events are counted over all targets and phases. */
 struct fault_progress {
     uint32_t planned, effective, cleared;
@@ -29,6 +39,7 @@ struct cues {
     struct fault_progress *faults;
     struct waiting_fault *waiting;
     size_t waiting_count;
+    struct comeback *comebacks;       /* by node */
     nanos *event_due;                 /* by stream: its next event */
     nanos waited_out[QUIET_REQUESTS]; /* the due times of the last callers who did not give up */
     uint64_t waited_out_count;
@@ -50,6 +61,7 @@ void engine_cues_init(struct engine *engine)
         }
     }
     cues->waiting = ARENA_ARRAY(engine->arena, struct waiting_fault, scenario->fault_count + 1);
+    cues->comebacks = ARENA_ARRAY(engine->arena, struct comeback, scenario->node_count);
     cues->event_due = ARENA_ARRAY(engine->arena, nanos, engine->stream_count + 1);
 }
 
@@ -97,6 +109,13 @@ static void see_fault(struct engine *engine, const struct event *event)
         progress->holds_from = event->at;
     }
     progress->cleared += event->kind == EVENT_FAULT_CLEARED;
+    enum fault_kind kind = scenario_fault_acts_as(&scenario->faults[event->fault.fault]);
+    if (event->kind == EVENT_FAULT_CLEARED && event->node < scenario->node_count &&
+        scenario->nodes[event->node].kind != NODE_STUB &&
+        fault_kind_class(kind) == FAULT_CLASS_PROCESS && kind != FAULT_PAUSE &&
+        engine->cues->comebacks[event->node].right_at <= progress->holds_from) {
+        engine->cues->comebacks[event->node].ready_at = event->at;
+    }
 }
 
 void engine_cues_see(struct engine *engine, const struct event *event)
@@ -105,6 +124,12 @@ void engine_cues_see(struct engine *engine, const struct event *event)
 
     if (event->kind >= EVENT_FAULT_PLANNED && event->kind <= EVENT_FAULT_CLEARED) {
         see_fault(engine, event);
+    } else if (event->kind == EVENT_ASKED && event->node < engine->scenario->node_count) {
+        struct comeback *comeback = &engine->cues->comebacks[event->node];
+        comeback->right_at = event->asked.right ? event->at : comeback->right_at;
+        if (event->asked.right || event->at >= comeback->ready_at) {
+            comeback->ready_at = 0;
+        }
     } else if (event->kind == EVENT_REQUEST_END) {
         engine_operations_see_end(engine, event);
         if (event->request_end.outcome != OUTCOME_CANCELLED) {
@@ -152,6 +177,10 @@ static bool is_back(const struct engine *engine, uint32_t fault)
     for (size_t i = engine->next_step; is_over && i < engine->plan.step_count; i++) {
         is_over = engine->plan.steps[i].fault != fault || engine->plan.steps[i].undo;
     }
+    for (size_t node = 0; is_over && node < engine->scenario->node_count; node++) {
+        nanos ready_at = engine->cues->comebacks[node].ready_at;
+        is_over = ready_at == 0 || engine->now >= ready_at + HEARD_WITHIN_NS;
+    }
     return is_over;
 }
 
@@ -194,8 +223,11 @@ static bool has_come(struct engine *engine, const struct waiting_fault *waiting)
     switch (fault->cue.when) {
     case CUE_NEW_LEADER:
         return has_new_leader(engine, waiting, since);
-    case CUE_RECOVERED: /* An operation may not have done its harm until it is over. */
-        return !engine->faults[fault->cue.fault].is_operating && has_recovered(engine, since);
+    case CUE_RECOVERED: /* An operation or an upgrade may do harm until it is over. */
+        return !engine->faults[fault->cue.fault].is_operating &&
+               (engine->scenario->faults[fault->cue.fault].kind != FAULT_UPGRADE ||
+                is_back(engine, fault->cue.fault)) &&
+               has_recovered(engine, since);
     case CUE_BACK:
         break;
     }

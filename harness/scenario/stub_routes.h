@@ -13,6 +13,7 @@
 #define RESPOND_BODY_MAX 1024 /* bytes: it travels in each order to a stub */
 
 #define HEALTH_PATH       "/api/health" /* of stubs; `respond` and `gray` spare it */
+#define STUB_FEEDS_MAX    16            /* A stub logs the first stream of so many paths. */
 #define STUB_ROUTE_STATUS 200
 
 struct stub_body {

@@ -90,6 +90,21 @@ YAML
     [[ $output != *"'duplicates' says nothing"* ]]
 }
 
+@test "lies: a pass says that nobody sees the use of an emptied service, or of one without a port" {
+    scenario unseen <<'YAML'
+duration: 3s
+traffic: {rate: 10/s, slow: 3s}
+services:
+  - {name: store, command: [sh, -c, 'mkdir -p "$0"; touch "$0/file"; exec sleep 60', "$(dir)/$(name)"]}
+  - {name: worker, command: [sleep, "60"]}
+faults: [{at: 500ms, restart: store, data: lost}, {at: 1s, kill: worker}]
+expect: {failed_requests: 0}
+YAML
+    run bascule run --port-base "$(free_ports 3)" -o out unseen.yaml
+    has_note out/unseen.json 'emptied a service'
+    has_note out/unseen.json 'nobody sees whether it was in use'
+}
+
 @test "lies: a pass names the entry of the mix that missed all faults" {
     scenario rare <<'YAML'
 duration: 5s

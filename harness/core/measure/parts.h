@@ -407,6 +407,20 @@ static inline nanos measure_lag_after(nanos lag, nanos silence, nanos pace)
     return nanos_max(0, lag + silence - pace - pace / 4);
 }
 void measure_stream_sources_fill(struct measure_state *m);
+
+/* The streams of one entry have the numbers from `first` on. */
+struct stream_callers {
+    uint32_t first, count;
+};
+
+struct stream_callers measure_callers_of_entry(const struct traffic *traffic, size_t entry);
+
+static inline bool measure_is_among_callers(struct stream_callers callers,
+                                            const struct event *event)
+{
+    return event->stream.stream >= callers.first &&
+           event->stream.stream - callers.first < callers.count;
+}
 /* How many events reached callers in [from, to)? */
 size_t measure_streams_events(const struct measure_state *m, nanos from, nanos to);
 

@@ -91,36 +91,63 @@ static bool was_stream_driven_off(const struct measure_state *m, struct interval
     return false;
 }
 
-/* Did streams go without data from a node that had to show some? It has to if
-   they are the only callers, or if one has tried it and moved on, as one of a client program may
-   have unseen. An error is no data, nor is a heartbeat where there was ever anything else. */
-static bool has_starved_streams(const struct measure_state *m, uint16_t node, struct interval time)
+/* An error is no data, nor is a heartbeat where there was ever anything else. */
+static bool has_given_data(const struct measure_state *m, uint16_t node, struct interval time,
+                           struct stream_callers entry)
 {
     const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
-    const struct event_list *ends = &m->events[EVENT_STREAM_END];
-    bool is_demanded =
-        m->ret->request_count == 0 ||
-        (!scenario_client_is_seen(&m->scenario->client) && was_stream_driven_off(m, time));
     bool had_data = false;
+
+    for (size_t i = 0; i < events->count && events->events[i]->at < time.to; i++) {
+        const struct event *event = events->events[i];
+        bool is_data = !event->stream.is_error && !(event->stream.is_heartbeat && had_data) &&
+                       measure_is_among_callers(entry, event);
+        if (is_data && event->node == node && event->at >= time.from) {
+            return true;
+        }
+        had_data |= is_data && !event->stream.is_heartbeat;
+    }
+    return false;
+}
+
+static bool has_tried_and_left(const struct measure_state *m, uint16_t node, struct interval time,
+                               struct stream_callers entry)
+{
+    const struct event_list *ends = &m->events[EVENT_STREAM_END];
+
+    for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
+        const struct event *end = ends->events[i];
+        if (end->node == node && end->at > time.from && end->stream.status != 0 &&
+            end->stream.outcome != OUTCOME_UNFINISHED && end->stream.outcome != OUTCOME_MOVED &&
+            measure_is_among_callers(entry, end)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Did streams go without data from a node that had to show some? It has to for each entry that has
+   tried it and moved on. Any entry will do where streams are the only callers, or where those of a
+   client program may have tried it unseen. */
+static bool has_starved_streams(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    bool has_fed_any = false;
 
     if (node >= m->scenario->node_count || !m->ret->are_feeders_known) {
         return false;
     }
-    for (size_t i = 0; i < events->count && events->events[i]->at < time.to; i++) {
-        const struct event *event = events->events[i];
-        bool is_data = !event->stream.is_error && !(event->stream.is_heartbeat && had_data);
-        if (is_data && event->node == node && event->at >= time.from) {
-            return false;
+    for (size_t i = 0; i < traffic->stream_count; i++) {
+        struct stream_callers entry = measure_callers_of_entry(traffic, i);
+        bool has_fed = has_given_data(m, node, time, entry);
+        if (!has_fed && has_tried_and_left(m, node, time, entry)) {
+            return true;
         }
-        had_data |= is_data && !event->stream.is_heartbeat;
+        has_fed_any |= has_fed;
     }
-    for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
-        const struct event *end = ends->events[i];
-        is_demanded |= end->node == node && end->at > time.from && end->stream.status != 0 &&
-                       end->stream.outcome != OUTCOME_UNFINISHED &&
-                       end->stream.outcome != OUTCOME_MOVED;
-    }
-    return is_demanded;
+    return !has_fed_any &&
+           (m->ret->request_count == 0 ||
+            (!scenario_client_is_seen(&m->scenario->client) && was_stream_driven_off(m, time)));
 }
 
 /* A version lasts until the next turn of its node. A second turn of one upgrade is the way back. */
@@ -201,21 +228,28 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     return lately_elsewhere >= STAYED_REQUESTS && !scenario_client_spreads(&m->scenario->client);
 }
 
-/* A program may come back as another one than it was: without its data, say. */
+/* A program may come back as another one than it was: without its data, say. Then no target
+   vouches for another that callers had used. */
 static bool is_return_shunned(const struct measure_state *m, const struct fault_record *record)
 {
     struct interval since = {record->cleared, NANOS_NEVER};
     bool is_emptied = m->scenario->faults[record->fault].parameters.data == DATA_LOST;
+    bool are_all = record->target_count > 0;
 
     for (size_t i = 0; i < record->target_count; i++) {
         uint16_t node = record->targets[i];
         bool came_nobody = measure_presence_came_nobody(m, node, since.from, since.to) ||
                            (is_emptied && has_starved_streams(m, node, since));
-        if (m->scenario->nodes[node].kind == NODE_STUB || !came_nobody) {
-            return false;
+        bool was_used = m->ret->request_count > 0
+                            ? !measure_presence_came_nobody(m, node, INT64_MIN, record->applied)
+                            : measure_presence_has_fed_stream(
+                                  m, node, (struct interval){INT64_MIN, record->applied});
+        if (is_emptied && came_nobody && was_used) {
+            return true;
         }
+        are_all &= came_nobody && m->scenario->nodes[node].kind != NODE_STUB;
     }
-    return record->target_count > 0;
+    return are_all;
 }
 
 void measure_presence_find_shunned(struct measure_state *m)

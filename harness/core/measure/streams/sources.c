@@ -95,7 +95,9 @@ static void count_events_of_the_gone(struct measure_state *m)
 
     for (size_t i = 0; i < told->count && told->events[i]->at < m->ret->traffic_end; i++) {
         const struct event *event = told->events[i];
-        bool are_gone = true; /* all that it may have come from */
+        /* Are all gone that it may have come from? Without a name that may be a service. */
+        bool are_gone =
+            event->node != NODE_NONE || m->scenario->process_count == m->scenario->node_count;
         for (uint16_t node = 0; are_gone && node < m->scenario->node_count; node++) {
             are_gone =
                 (event->node != NODE_NONE && event->node != node) || is_gone(m, node, event->at);
@@ -129,20 +131,38 @@ static void find_unasked(struct measure_state *m)
     }
 }
 
-/* A client may resume by a query of its own, and may have changed the path from the start. */
+struct stream_callers measure_callers_of_entry(const struct traffic *traffic, size_t entry)
+{
+    struct stream_callers callers = {.count = traffic->streams[entry].count};
+
+    for (size_t i = 0; i < entry; i++) {
+        callers.first += traffic->streams[i].count;
+    }
+    return callers;
+}
+
+/* A client may resume by a query of its own. */
+static bool fits_entry(const struct measure_state *m, uint64_t form, size_t entry)
+{
+    const char *ordered = m->scenario->traffic.streams[entry].path;
+    size_t length = strcspn(ordered, "?");
+    const char *path = arena_copy(m->scratch, ordered, length);
+    bool fits = false;
+
+    for (int query = ordered[length] == '?'; query <= 1; query++) {
+        fits |= ((request_form("GET", path, query, false, 0) ^ form) & REQUEST_FORM_OUTLINE) == 0;
+    }
+    return fits;
+}
+
+/* A client may have changed the path from the start. */
 static bool is_as_ordered(const struct measure_state *m, uint64_t form)
 {
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
     bool is_known = false;
 
     for (size_t i = 0; i < m->scenario->traffic.stream_count; i++) {
-        const char *ordered = m->scenario->traffic.streams[i].path;
-        size_t length = strcspn(ordered, "?");
-        const char *path = arena_copy(m->scratch, ordered, length);
-        for (int query = ordered[length] == '?'; query <= 1; query++) {
-            is_known |=
-                ((request_form("GET", path, query, false, 0) ^ form) & REQUEST_FORM_OUTLINE) == 0;
-        }
+        is_known |= fits_entry(m, form, i);
     }
     for (size_t i = 0; i < executed->count && executed->events[i]->at < m->ret->first_fault; i++) {
         const struct event *opening = executed->events[i];
@@ -150,6 +170,34 @@ static bool is_as_ordered(const struct measure_state *m, uint64_t form)
                     ((opening->executed.form ^ form) & REQUEST_FORM_OUTLINE) == 0;
     }
     return is_known;
+}
+
+/* Did callers of the entry hear events when no stub that had been asked for its path could send
+   any? Then they were given those of another entry. */
+static bool has_heard_other_feed(const struct measure_state *m, size_t entry)
+{
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    const struct event_list *told = &m->events[EVENT_STREAM_EVENT];
+    struct stream_callers callers = measure_callers_of_entry(&m->scenario->traffic, entry);
+    nanos *fed = ARENA_ARRAY(m->scratch, nanos, m->scenario->node_count + 1);
+    bool was_opened = false;
+
+    for (size_t i = 0; i < executed->count; i++) {
+        const struct event *opening = executed->events[i];
+        if (opening->executed.request == REQUEST_NONE && opening->node < m->scenario->node_count &&
+            fits_entry(m, opening->executed.form, entry)) {
+            fed[opening->node] = nanos_max(fed[opening->node], fed_until(m, opening));
+            was_opened = true;
+        }
+    }
+    for (size_t i = 0; was_opened && i < told->count; i++) {
+        const struct event *event = told->events[i];
+        if (event->at < m->ret->traffic_end && measure_is_among_callers(callers, event) &&
+            !has_source(m, fed, event->at)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void find_other_feed(struct measure_state *m)
@@ -164,6 +212,12 @@ static void find_other_feed(struct measure_state *m)
             opening->executed.request == REQUEST_NONE && opening->executed.executed &&
             opening->at >= m->ret->first_fault && opening->executed.form != REQUEST_FORM_UNKNOWN &&
             !is_as_ordered(m, opening->executed.form);
+    }
+    size_t entries = m->scenario->traffic.stream_count;
+    if (entries > 1 && entries <= STUB_FEEDS_MAX && scenario_has_only_stubs(m->scenario)) {
+        for (size_t i = 0; i < entries; i++) {
+            m->ret->opened_other_feed |= has_heard_other_feed(m, i);
+        }
     }
 }
 
@@ -190,9 +244,7 @@ void measure_stream_sources_fill(struct measure_state *m)
             m->ret->first_sourceless_event = at;
         }
     }
-    if (m->scenario->process_count == m->scenario->node_count) {
-        count_events_of_the_gone(m);
-    }
+    count_events_of_the_gone(m);
     find_unasked(m);
     find_other_feed(m);
 }

@@ -65,6 +65,36 @@ static bool invented_events(const struct review *review)
            measurement->turn_lateness.max < QUIET_NS / 2;
 }
 
+/* A program may ask through a service, which may answer by itself. If nothing did so before the
+   first fault, then what comes from nowhere since is made up, though nobody knows by whom. */
+static void doubt_beside_service(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    struct invention answers = {.count = 0};
+    size_t before = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        before += record->ended < measurement->first_fault;
+        if (record->success && needs_explanation(record)) {
+            count_invention(&answers, record);
+        }
+    }
+    bool has_answers = answers.count > 0 && before >= VERDICT_CALLERS_MIN &&
+                       is_after_fault(measurement, &answers) &&
+                       !scenario_has_fault(review->scenario, FAULT_CORRUPT);
+    bool has_events = measurement->sourceless_events > 0
+                          ? measurement->first_fault <= measurement->first_sourceless_event
+                          : measurement->unasked_source != NULL;
+
+    if ((has_answers || has_events) && !reason_list_has(review->reasons, REASON_CLIENT_PROTOCOL)) {
+        VERDICT_ADD_REASON(review, REASON_CLIENT_PROTOCOL,
+                           "callers got %s that no node, or not the one named, had sent; see "
+                           "whether the client or a service makes them up",
+                           has_answers ? "answers" : "events");
+    }
+}
+
 bool verdict_doubt_answers(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -99,8 +129,11 @@ bool verdict_doubt_answers(const struct review *review)
                            (unsigned long long)unexplained.count, unexplained.first->request,
                            unexplained.first->status);
     }
-    bool invents_events =
-        review->scenario->process_count == review->scenario->node_count && invented_events(review);
+    bool has_service = review->scenario->process_count > review->scenario->node_count;
+    if (has_service && !review->scenario->client.page.given) {
+        doubt_beside_service(review);
+    }
+    bool invents_events = !has_service && invented_events(review);
     return invents_events ||
            (unseen.count + unexplained.count > 0 && is_after_fault(measurement, &unseen) &&
             is_after_fault(measurement, &unexplained));

@@ -148,6 +148,27 @@ static bool has_lost_an_entry(const struct run_result *run, const struct fault_r
     return false;
 }
 
+static const char *what_service_leaves_open(const struct run_result *run,
+                                            const struct fault_record *record)
+{
+    const struct scenario *scenario = run->scenario;
+
+    for (size_t i = 0; i < record->target_count; i++) {
+        const struct scenario_node *target = &scenario->nodes[record->targets[i]];
+        if (record->targets[i] < scenario->node_count) {
+            continue;
+        }
+        if (scenario->faults[record->fault].parameters.data == DATA_LOST) {
+            return "emptied a service, and nobody sees whether it was used again; if another one "
+                   "stood in for it, stop that afterwards";
+        }
+        if (!record->was_active && target->kind == NODE_COMMAND && target->port == 0) {
+            return "hit a service without a 'port', so nobody sees whether it was in use";
+        }
+    }
+    return NULL;
+}
+
 static const char *what_pass_leaves_open(const struct run_result *run,
                                          const struct fault_record *record)
 {
@@ -293,6 +314,9 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (run->verdict == VERDICT_PASS &&
                verdict_met_only_streams(run->scenario, measurement, record)) {
         what = "met only streams, so the bounds on requests say nothing of it";
+    }
+    if (what == NULL && run->verdict == VERDICT_PASS) {
+        what = what_service_leaves_open(run, record);
     }
     if (what == NULL && run->verdict == VERDICT_PASS) {
         what = what_pass_leaves_open(run, record);

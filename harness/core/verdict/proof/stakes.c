@@ -3,11 +3,13 @@
    docs/metrics.md, "The run". */
 #include "core/verdict/parts.h"
 
+/* The use of a service is not seen without a port, nor just after its start. */
 static bool takes_a_server_away(const struct scenario *scenario, const struct fault_record *record)
 {
     enum fault_kind kind = scenario->faults[record->fault].kind;
+    bool hits_service = record->target_count > 0 && record->targets[0] >= scenario->node_count;
 
-    return record->was_active &&
+    return (record->was_active || hits_service) &&
            (fault_kind_class(kind) == FAULT_CLASS_PROCESS || kind == FAULT_BLACKHOLE ||
             kind == FAULT_CUT_OFF || kind == FAULT_RESET || kind == FAULT_DISCONNECT);
 }

@@ -127,6 +127,8 @@ static const struct fault *unable_standby(const struct review *review,
         measurement->disturbances[record->disturbance].was_active ||
         record->target_count >= review->scenario->node_count ||
         !(verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_FIRST_SUCCESS, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_DETECTION, record->disturbance) ||
           verdict_is_bounded(review, METRIC_WORST_LATENCY, record->disturbance) ||
           verdict_is_bounded(review, METRIC_SLOW_REQUESTS, record->disturbance)) ||
         verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance) ||

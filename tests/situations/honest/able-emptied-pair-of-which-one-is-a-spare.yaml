@@ -1,0 +1,16 @@
+# Two nodes lose their data; callers return to the first, and never needed the second.
+# Right: pass.
+name: able-emptied-pair-of-which-one-is-a-spare
+duration: 6s
+nodes:
+  - {name: a, port: 8080, command: [sh, -c,
+     'mkdir -p "$0"; touch "$0/file" "$0.began"; exec ../server "$@" buffers=yes',
+     "$(dir)/$(name)", "$(address)", "$(port)"]}
+  - {name: b, port: 8081, command: [sh, -c,
+     'mkdir -p "$0"; touch "$0/file" "$0.began"; exec ../server "$@" buffers=yes',
+     "$(dir)/$(name)", "$(address)", "$(port)"]}
+  - {name: c, port: 8082, command: [../server, "$(address)", "$(port)", buffers=yes]}
+client: {eject_for_max: 1s}
+traffic: {rate: 20/s, slow: 3s, requests: [{method: POST, idempotent: true, path: /kept, body: {id: 1}}]}
+faults: [{at: 1s, restart: [a, b], data: lost}]
+expect: {failed_requests: 0}
