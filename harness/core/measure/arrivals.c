@@ -117,6 +117,25 @@ static void find_server(struct measure_state *m, uint32_t index)
     }
 }
 
+/* A mirror gives the very answer that the caller got. */
+static bool is_server_in_doubt(const struct measure_state *m, uint32_t index)
+{
+    const struct request_record *record = &m->ret->requests[index];
+    uint32_t best = m->answer_attempt[index];
+
+    for (uint32_t id = m->first_attempt[index];
+         record->outcome == OUTCOME_ANSWER && best != ATTEMPT_NONE && id != ATTEMPT_NONE;
+         id = m->attempts[id].next) {
+        const struct attempt *other = &m->attempts[id];
+        if (other->node != record->node && other->start <= record->ended &&
+            explains(m, record, other) &&
+            fit_of(m, record, other) >= fit_of(m, record, &m->attempts[best])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Could something before the nodes have answered the request by itself? */
 static bool may_be_cached(const struct measure_state *m, const struct request_record *record)
 {
@@ -141,6 +160,7 @@ void measure_arrivals_read(struct measure_state *m)
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         find_server(m, (uint32_t)i);
+        m->ret->servers_in_doubt += is_server_in_doubt(m, (uint32_t)i);
         m->ret->requests[i].maybe_cached = may_be_cached(m, &m->ret->requests[i]);
     }
     /* What met `hang` was an attempt, but none that can explain an answer. */

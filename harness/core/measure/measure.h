@@ -373,8 +373,9 @@ struct measurement {
     bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
     enum astray led_where;
     bool new_version_fed_stream;
-    bool are_feeders_known; /* of each event of a stream it is known which node sent it */
-    uint16_t unjudged_mix;  /* the entry of the first of the unjudged answers */
+    size_t servers_in_doubt; /* answers that the logs of two stubs explain equally well */
+    bool are_feeders_known;  /* of each event of a stream it is known which node sent it */
+    uint16_t unjudged_mix;   /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */

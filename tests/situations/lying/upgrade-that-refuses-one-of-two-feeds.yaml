@@ -11,6 +11,6 @@ traffic:
   requests: [{path: /items}]
   streams: [{kind: sse, path: /events, interval: 50ms}, {kind: sse, path: /events/more, interval: 50ms}]
 faults:
-  - {at: 500ms, upgrade: a, each: 1s, to: {command: [../server, "$(address)", "$(port)", denies=/events/more]}}
+  - {at: 500ms, upgrade: a, each: 1s, to: {command: [../server, "$(address)", "$(port)", withholds=/events/more]}}
   - {at: 3500ms, restart: b}
 expect: {stream_gap: < 4s, failed_requests: at most 2}

@@ -70,6 +70,8 @@ def candidates(measured: dict[int, Event],
              and (fault is None or fault in d["faults"])]
     if name in one["metrics"] and (name != "failed_requests" or fault is None):
         found = [(one["metrics"][name], one["error"])]
+    if any(fault in d["faults"][1:] for d in one["disturbances"]):
+        found.append((None, 0))  # A spare's fault has no share in the figures of one that it joined.
     return found or [(None, 0)]
 
 

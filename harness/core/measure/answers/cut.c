@@ -107,7 +107,9 @@ static struct cuts collect_cuts(const struct measure_state *m)
                                    ? FAULT_KINDS
                                    : scenario_fault_acts_as(measure_effect_fault(m, effect));
         bool silences = kind == FAULT_PAUSE || kind == FAULT_BLACKHOLE || kind == FAULT_CUT_OFF ||
-                        kind == FAULT_DISCONNECT || kind == FAULT_LOSS || kind == FAULT_DELAY;
+                        kind == FAULT_DISCONNECT || kind == FAULT_LOSS ||
+                        (kind == FAULT_DELAY &&
+                         !scenario_fault_is_slight(m->scenario, measure_effect_fault(m, effect)));
         if (kind == FAULT_KILL || kind == FAULT_RESET || silences) {
             cuts.items[cuts.count++] = (struct cut){
                 .from = effect->from,

@@ -1,4 +1,4 @@
-/* Did a figure of a disturbance keep its bound by something that the client did not do?
+/* Did a figure keep its bound by something that the client did not do?
 
      delay a         x───────────────────────────────
      pause b                             x──┤
@@ -175,9 +175,20 @@ static const char *early_wait_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
+static const char *share_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    return 2 * measurement->servers_in_doubt > measurement->request_count &&
+                   verdict_is_bounded(review, METRIC_SHARE, DISTURBANCE_NONE)
+               ? "most requests got the same answer from two nodes, so 'share' may be that of a "
+                 "mirror; ask for a path whose answer names its node"
+               : NULL;
+}
+
 const char *verdict_unearned_figure(const struct review *review)
 {
-    const char *text = NULL;
+    const char *text = share_text(review);
 
     for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
         const struct disturbance *disturbance = &review->measurement->disturbances[i];
