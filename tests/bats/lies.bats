@@ -105,6 +105,22 @@ YAML
     has_note out/unseen.json 'nobody sees whether it was in use'
 }
 
+@test "lies: the health checks of spares do not confirm a fault of a share of all connections" {
+    local seed doubted=0
+    scenario share <<'YAML'
+duration: 5s
+client: {retry: {attempts: 1}}
+traffic: {rate: 20/s}
+faults: [{at: 1s, for: 3s, cut_off: all, of: 30%}]
+expect: {switchover: < 1s, failed_requests: 0}
+YAML
+    for seed in {1..20}; do
+        run ! bascule simulate --seed "$seed" --cures none share.yaml
+        [[ $output != *"all of its hits"* ]] || doubted=$((doubted + 1))
+    done
+    [ "$doubted" -gt 0 ]
+}
+
 @test "lies: a pass names the entry of the mix that missed all faults" {
     scenario rare <<'YAML'
 duration: 5s

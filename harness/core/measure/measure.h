@@ -139,7 +139,8 @@ struct fault_record {
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name
                          or order; a page wrote nothing to the disk */
     bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
-    bool met_no_body; /* it spoils bodies, and the answers to callers had none */
+    bool hit_only_spares; /* all of its hits were at targets to which no caller had come */
+    bool met_no_body;     /* it spoils bodies, and the answers to callers had none */
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
     const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */

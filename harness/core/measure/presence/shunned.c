@@ -252,11 +252,31 @@ static bool is_return_shunned(const struct measure_state *m, const struct fault_
     return are_all;
 }
 
+/* Health checks give a spare its hits. */
+static bool has_hit_only_spares(const struct measure_state *m, const struct fault_record *record)
+{
+    const struct event_list *ends = &m->events[EVENT_FAULT_CLEARED];
+    const struct interval so_far = {INT64_MIN, record->cleared};
+    uint64_t at_spares = 0;
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (end->fault.fault == record->fault &&
+            measure_presence_came_nobody(m, end->node, so_far.from, so_far.to) &&
+            !measure_presence_has_fed_stream(m, end->node, so_far)) {
+            at_spares += end->fault.hits;
+        }
+    }
+    return at_spares == record->hits;
+}
+
 void measure_presence_find_shunned(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         struct fault_record *record = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[record->fault];
+        record->hit_only_spares = record->target_count > 1 && record->hits > 0 &&
+                                  !fault->by_chance && has_hit_only_spares(m, record);
         if (fault->kind == FAULT_UPGRADE && record->target_count > 0) {
             find_callers_of_version(m, record);
         } else if (!fault->by_chance &&

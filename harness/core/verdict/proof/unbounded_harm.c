@@ -18,6 +18,7 @@
 #include "core/stats.h"
 #include "core/verdict/parts.h"
 #include "core/verdict/register.h"
+#include "scenario/rate.h"
 
 #include <string.h>
 
@@ -106,6 +107,26 @@ static bool is_in_bounded_outage(const struct review *review, const struct gaps 
     return false;
 }
 
+/* A quick restart fails too few callers for a gap. Is that moment in a dark time that is shorter
+   than a gap, and than the bound on `outage`? */
+static bool is_in_brief_outage(const struct review *review, nanos at)
+{
+    const struct disturbance *all = review->measurement->disturbances;
+
+    for (uint32_t k = 1; k < review->measurement->disturbance_count; k++) {
+        if (all[k].kind != DISTURBANCE_RECOVERY || at < all[k - 1].onset || at > all[k].onset) {
+            continue;
+        }
+        const struct expectation *bound = verdict_tightest_bound(review, METRIC_OUTAGE, k);
+        nanos length = all[k].onset - all[k - 1].onset;
+        return bound != NULL && length <= bound->limit &&
+               verdict_is_bounded(review, METRIC_OUTAGE, k) &&
+               length <=
+                   rate_span(&review->scenario->traffic, at, QUIET_REQUESTS) + VERDICT_BLINK_NS;
+    }
+    return false;
+}
+
 static const char *avoidable_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -137,7 +158,8 @@ static const char *unavoidable_text(const struct review *review)
         if (gaps.items == NULL) {
             gaps = verdict_find_gaps(review);
         }
-        count += !is_in_bounded_outage(review, &gaps, record->ended);
+        count += !is_in_bounded_outage(review, &gaps, record->ended) &&
+                 !is_in_brief_outage(review, record->ended);
     }
     return count == 0
                ? NULL

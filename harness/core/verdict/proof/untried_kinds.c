@@ -37,7 +37,7 @@ static bool is_left_out(const struct review *review, const struct fault_record *
 }
 
 /* A stub logs the requests that have a number, as those of callers do. If it refused more than
-   these and the streams that were seen to open, and nothing else comes without a number, they were
+   these and the streams that were seen to end, and nothing else comes without a number, they were
    health checks. */
 static bool has_failed_health_checks(const struct review *review, const struct fault_record *record)
 {
@@ -48,9 +48,8 @@ static bool has_failed_health_checks(const struct review *review, const struct f
     for (size_t i = 0; i < review->journal->count; i++) {
         const struct event *event = journal_at(review->journal, i);
         has_numbers |= event->kind == EVENT_EXECUTED;
-        bool is_opening = event->kind == EVENT_STREAM_OPEN &&
-                          event->at >= record->applied - QUIET_NS && event->at <= record->cleared;
-        refused += (is_opening || (event->kind == EVENT_EXECUTED && !event->executed.executed)) &&
+        bool ends_stream = event->kind == EVENT_STREAM_END && event->at >= record->applied;
+        refused += (ends_stream || (event->kind == EVENT_EXECUTED && !event->executed.executed)) &&
                    verdict_share_a_node(&event->node, 1, record->targets, record->target_count);
     }
     return has_numbers && record->hits > refused &&
@@ -138,6 +137,16 @@ static bool has_spared_the_task(const struct review *review, const struct fault_
     return !verdict_met_by(review, record).disturbed;
 }
 
+/* Callers may depend on a replica's disk, and on what passes between nodes. */
+static bool has_missed_the_serving(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    return record->hit_only_spares && record->was_met && fault_kind_needs_hits(fault->kind) &&
+           fault->kind != FAULT_DISK && fault->parameters.between != BETWEEN_NODES &&
+           !verdict_met_by(review, record).disturbed;
+}
+
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record)
 {
@@ -160,6 +169,10 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
         !verdict_met_by(review, record).disturbed) {
         return "no caller asks for exactly its 'path'; leave that out, or, if only health checks "
                "are to fail, bound 'failed_requests' instead of 'switchover'";
+    }
+    if (has_missed_the_serving(review, record)) {
+        return "all of its hits were at nodes that no caller asked; raise its share, or hold it "
+               "longer";
     }
     if (has_spared_the_task(review, record)) {
         return "its 'path' is not among the calls that 'from' names, and no others are looked at; "
