@@ -40,8 +40,9 @@ with Stub(name=b"one") as one, Stub(name=b"two") as two:
         assert time.monotonic_ns() // (50 * MS) >= first + 5, "an event from the future"
     assert opened[0].data.keys() > one.get("/api/raft/status").json().keys()
     assert opened[1].data.keys() > one.get("/api/metrics/reservations/current").json().keys()
-    # Of three that came without a number the first is written down.
-    assert [record.request for record in one.records()] == [2**32 - 1]
+    # Of those that came without a number the first of each path is written down.
+    Events(one.connect(), "/api/metrics/raft/events/stream").open()
+    assert [record.request for record in one.records()] == [2**32 - 1] * 3
 PY
 }
 

@@ -1,5 +1,5 @@
-/* Can the events that a client program told have come from a node? A stub logs each stream that is
-   opened, and can feed it until it ends, but not while a fault silences it. One opening explains
+/* Can the events that a client program told have come from a node? A stub logs the first stream of
+   each path, and can feed it until it ends, but not while a fault silences it. One opening explains
    all events, since a client may share a stream between its callers.
 
      primary    opened ──────────┤ killed
