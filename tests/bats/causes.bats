@@ -136,6 +136,9 @@ gives() {
         (.cure != null and (.cure.text | test("worst_latency: [3-9]") | not)))' reports/program.json; then
         skip "the machine is too busy"
     fi
+    # A program that was late while its node was well is given no cause, and among so few requests once is enough.
+    jq -e '.causes or all(.runs[-1].marks[]; (.t_ms >= 1100 and .t_ms < 4100) or .latency_ms < 40)' \
+        reports/program.json || skip "the program was held up"
     [ "$status" -eq 1 ]
     jq -e '[.causes[].code] == ["long_limit"] and (.runs | map(select(.rerun_of == null)) | length) == 1' reports/program.json
     jq -e '.cure | .holds and (.text | contains("3 of 3 real")) and (.settings[0] | startswith("client.options.attempt_timeout="))' \

@@ -354,6 +354,7 @@ struct measurement {
     nanos traffic_end, drain_end;
     const struct answer_change *answer_changes; /* by entry */
     size_t answer_change_count;
+    size_t servers_in_doubt; /* answers that the logs of two stubs explain equally well */
     struct answer_change suspected_change; /* the largest that chance can explain, or of count 0 */
     uint64_t cut_answers;       /* looked like successes, and have failed as they were cut off */
     uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
@@ -374,9 +375,8 @@ struct measurement {
     bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
     enum astray led_where;
     bool new_version_fed_stream;
-    size_t servers_in_doubt; /* answers that the logs of two stubs explain equally well */
-    bool are_feeders_known;  /* of each event of a stream it is known which node sent it */
-    uint16_t unjudged_mix;   /* the entry of the first of the unjudged answers */
+    bool are_feeders_known; /* of each event of a stream it is known which node sent it */
+    uint16_t unjudged_mix;  /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;
     uint64_t baseline_rejected; /* those of the failed ones that were refused, or answered wrong */
     uint64_t stream_events;     /* events that reached callers since time 0 */

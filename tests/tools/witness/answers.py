@@ -190,7 +190,8 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
             start = attempts[request.answer].start
         hit = {node for node, since, until in cut_off if since <= request.ended and until >= start}
         if request.number in short:  # who waits in vain for the rest may give it up
-            hit |= {e.node for e in effects if e.fault and e.fault.acts_as in SILENCES and not e.fault.is_slight
+            hit |= {e.node for e in effects
+                    if e.fault and e.fault.acts_as in SILENCES and not e.fault.is_slight
                     and e.node < len(run.nodes) and e.start <= request.ended and e.end >= start}
         place = places[request.number]
         through = ((run.scenario["profile"] == "direct" or request.number in short)
