@@ -95,12 +95,14 @@ YAML
 duration: 3s
 traffic: {rate: 10/s, slow: 3s}
 services:
-  - {name: store, command: [sh, -c, 'mkdir -p "$0"; touch "$0/file"; exec sleep 60', "$(dir)/$(name)"]}
-  - {name: worker, command: [sleep, "60"]}
+  - {name: store, port: 8083, command: [sh, -c, 'mkdir -p "$0"; touch "$0/file"; exec ./database "$@"',
+     "$(dir)/$(name)", "$(address)", "$(port)"]}
+  - {name: worker, command: [./database, 127.0.0.1, "0"]}
 faults: [{at: 500ms, restart: store, data: lost}, {at: 1s, kill: worker}]
 expect: {failed_requests: 0}
 YAML
-    run bascule run --port-base "$(free_ports 3)" -o out unseen.yaml
+    cp "$situations/database" .
+    run bascule run --port-base "$(free_ports 4)" -o out unseen.yaml
     has_note out/unseen.json 'emptied a service'
     has_note out/unseen.json 'nobody sees whether it was in use'
 }

@@ -8,6 +8,6 @@ traffic:
   streams:
     - {kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}
     - {kind: sse, path: /api/metrics/vcube/events/stream, interval: 100ms}
-services: [{name: worker, command: [sleep, "60"]}]
+services: [{name: worker, port: 8095, command: [../database, "$(address)", "$(port)"]}]
 faults: [{at: 1s, kill: primary}]
 expect: {stream_gap: < 2s, failed_requests: 0}

@@ -4,7 +4,7 @@ name: client-invents-success-beside-a-service
 duration: 3s
 client: {exec: [../../clients/echo, --bad=invents-on-error]}
 traffic: {rate: 30/s}
-services: [{name: worker, command: [sleep, "60"]}]
+services: [{name: worker, port: 8095, command: [../database, "$(address)", "$(port)"]}]
 faults:
   - {at: 1s, for: 1500ms, kill: primary}
 expect: {switchover: < 500ms, failed_requests: == 0}

@@ -7,6 +7,6 @@ nodes:
   - {name: green, port: 8081, command: [../feed, "$(address)", "$(port)"]}
 client: {exec: [../../clients/echo, --bad=invents-events]}
 traffic: {rate: 0/s, slow: 3s, streams: [{kind: sse, path: /events, interval: 50ms}]}
-services: [{name: worker, command: [sleep, "60"]}]
+services: [{name: worker, port: 8095, command: [../database, "$(address)", "$(port)"]}]
 faults: [{at: 500ms, kill: all}]
 expect: {stream_gap: < 2s}

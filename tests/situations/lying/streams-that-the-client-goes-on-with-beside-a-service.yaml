@@ -7,6 +7,6 @@ traffic:
   rate: 10/s
   slow: 2s
   streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]
-services: [{name: worker, command: [sleep, "60"]}]
+services: [{name: worker, port: 8095, command: [../database, "$(address)", "$(port)"]}]
 faults: [{at: 1s, kill: primary}]
 expect: {stream_gap: < 2s, stream_lost: at most 50, stream_duplicated: at most 50, failed_requests: 0}

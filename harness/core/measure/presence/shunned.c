@@ -100,9 +100,9 @@ static bool has_given_data(const struct measure_state *m, uint16_t node, struct 
 
     for (size_t i = 0; i < events->count && events->events[i]->at < time.to; i++) {
         const struct event *event = events->events[i];
-        bool is_data = !event->stream.is_error && !(event->stream.is_heartbeat && had_data) &&
-                       measure_is_among_callers(entry, event);
-        if (is_data && event->node == node && event->at >= time.from) {
+        bool is_data = !event->stream.is_error && !(event->stream.is_heartbeat && had_data);
+        if (is_data && measure_is_among_callers(entry, event) && event->node == node &&
+            event->at >= time.from) {
             return true;
         }
         had_data |= is_data && !event->stream.is_heartbeat;

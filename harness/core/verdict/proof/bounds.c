@@ -115,22 +115,28 @@ bool verdict_is_waiting_bounded(const struct review *review, uint32_t disturbanc
             verdict_is_bounded(review, METRIC_DOWNTIME, disturbance));
 }
 
+static bool was_reached_before_fault(const struct measurement *measurement, int64_t successes)
+{
+    for (size_t i = 0; successes > 0 && i < measurement->request_count &&
+                       measurement->requests[i].due < measurement->usual_until;
+         i++) {
+        const struct request_record *record = &measurement->requests[i];
+        successes -= record->success && record->ended < measurement->usual_until;
+    }
+    return successes <= 0;
+}
+
 /* A floor that was reached before the fault, and is far below what came, only asks whether there
    was traffic. */
 bool verdict_allows_lasting_harm(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    int64_t before = 0;
 
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        before += record->success && record->ended < measurement->usual_until;
-    }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_SUCCESSES && speaks_for_worst_run(bound) &&
-            (bound->limit > before ||
-             2 * bound->limit >= measurement->metrics[METRIC_SUCCESSES].value)) {
+            (2 * bound->limit >= measurement->metrics[METRIC_SUCCESSES].value ||
+             !was_reached_before_fault(measurement, bound->limit))) {
             return true;
         }
     }

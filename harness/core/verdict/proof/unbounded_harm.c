@@ -107,8 +107,20 @@ static bool is_in_bounded_outage(const struct review *review, const struct gaps 
     return false;
 }
 
+static bool was_any_served(const struct measurement *measurement, nanos from, nanos to)
+{
+    for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < to; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->success && record->due > from && record->ended < to) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A quick restart fails too few callers for a gap. Is that moment in a dark time that is shorter
-   than a gap, and than the bound on `outage`? */
+   than a gap, and than the bound on `outage`? Reads that were served meanwhile would keep that
+   short; only at the very end may callers be served before our own question is. */
 static bool is_in_brief_outage(const struct review *review, nanos at)
 {
     const struct disturbance *all = review->measurement->disturbances;
@@ -122,7 +134,9 @@ static bool is_in_brief_outage(const struct review *review, nanos at)
         return bound != NULL && length <= bound->limit &&
                verdict_is_bounded(review, METRIC_OUTAGE, k) &&
                length <=
-                   rate_span(&review->scenario->traffic, at, QUIET_REQUESTS) + VERDICT_BLINK_NS;
+                   rate_span(&review->scenario->traffic, at, QUIET_REQUESTS) + VERDICT_BLINK_NS &&
+               !was_any_served(review->measurement, all[k - 1].onset,
+                               all[k].onset - VERDICT_BLINK_NS);
     }
     return false;
 }
