@@ -38,6 +38,25 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     witness_agrees watch
 }
 
+@test "watch: work in the background that fails is 4, unless the operation had its effect" {
+    local once_orphaned='tail --pid=$$ -s 0.05 -f /dev/null'
+    watches 4 "$url" -- sh -c "($once_orphaned; echo no such release; exit 7) &"
+    says "a process in the background of 'run-1' ended with status 7; its last words: no such release"
+    witness_agrees watch
+    watches 0 "$url" -- sh -c "($once_orphaned; exit 143) &"
+    watches 0 "$url" --expect 'downtime < 1m' -- \
+        sh -c "($once_orphaned; server stop $port; server start $port; exit 7) &"
+}
+
+@test "watch: a URL is not well again because the last request happened to be served" {
+    # Of three requests in a row one fails, so that one of these runs at least ends with a success.
+    for within in 2000ms 2100ms; do
+        rm -f mood
+        watches 1 "$url" --within "$within" -- sh -c 'echo third >mood'
+        says 'is still disturbed'
+    done
+}
+
 @test "watch: empty answers show that the operation has reached a URL whose answers always differ" {
     watches 3 "${url%/}/clock" --expect 'downtime < 5s' -- sh -c 'echo stopped >mood; sleep 1.5; rm mood'
     run ! says 'Nothing shows'

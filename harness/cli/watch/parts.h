@@ -14,8 +14,9 @@
 struct spell {
     nanos from;
     nanos until;
-    uint64_t requests; /* that were not served in time; 0: there is no disturbance */
-    bool is_served;    /* the latest request was */
+    uint64_t requests;     /* that were not served in time; 0: there is no disturbance */
+    uint64_t calm;         /* requests that were, since the last of those */
+    uint64_t longest_calm; /* between two of those */
 };
 
 struct watch_command {

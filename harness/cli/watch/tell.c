@@ -79,7 +79,10 @@ static void read_journal(struct watch_command *watch, const struct journal *jour
         if (is_down && spell->requests == 0) {
             begin_spell(watch, url, due, end);
         }
-        spell->is_served = !is_down;
+        if (is_down && spell->calm > spell->longest_calm) {
+            spell->longest_calm = spell->calm;
+        }
+        spell->calm = is_down ? 0 : spell->calm + 1;
         if (is_down) {
             spell->requests++;
             spell->from = nanos_min(spell->from, due);
@@ -137,8 +140,10 @@ void watch_tell_result(void *context, const struct run_result *run, const struct
 
     read_journal(watch, journal);
     for (size_t url = 0; url < watch->url_count; url++) {
-        if (watch->spells[url].requests > 0) {
-            end_spell(watch, url, watch->spells[url].is_served);
+        const struct spell *spell = &watch->spells[url];
+        if (spell->requests > 0) {
+            /* Where a share fails, the last requests may well have been served. */
+            end_spell(watch, url, spell->calm > 2 * spell->longest_calm);
         }
     }
     if (run->measurement.fault_count > 0 && !run->measurement.faults[0].operation->reached) {

@@ -74,8 +74,9 @@ enum confirmed_by {
 enum operation_stage {
     OPERATION_TRUE_BEFORE, /* its `until` was */
     OPERATION_STARTED,
-    OPERATION_EXITED, /* its command */
-    OPERATION_DONE,   /* and so is what that left behind, and `until` */
+    OPERATION_EXITED,          /* its command */
+    OPERATION_LEFTOVER_FAILED, /* a process that the command left behind */
+    OPERATION_DONE,            /* The command is, what it left behind, and `until`. */
     OPERATION_UNDONE,
     OPERATION_STAGES
 };

@@ -429,6 +429,8 @@ static void add_operation(struct text *line, const struct event *event)
     static const char *const stages[OPERATION_STAGES] = {[OPERATION_TRUE_BEFORE] = "true_before",
                                                          [OPERATION_STARTED] = "started",
                                                          [OPERATION_EXITED] = "exited",
+                                                         [OPERATION_LEFTOVER_FAILED] =
+                                                             "leftover_failed",
                                                          [OPERATION_DONE] = "done",
                                                          [OPERATION_UNDONE] = "undone"};
 

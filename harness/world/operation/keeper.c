@@ -39,6 +39,7 @@ struct keeper {
     int control;             /* -1: bascule is gone */
     pid_t child;             /* 0: none runs */
     uint8_t status;          /* of the last child */
+    uint8_t leftover_status; /* of the last orphan that failed */
     bool is_interrupted;
 };
 
@@ -83,6 +84,10 @@ static void step(struct keeper *keeper)
             keeper->status =
                 (uint8_t)(WIFEXITED(status) ? WEXITSTATUS(status) : BY_SIGNAL + WTERMSIG(status));
             (void)output_relay(&keeper->output, -1, 0);
+        } else if (WIFEXITED(status) && WEXITSTATUS(status) > 0 &&
+                   WEXITSTATUS(status) < BY_SIGNAL) {
+            /* A signal may be how the command ended a helper. */
+            keeper->leftover_status = (uint8_t)WEXITSTATUS(status);
         }
     }
 }
@@ -170,6 +175,7 @@ static uint8_t ask_until(struct keeper *keeper)
 static void run_command(struct keeper *keeper)
 {
     report(keeper, OPERATION_STARTED, 0);
+    keeper->leftover_status = 0;
     start(keeper, &keeper->settings->operation->command);
     /* What a person started at a terminal is theirs to end. */
     while (keeper->child != 0 && (keeper->order == KEEPER_START || keeper->settings->is_attached)) {
@@ -227,6 +233,9 @@ static void operate(struct keeper *keeper)
     run_command(keeper);
     bool has_failed = keeper->status != 0;
     await_leftovers(keeper);
+    if (!has_failed && keeper->leftover_status != 0) {
+        report(keeper, OPERATION_LEFTOVER_FAILED, keeper->leftover_status);
+    }
     uint8_t status = has_failed ? 0 : await_until(keeper);
     if (keeper->order == KEEPER_START) {
         report(keeper, OPERATION_DONE, status);
