@@ -494,3 +494,22 @@ YAML
         [[ $output == *"HEAD is no pass for more than these figures"* ]]
     done
 }
+
+@test "compare: nor errors in place of events" {
+    scenario late <<YAML
+duration: 4s
+nodes:
+  - {name: blue, port: 8080, command: [$root/tests/situations/feed, "\$(address)", "\$(port)"]}
+  - {name: green, port: 8081, command: [$root/tests/situations/feed, "\$(address)", "\$(port)", packs]}
+traffic: {rate: 0/s, slow: 3s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 1s, kill: blue}]
+expect: {stream_lost: at least 1000}
+YAML
+    unset BASCULE_STUB BASCULE_PROXY
+    run -1 bascule run -o base late.yaml
+    run -1 bascule run -o head late.yaml --set nodes.1.command.3=errs
+    compared 3 base head
+    [[ $output == *"HEAD is no pass for more than these figures"* ]]
+    run bascule compare head base
+    [[ $output != *"HEAD is no pass for more than these figures"* ]]
+}

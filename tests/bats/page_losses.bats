@@ -4,11 +4,14 @@
 # shellcheck source=tests/bats/your_page.bash
 source "$BATS_TEST_DIRNAME/your_page.bash"
 
-is_doubted_for() { # is_doubted_for TEXT
-    # A slow machine makes too few repetitions to tell.
-    jq -e '.verdict != "pass"' "$result" ||
-        jq -es 'map(select(.page == "done" and .at > 0 and .at < 2e9)) | length >= 4' "$journal" ||
+# A slow machine makes too few repetitions to tell.
+skip_if_few_repetitions() {
+    jq -es 'map(select(.page == "done" and .at > 0 and .at < 2e9)) | length >= 4' "$journal" ||
         skip "the machine is too busy"
+}
+
+is_doubted_for() { # is_doubted_for TEXT
+    jq -e '.verdict != "pass"' "$result" || skip_if_few_repetitions
     report "$result" ".verdict == \"inconclusive\" and any(.reasons[]; .text | contains(\"$1\"))"
 }
 
@@ -17,6 +20,15 @@ is_doubted_for() { # is_doubted_for TEXT
     judge it.yaml
     skip_if_busy
     is_doubted_for 'GET /api/providers have been empty'
+}
+
+@test "page: a run that fails for another reason tells of the empty list too" {
+    page "open: '/sly.html?sly=content', click: Load, see: Loaded, every: 100ms" \
+        < <(fed 'body=[]' | sed 's/^expect:.*/expect: {page_reloads: at least 100}/')
+    judge it.yaml
+    skip_if_busy
+    skip_if_few_repetitions
+    report "$result" '.verdict == "fail" and any(.reasons[]; .text | contains("have been empty"))'
 }
 
 @test "page: nor is a 3xx that leads nowhere, however long its text" {

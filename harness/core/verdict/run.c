@@ -384,6 +384,8 @@ static void conclude_page(const struct review *review, struct run_result *run, b
         run->verdict = VERDICT_INCONCLUSIVE;
     } else if (run->verdict == VERDICT_FAIL && review->scenario->known_why != NULL) {
         run->hollow = verdict_page_find_hollow(review, true);
+    } else if (run->verdict == VERDICT_FAIL && !is_in_doubt) {
+        verdict_page_doubt_answers(review); /* Whoever compares it would believe its figures. */
     }
     if (run->hollow || run->verdict == VERDICT_FAIL) {
         verdict_page_explain(review);

@@ -235,8 +235,7 @@ static void doubt_calls(const struct review *review)
 #define NAME_WHAT_IS_NEEDED                                                                        \
     "if people do not need that, name the path of what they do need: 'from: /PATH'"
 
-/* The page looked well, and its calls say otherwise. */
-static void doubt_answers(const struct review *review)
+void verdict_page_doubt_answers(const struct review *review)
 {
     const struct page_measurement *page = &review->measurement->page;
     const char *text = NULL;
@@ -331,7 +330,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_page_aftermath(review, i));
     }
     doubt_calls(review);
-    doubt_answers(review);
+    verdict_page_doubt_answers(review);
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
     return review->reasons->count > before;
 }

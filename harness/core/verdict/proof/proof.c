@@ -295,7 +295,8 @@ void verdict_find_what_figures_hide(const struct review *review)
 {
     if (!verdict_find_wrong_answers(review) &&
         !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_made_up_answers(review)) &&
-        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_altered_requests(review))) {
+        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_altered_requests(review)) &&
+        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_poor_events(review))) {
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review));
     }
 }
