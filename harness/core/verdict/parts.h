@@ -26,6 +26,7 @@
          stakes.c              was there a write to lose when a node was taken away?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
+         poor_events.c         ... or by events that came late, or were of another sort?
          stand_ins.c           ... or by an answer that no node gave to what was asked?
          left_out.c            ... or that the figure of a bound leaves out?
          newcomers.c           ... such as that of callers without an open connection?
@@ -111,6 +112,30 @@ static inline bool verdict_share_a_node(const uint16_t *a, size_t a_count, const
             if (a[i] == b[k]) {
                 return true;
             }
+        }
+    }
+    return false;
+}
+
+/* A list of targets may have nodes and services, in any order. */
+static inline bool verdict_hits_service(const struct scenario *scenario,
+                                        const struct fault_record *record)
+{
+    for (size_t i = 0; i < record->target_count; i++) {
+        if (record->targets[i] >= scenario->node_count) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Is any target a node or service that is no stub? */
+static inline bool verdict_hits_program(const struct scenario *scenario,
+                                        const struct fault_record *record)
+{
+    for (size_t i = 0; i < record->target_count; i++) {
+        if (scenario->nodes[record->targets[i]].kind != NODE_STUB) {
+            return true;
         }
     }
     return false;
@@ -226,8 +251,8 @@ bool verdict_doubt_answers(const struct review *review);
 /* Adds the reason for which a pass of this run would prove nothing. Returns false if there is
    none. */
 bool verdict_find_hollow(const struct review *review, struct run_result *run);
-/* Adds the reason if successes were false, or a queue still grew. A run that fails has to tell that
-   too, or whoever compares it with another would believe its figures. */
+/* Adds the reason if successes or events were false, or a queue still grew. A run that fails has to
+   tell that too, or whoever compares it with another would believe its figures. */
 void verdict_find_what_figures_hide(const struct review *review);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);

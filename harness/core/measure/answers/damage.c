@@ -39,10 +39,14 @@ static void count_unproven_events(struct measure_state *m, const struct fault_re
     }
     for (size_t i = 0; i < all->count && all->events[i]->at < fault->cleared; i++) {
         const struct event *event = all->events[i];
-        uint16_t node = event->node == NODE_NONE ? fault->targets[0] : event->node;
-        m->ret->streams.unproven += event->at > fault->effective && !event->stream.dropped &&
-                                    !m->scenario->nodes[node].url.is_tls &&
-                                    measure_is_among(fault->targets, fault->target_count, node);
+        bool is_exposed = false;
+        for (size_t k = 0; k < fault->target_count; k++) {
+            uint16_t node = fault->targets[k];
+            is_exposed |= (event->node == node || event->node == NODE_NONE) &&
+                          !m->scenario->nodes[node].url.is_tls;
+        }
+        m->ret->streams.unproven +=
+            is_exposed && event->at > fault->effective && !event->stream.dropped;
     }
 }
 

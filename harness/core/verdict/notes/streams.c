@@ -42,13 +42,13 @@ static void note_restarted_nodes(struct arena *arena, const struct journal *jour
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const struct fault_record *record = &run->measurement.faults[i];
         if (run->scenario->faults[record->fault].kind != FAULT_RESTART ||
-            record->target_count == 0 || record->targets[0] >= run->scenario->node_count) {
+            record->target_count == 0 || verdict_hits_service(run->scenario, record)) {
             continue;
         }
         if (has_fed_since(journal, record)) {
             return;
         }
-        any |= run->scenario->nodes[record->targets[0]].kind == NODE_COMMAND;
+        any |= verdict_hits_program(run->scenario, record);
     }
     if (any) {
         reason_list_add(&run->notes, arena, REASONS, "stream",

@@ -138,8 +138,7 @@ static const struct fault *unable_standby(const struct review *review,
     for (const struct fault_record *before = measurement->faults; before < record; before++) {
         const struct fault *fault = &review->scenario->faults[before->fault];
         if (verdict_started_again(fault, before) < record->applied &&
-            before->cleared > record->onset && before->target_count > 0 &&
-            review->scenario->nodes[before->targets[0]].kind != NODE_STUB) {
+            before->cleared > record->onset && verdict_hits_program(review->scenario, before)) {
             return fault;
         }
     }
