@@ -89,6 +89,16 @@ const struct traffic_stream *scenario_stream(const struct traffic *traffic, uint
     return &traffic->streams[entry];
 }
 
+struct stream_callers scenario_callers_of_entry(const struct traffic *traffic, size_t entry)
+{
+    struct stream_callers callers = {.count = traffic->streams[entry].count};
+
+    for (size_t i = 0; i < entry; i++) {
+        callers.first += traffic->streams[i].count;
+    }
+    return callers;
+}
+
 size_t scenario_fault_target_count(const struct scenario *scenario, const struct fault *fault)
 {
     size_t nodes = scenario->node_count;

@@ -283,6 +283,13 @@ uint32_t scenario_stream_callers(const struct traffic *traffic);
 /* What the caller of that number reads. */
 const struct traffic_stream *scenario_stream(const struct traffic *traffic, uint32_t caller);
 
+/* The streams of one entry have the numbers from `first` on. */
+struct stream_callers {
+    uint32_t first, count;
+};
+
+struct stream_callers scenario_callers_of_entry(const struct traffic *traffic, size_t entry);
+
 /* Returns how many nodes the fault hits, whichever they will be. */
 size_t scenario_fault_target_count(const struct scenario *scenario, const struct fault *fault);
 

@@ -408,13 +408,6 @@ static inline nanos measure_lag_after(nanos lag, nanos silence, nanos pace)
 }
 void measure_stream_sources_fill(struct measure_state *m);
 
-/* The streams of one entry have the numbers from `first` on. */
-struct stream_callers {
-    uint32_t first, count;
-};
-
-struct stream_callers measure_callers_of_entry(const struct traffic *traffic, size_t entry);
-
 static inline bool measure_is_among_callers(struct stream_callers callers,
                                             const struct event *event)
 {

@@ -110,16 +110,32 @@ static bool has_given_data(const struct measure_state *m, uint16_t node, struct 
     return false;
 }
 
+static nanos first_opened(const struct measure_state *m, uint16_t node, nanos from,
+                          struct stream_callers entry)
+{
+    const struct event_list *heads = &m->events[EVENT_STREAM_OPENED];
+
+    for (size_t i = 0; i < heads->count; i++) {
+        const struct event *head = heads->events[i];
+        if (head->node == node && head->at > from && measure_is_among_callers(entry, head)) {
+            return head->at;
+        }
+    }
+    return NANOS_NEVER;
+}
+
+/* The end of a stream that the client moved has no status, whether or not it was answered. */
 static bool has_tried_and_left(const struct measure_state *m, uint16_t node, struct interval time,
                                struct stream_callers entry)
 {
     const struct event_list *ends = &m->events[EVENT_STREAM_END];
+    nanos opened = first_opened(m, node, time.from, entry);
 
     for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
         const struct event *end = ends->events[i];
-        if (end->node == node && end->at > time.from && end->stream.status != 0 &&
-            end->stream.outcome != OUTCOME_UNFINISHED && end->stream.outcome != OUTCOME_MOVED &&
-            measure_is_among_callers(entry, end)) {
+        bool was_answered = end->stream.status != 0 || end->at > opened;
+        if (end->node == node && end->at > time.from && was_answered &&
+            end->stream.outcome != OUTCOME_UNFINISHED && measure_is_among_callers(entry, end)) {
             return true;
         }
     }
@@ -138,7 +154,7 @@ static bool has_starved_streams(const struct measure_state *m, uint16_t node, st
         return false;
     }
     for (size_t i = 0; i < traffic->stream_count; i++) {
-        struct stream_callers entry = measure_callers_of_entry(traffic, i);
+        struct stream_callers entry = scenario_callers_of_entry(traffic, i);
         bool has_fed = has_given_data(m, node, time, entry);
         if (!has_fed && has_tried_and_left(m, node, time, entry)) {
             return true;

@@ -131,16 +131,6 @@ static void find_unasked(struct measure_state *m)
     }
 }
 
-struct stream_callers measure_callers_of_entry(const struct traffic *traffic, size_t entry)
-{
-    struct stream_callers callers = {.count = traffic->streams[entry].count};
-
-    for (size_t i = 0; i < entry; i++) {
-        callers.first += traffic->streams[i].count;
-    }
-    return callers;
-}
-
 /* A client may resume by a query of its own. */
 static bool fits_entry(const struct measure_state *m, uint64_t form, size_t entry)
 {
@@ -178,7 +168,7 @@ static bool has_heard_other_feed(const struct measure_state *m, size_t entry)
 {
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
     const struct event_list *told = &m->events[EVENT_STREAM_EVENT];
-    struct stream_callers callers = measure_callers_of_entry(&m->scenario->traffic, entry);
+    struct stream_callers callers = scenario_callers_of_entry(&m->scenario->traffic, entry);
     nanos *fed = ARENA_ARRAY(m->scratch, nanos, m->scenario->node_count + 1);
     bool was_opened = false;
 
