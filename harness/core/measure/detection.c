@@ -29,39 +29,14 @@ static struct figure time_to_give_up(const struct measure_state *m,
     return detection;
 }
 
-/* Of faults that joined, one that is noticed at once must not speak for one that is noticed late,
-   or never. */
-static struct figure detection_of(const struct measure_state *m,
-                                  const struct disturbance *disturbance)
-{
-    struct figure detection = time_to_give_up(m, disturbance, disturbance->targets,
-                                              disturbance->target_count, disturbance->onset);
-
-    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
-         i++) {
-        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        if (!fault->has_hurt) {
-            continue;
-        }
-        struct figure own =
-            time_to_give_up(m, disturbance, fault->targets, fault->target_count, fault->onset);
-        if (own.state == FIGURE_ABSENT) {
-            return own;
-        }
-        detection = measure_figures_worse(detection, own);
-    }
-    return detection;
-}
-
-/* Was a request of a caller tried at a target in vain, or slow there? */
-static bool has_hurt(const struct measure_state *m, const struct fault_record *fault)
+/* Was a request of a caller tried at that target in vain, or slow there? */
+static bool has_hurt(const struct measure_state *m, const struct fault_record *fault, uint16_t node)
 {
     for (size_t i = 0; i < m->attempt_count; i++) {
         const struct attempt *attempt = &m->attempts[i];
         if (attempt->known && attempt->record != RECORD_NONE &&
             attempt->purpose == PURPOSE_REQUEST && attempt->end >= fault->onset &&
-            attempt->start < fault->cleared &&
-            measure_is_among(fault->targets, fault->target_count, attempt->node) &&
+            attempt->start < fault->cleared && attempt->node == node &&
             (attempt->outcome != OUTCOME_ANSWER || attempt->status >= 500 ||
              attempt->end - attempt->start > m->scenario->traffic.slow)) {
             return true;
@@ -70,14 +45,35 @@ static bool has_hurt(const struct measure_state *m, const struct fault_record *f
     return false;
 }
 
-static void find_who_hurt(const struct measure_state *m, const struct disturbance *disturbance)
+/* Of faults that joined, one that is noticed at once must not speak for one that is noticed late,
+   or never. Nor must a spare among the targets for one at which callers suffer. */
+static struct figure detection_of(const struct measure_state *m,
+                                  const struct disturbance *disturbance)
 {
-    for (size_t i = 0; disturbance->fault_count > 1 && disturbance->target_count > 1 &&
+    struct figure detection = time_to_give_up(m, disturbance, disturbance->targets,
+                                              disturbance->target_count, disturbance->onset);
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && disturbance->target_count > 1 &&
                        i < disturbance->fault_count;
          i++) {
-        struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
-        fault->has_hurt = has_hurt(m, fault);
+        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        uint16_t *hurtful = ARENA_ARRAY(m->scratch, uint16_t, fault->target_count + 1);
+        size_t count = 0;
+        for (size_t k = 0; k < fault->target_count; k++) {
+            if (has_hurt(m, fault, fault->targets[k])) {
+                hurtful[count++] = fault->targets[k];
+            }
+        }
+        if (count == 0) {
+            continue;
+        }
+        struct figure own = time_to_give_up(m, disturbance, hurtful, count, fault->onset);
+        if (own.state == FIGURE_ABSENT) {
+            return own;
+        }
+        detection = measure_figures_worse(detection, own);
     }
+    return detection;
 }
 
 /* Did a client believe that the node had failed, at any moment of the disturbance? */
@@ -115,7 +111,6 @@ static const char *kept_target_of(const struct measure_state *m,
 
 void measure_detection_fill(const struct measure_state *m, struct disturbance *disturbance)
 {
-    find_who_hurt(m, disturbance);
     disturbance->figures[METRIC_DETECTION] = detection_of(m, disturbance);
     if (disturbance->figures[METRIC_DETECTION].state == FIGURE_VALUE) {
         disturbance->kept_target = kept_target_of(m, disturbance);

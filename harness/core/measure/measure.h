@@ -138,7 +138,6 @@ struct fault_record {
     bool is_unfinished;   /* and that was at the end of the run */
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name
                          or order; a page wrote nothing to the disk */
-    bool has_hurt;    /* a request failed or was slow at a target; only of joined faults */
     bool hit_only_spares; /* all of its hits were at targets to which no caller had come */
     bool met_no_body;     /* it spoils bodies, and the answers to callers had none */
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */

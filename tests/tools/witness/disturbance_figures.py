@@ -51,15 +51,15 @@ def given_up(scene: Scene, disturbance: Disturbance, nodes: set[int], onset: int
 
 
 def detection(scene: Scene, disturbance: Disturbance) -> int | None:
-    """Of faults that joined each has to be noticed, if a request went badly at its nodes."""
+    """Of faults that joined each has to be noticed at a node where a request went badly, if it has one."""
     found = [given_up(scene, disturbance, disturbance.targets, disturbance.onset)]
-    if disturbance.kind == "fault" and len(disturbance.faults) > 1 and len(disturbance.targets) > 1:
+    if disturbance.kind == "fault" and len(disturbance.targets) > 1:
         attempts = [a for r in scene.requests for a in r.attempts if a.purpose == "request"
                     and (a.outcome != "answer" or a.status >= 500 or a.end - a.start > scene.run.slow)]
-        found += [given_up(scene, disturbance, set(fault.targets), fault.onset)
-                  for fault in disturbance.faults
-                  if any(a.node in fault.targets and a.end >= fault.onset
-                         and a.start < fault.cleared for a in attempts)]
+        for fault in disturbance.faults:
+            hurtful = {a.node for a in attempts
+                       if a.node in fault.targets and a.end >= fault.onset and a.start < fault.cleared}
+            found += [given_up(scene, disturbance, hurtful, fault.onset)] if hurtful else []
     known = [time for time in found if time is not None]
     return max(known) if len(known) == len(found) else None
 
