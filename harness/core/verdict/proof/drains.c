@@ -51,7 +51,8 @@ static const char *used_up_text(const struct review *review, const struct fault_
     const struct fault *fault = &review->scenario->faults[record->fault];
 
     if (fault->kind != FAULT_TERMINATE || !record->was_active ||
-        record->cleared >= review->measurement->traffic_end ||
+        nanos_min(record->cleared, verdict_started_again(fault, record)) >=
+            review->measurement->traffic_end ||
         !has_substitute(review->scenario, record)) {
         return NULL;
     }
