@@ -169,7 +169,8 @@ static nanos last_onset(const struct review *review)
             continue;
         }
         nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));
-        if (fault->hold != NANOS_NEVER && undone > measurement->traffic_end - QUIET_NS) {
+        if (fault->hold < review->scenario->duration &&
+            undone > measurement->traffic_end - QUIET_NS) {
             return NANOS_NEVER;
         }
         last = record->opens ? record->onset : last;
