@@ -243,6 +243,8 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen);
 /* That node was seen to get the request. */
 void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
                               bool has_accepted);
+/* A client had its success from that node. */
+void engine_verify_note_server(struct engine *engine, uint32_t request, uint16_t node);
 
 /* external.c: a client that is a program. Where it is none only init, abandon and end may be
    called, and do nothing. */

@@ -73,15 +73,19 @@ static struct world_event nobody_answered(const struct engine *engine)
     return (struct world_event){.at = engine->ops->now(engine->world), .node = NODE_NONE};
 }
 
-static void give_up(struct engine *engine)
+/* Returns false if some questions had to be given up. */
+static bool await_answers(struct engine *engine, nanos limit)
 {
+    if (wait_for(engine, 1, limit)) {
+        return true;
+    }
     const struct world_event nobody = nobody_answered(engine);
-
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         if (engine->verify->places[place].request != REQUEST_NONE) {
             engine_verify_conclude(engine, place, &nobody);
         }
     }
+    return false;
 }
 
 /* A leader that is cut off drops its writes only once it hears of the new one. */
@@ -95,23 +99,29 @@ static void reunite_nodes(struct engine *engine)
     }
 }
 
-static bool is_for_good(const struct fault *fault)
+bool engine_verify_is_for_good(const struct engine *engine, uint32_t index)
 {
-    return fault->hold == NANOS_NEVER && !scenario_fault_is_between_nodes(fault);
+    const struct fault *fault = &engine->scenario->faults[index];
+    const struct fault_slot *slot = &engine->faults[index];
+    bool outlasts_traffic = slot->count > 0 && !slot->is_undone;
+
+    return (fault->hold == NANOS_NEVER || outlasts_traffic) &&
+           !scenario_fault_is_between_nodes(fault);
 }
 
 /* A node that is let go may still pass on what it alone has, which callers would never get. But
    `corrupt` would spoil the answers that come through a load balancer. */
-static bool should_keep_faults(const struct scenario *scenario)
+static bool should_keep_faults(const struct engine *engine)
 {
+    const struct scenario *scenario = engine->scenario;
     bool any_for_good = false;
 
-    for (size_t i = 0; i < scenario->fault_count; i++) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fault *fault = &scenario->faults[i];
         if (fault->kind == FAULT_CORRUPT && scenario->client.profile == PROFILE_DIRECT) {
             return false;
         }
-        any_for_good |= is_for_good(fault);
+        any_for_good |= engine_verify_is_for_good(engine, i);
     }
     return any_for_good && !scenario_has_only_stubs(scenario);
 }
@@ -129,6 +139,10 @@ void engine_verify_init(struct engine *engine)
     engine->verify = ARENA_NEW(engine->arena, struct verify_run);
     engine->verify->takers =
         ARENA_ARRAY(engine->arena, struct taker, scenario_request_count(scenario) + 1);
+    engine->verify->last_servers = ARENA_ARRAY(engine->arena, uint16_t, scenario->client.instances);
+    for (uint32_t i = 0; i < scenario->client.instances; i++) {
+        engine->verify->last_servers[i] = NODE_NONE;
+    }
     engine_verify_find_home(engine);
     engine->verify->is_deaf = ARENA_ARRAY(engine->arena, bool, scenario->node_count);
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
@@ -160,8 +174,10 @@ void engine_verify_begin(struct engine *engine)
 }
 
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write. */
-static void try_last_write(struct engine *engine, uint64_t count, nanos limit)
+static void try_last_write(struct engine *engine, nanos limit)
 {
+    uint64_t count = scenario_request_count(engine->scenario);
+
     while (count > 0 && !engine_verify_is_to_be_found(engine, (uint32_t)(count - 1))) {
         count--;
     }
@@ -181,55 +197,98 @@ static bool let_nodes_settle(struct engine *engine)
     return engine->signal == 0;
 }
 
-static void look_for_all(struct engine *engine)
+/* Returns false if there was no time to ask. If one write cannot be checked, the result as a whole
+ * is unknown. */
+static bool look_for(struct engine *engine, uint32_t request, nanos limit)
+{
+    if (!wait_for(engine, LOOKUPS_AT_ONCE, limit)) {
+        const struct world_event nobody = nobody_answered(engine);
+        engine_verify_record(engine, request, &nobody, false);
+        return false;
+    }
+    engine_verify_look_for(engine, request);
+    return true;
+}
+
+/* Returns whether there were writes, and time to hear of them all. */
+static bool look_for_writes(struct engine *engine, nanos limit)
 {
     uint64_t count = scenario_request_count(engine->scenario);
-    nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
     bool has_writes = false;
+    bool has_time = true;
 
-    try_last_write(engine, count, limit);
-    for (uint64_t request = 0; request <= count; request++) {
-        /* The last question is about a write that never was. If it is found too, the answers mean
-           nothing. */
-        bool is_control = request == count && has_writes;
-        if (!is_control &&
-            (request == count || !engine_verify_is_to_be_found(engine, (uint32_t)request))) {
-            continue;
+    for (uint32_t request = 0; has_time && request < count; request++) {
+        if (engine_verify_is_to_be_found(engine, request)) {
+            has_writes = true;
+            has_time = look_for(engine, request, limit);
         }
-        has_writes = true;
-        /* Only all nodes together can say that none has it. */
-        if (is_control && engine->verify->keeps_faults && wait_for(engine, 1, limit)) {
-            end_faults(engine);
-        }
-        if (!wait_for(engine, LOOKUPS_AT_ONCE, limit)) {
-            /* If one write cannot be checked, the result as a whole is unknown. */
-            const struct world_event nobody = nobody_answered(engine);
-            engine_verify_record(engine, (uint32_t)request, &nobody, false);
-            break;
-        }
-        engine_verify_look_for(engine, (uint32_t)request);
     }
-    if (!wait_for(engine, 1, limit)) {
-        give_up(engine);
-    }
+    has_time = await_answers(engine, limit) && has_time;
     /* A 0 holds nothing, unless it is the number of that write, as the others had theirs. */
     if (engine->verify->zero != NULL) {
         engine->verify->zero->looked_up.holds |= engine->verify->echoes;
         engine_verify_record(engine, 0, engine->verify->zero, true);
         engine->verify->zero = NULL;
     }
+    return has_writes && has_time;
+}
+
+/* What was found must also be at each other node on which callers stay, if that takes such
+ * questions. */
+static void look_at_other_homes(struct engine *engine)
+{
+    struct verify_run *verify = engine->verify;
+    const struct verify_run first = *verify;
+
+    for (uint16_t node = 0; engine->signal == 0 && node < engine->scenario->node_count; node++) {
+        if (node == first.home || !engine_verify_do_callers_stay(engine, node)) {
+            continue;
+        }
+        nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
+        verify->home = verify->likely_home = node;
+        verify->is_second_look = true;
+        verify->was_answered = verify->is_deaf[node] = false;
+        try_last_write(engine, limit);
+        if (verify->was_answered) {
+            (void)look_for_writes(engine, limit);
+        }
+    }
+    verify->home = first.home;
+    verify->likely_home = first.likely_home;
+    verify->is_second_look = first.is_second_look;
+    verify->was_answered = first.was_answered;
+}
+
+/* The last question is about a write that never was. If it is found too, the answers mean nothing.
+ */
+static void look_for_all(struct engine *engine)
+{
+    nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
+
+    try_last_write(engine, limit);
+    if (!look_for_writes(engine, limit)) {
+        return;
+    }
+    look_at_other_homes(engine);
+    if (engine->verify->keeps_faults) {
+        end_faults(engine); /* Only all nodes together can say that none has it. */
+    }
+    limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
+    (void)look_for(engine, (uint32_t)scenario_request_count(engine->scenario), limit);
+    (void)await_answers(engine, limit);
 }
 
 /* After a split, a node that is only held back may be the new leader, of which the old one has yet
    to hear. One that has ended will take nothing back. */
-static bool may_hide_new_leader(const struct scenario *scenario)
+static bool may_hide_new_leader(const struct engine *engine)
 {
+    const struct scenario *scenario = engine->scenario;
     bool holds_one_back = false;
 
-    for (size_t i = 0; i < scenario->fault_count; i++) {
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
         const struct fault *fault = &scenario->faults[i];
         holds_one_back |=
-            is_for_good(fault) &&
+            engine_verify_is_for_good(engine, i) &&
             (fault->kind == FAULT_PAUSE || fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS);
     }
     return holds_one_back && scenario_has_fault_between_nodes(scenario);
@@ -240,7 +299,7 @@ void engine_verify(struct engine *engine)
     if (engine->verify == NULL) {
         return;
     }
-    bool keeps_faults = should_keep_faults(engine->scenario);
+    bool keeps_faults = should_keep_faults(engine);
     if (keeps_faults) {
         reunite_nodes(engine);
     } else if (scenario_has_fault_between_nodes(engine->scenario)) {
@@ -255,7 +314,7 @@ void engine_verify(struct engine *engine)
         end_faults(engine);
     }
     look_for_all(engine);
-    if (keeps_faults && may_hide_new_leader(engine->scenario)) {
+    if (keeps_faults && may_hide_new_leader(engine)) {
         end_faults(engine);
         engine->verify->is_second_look = true;
         if (let_nodes_settle(engine)) {

@@ -12,9 +12,16 @@
 /* In so many rounds chance misses the one leader less than once in a million times. */
 #define REDIRECTED_ROUNDS 16
 
+/* Is a node asked itself, although callers have one address? That may have other paths, so only a
+ * plain yes or no says something. */
+static bool bypasses_balancer(const struct engine *engine)
+{
+    return engine->scenario->client.profile == PROFILE_DIRECT && engine->verify->home != NODE_NONE;
+}
+
 static bool is_direct(const struct engine *engine)
 {
-    return engine->scenario->client.profile == PROFILE_DIRECT;
+    return engine->scenario->client.profile == PROFILE_DIRECT && !bypasses_balancer(engine);
 }
 
 static bool is_serving(const struct engine *engine, uint16_t node)
@@ -99,7 +106,8 @@ void engine_verify_record(struct engine *engine, uint32_t request, const struct 
     bool was_made = request < scenario_request_count(engine->scenario);
     bool is_as_it_should_be = was_made ? found : !found;
 
-    if (engine->verify->is_second_look && is_as_it_should_be) {
+    if ((engine->verify->is_second_look && is_as_it_should_be) ||
+        (bypasses_balancer(engine) && !answered)) {
         return;
     }
     if (was_made) {
@@ -177,7 +185,7 @@ static bool is_out_of_reach(const struct engine *engine, uint16_t node)
 {
     for (uint32_t i = 0; engine->verify->keeps_faults && i < engine->scenario->fault_count; i++) {
         const struct fault *fault = &engine->scenario->faults[i];
-        if (engine_fault_has_struck(engine, i, node) && fault->hold == NANOS_NEVER &&
+        if (engine_fault_has_struck(engine, i, node) && engine_verify_is_for_good(engine, i) &&
             fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS &&
             (measure_harm_disables(fault) ||
              (hinders_callers(fault) && !is_serving(engine, node)))) {
@@ -203,7 +211,9 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
         return; /* it was given up */
     }
     if (verification->is_trial) {
-        engine->verify->was_answered = is_success(seen) || is_missing(seen);
+        engine->verify->was_answered = bypasses_balancer(engine)
+                                           ? is_success(seen) && seen->looked_up.holds
+                                           : is_success(seen) || is_missing(seen);
         verification->request = REQUEST_NONE;
         engine->verify->out--;
         return;

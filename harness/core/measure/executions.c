@@ -122,6 +122,11 @@ static struct figure count_unverified(const struct measure_state *m)
             m->ret->verify_finds_anything |= event->verified.found;
             continue;
         }
+        /* The load balancer had found it, so it may know where to look. */
+        if (m->scenario->client.profile == PROFILE_DIRECT && event->node != NODE_NONE) {
+            m->ret->verify_found_elsewhere = true;
+            continue;
+        }
         if (event->verified.status == 0) {
             m->ret->verify_is_unanswered = true;
             return (struct figure){.state = FIGURE_ABSENT};
@@ -131,7 +136,8 @@ static struct figure count_unverified(const struct measure_state *m)
         is_lost[event->verified.request] = !event->verified.found;
     }
     measure_recurrence_of_losses(m, is_lost);
-    return asked == 0 || (lost == 0 && m->ret->verify_finds_anything)
+    return asked == 0 ||
+                   (lost == 0 && (m->ret->verify_finds_anything || m->ret->verify_found_elsewhere))
                ? (struct figure){.state = FIGURE_ABSENT}
                : figure_of(lost);
 }

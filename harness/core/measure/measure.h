@@ -398,9 +398,10 @@ struct measurement {
                                    stream there */
     bool goes_on[METRICS]; /* what it counts happened again and again since `settled`, to the end */
     bool is_closed_at_end; /* to newcomers */
-    bool verify_is_unanswered;  /* of some write no node could tell */
-    bool verify_finds_anything; /* `verify` found even a write that never was */
-    bool overload_before_fault; /* a request could not be sent before the first fault */
+    bool verify_is_unanswered;   /* of some write no node could tell */
+    bool verify_finds_anything;  /* `verify` found even a write that never was */
+    bool verify_found_elsewhere; /* ... or one that the node of the callers lacks */
+    bool overload_before_fault;  /* a request could not be sent before the first fault */
     nanos settled;     /* a second after a fault last came or went; NANOS_NEVER: there was none */
     nanos first_stake; /* when the first write was acknowledged whose loss would show */
     nanos *first_stake_by_node; /* of `verify`: the same for each node, where it is seen */

@@ -92,10 +92,10 @@ const char *verdict_why_not_measured(const struct review *review,
                                      const struct expectation_result *result)
 {
     const struct expectation *expectation = result->expectation;
+    const char *doubt = verdict_why_finds_prove_nothing(review->measurement);
 
-    if (expectation->metric == METRIC_LOST && review->measurement->verify_finds_anything) {
-        return arena_printf(review->arena, "'%s' was not measured: " VERDICT_VERIFY_FINDS_ANYTHING,
-                            expectation->name);
+    if (expectation->metric == METRIC_LOST && doubt != NULL) {
+        return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name, doubt);
     }
     if (expectation->metric == METRIC_LOST && review->measurement->verify_is_unanswered) {
         return arena_printf(

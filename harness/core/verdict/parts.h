@@ -78,10 +78,6 @@
 /* Harm to fewer callers may be an accident of the machine. */
 enum { VERDICT_CALLERS_MIN = 3 };
 
-#define VERDICT_VERIFY_FINDS_ANYTHING                                                              \
-    "'verify' finds even a write that never was; its question has to tell one '$(request)' "       \
-    "from another, and the store must hold none of an earlier run (or use 'register')"
-
 /* A run under review: what it is judged by, and the list of reasons that speak against it. */
 struct review {
     struct arena *arena;
@@ -254,6 +250,8 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run);
 /* Adds the reason if successes or events were false, or a queue still grew. A run that fails has to
    tell that too, or whoever compares it with another would believe its figures. */
 void verdict_find_what_figures_hide(const struct review *review);
+/* Returns why it proves nothing that `verify` has found a write, or NULL. */
+const char *verdict_why_finds_prove_nothing(const struct measurement *measurement);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 const char *verdict_why_kind_is_unfelt(const struct review *review,

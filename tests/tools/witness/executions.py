@@ -73,14 +73,17 @@ def duplicates(run: Run, requests: list[Request], logs: dict[int, list[Event]]) 
 
 
 def not_found(run: Run) -> Figure:
-    """Where a request that never was is found as well, nothing is proved by what is found."""
+    """Where a request that never was is found as well, nothing is proved by what is found. Nor is it
+    where a node behind the load balancer was asked itself, and lacked a write."""
     requests = {event["request"] for event in run.events["request"]}
     found = [event for event in run.events["verified"] if event["request"] in requests]
     finds_all = any(event["found"] for event in run.events["verified"]
                     if event["request"] not in requests)
-    count = sum(not event["found"] for event in found)
+    is_direct = run.scenario["profile"] == "direct"
+    elsewhere = sum(is_direct and "node" in event for event in found)
+    count = sum(not event["found"] for event in found) - elsewhere
     known = found and all(event["status"] != 0 for event in found)
-    return count if known and (count or not finds_all) else None
+    return count if known and (count or not (finds_all or elsewhere)) else None
 
 
 def lost(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -> Figure:

@@ -57,22 +57,37 @@ static const char *undisturbed_text(const struct review *review)
     return NULL;
 }
 
+const char *verdict_why_finds_prove_nothing(const struct measurement *measurement)
+{
+    if (measurement->verify_finds_anything) {
+        return "'verify' finds even a write that never was; its question has to tell one "
+               "'$(request)' from another, and the store must hold none of an earlier run (or use "
+               "'register')";
+    }
+    return measurement->verify_found_elsewhere
+               ? "the node that took the callers' last writes lacks earlier ones, which 'verify' "
+                 "got from another on a new connection; if callers would get them too, say "
+                 "'client: {keepalive: false}'"
+               : NULL;
+}
+
 /* Who writes `verify` asks whether writes were kept, also without a bound on `lost`. Returns NULL
    if that was answered, or if the bound tells that it was not. */
 static const char *unverified_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    /* If anything is found, more may be lost than the few that were missed. */
+    const char *doubt = verdict_why_finds_prove_nothing(review->measurement);
+    /* With that doubt more may be lost than the few that were missed. */
     bool is_open = review->measurement->metrics[METRIC_LOST].state == FIGURE_ABSENT
                        ? !verdict_is_bounded(review, METRIC_LOST, DISTURBANCE_NONE)
-                       : review->measurement->verify_finds_anything;
+                       : doubt != NULL;
 
     if (!scenario->verify.enabled || scenario->expectation_count == 0 || !is_open) {
         return NULL;
     }
-    return review->measurement->verify_finds_anything
-               ? VERDICT_VERIFY_FINDS_ANYTHING
+    return doubt != NULL
+               ? doubt
                : "'verify' could not tell whether writes were kept: none was acknowledged, or the "
                  "question for one got no 2xx";
 }

@@ -1,0 +1,18 @@
+# Each caller connects anew, and so comes back to the primary, which has all writes.
+# Right: pass.
+name: direct-writes-found-by-callers-who-keep-no-connection
+duration: 4s
+nodes:
+  - {name: a, port: 8080, command: [../server, "$(address)", "$(port)", lacks=404]}
+  - {name: b, port: 8081, command: [../server, "$(address)", "$(port)", lacks=404,
+     "ships=$(address.a):$(port.a)"]}
+traffic: {rate: 40/s, slow: 3s, requests: [{method: POST, path: /kept, idempotent: true,
+  body: {id: "$(request)", seat: a}}]}
+verify: {get: "/kept/$(request)", field: seat, settle: 2s}
+services:
+  - {name: lb, port: 8090, command: [../haproxy, "$(dir)", "$(port)", "$(address.a):$(port.a)",
+     "$(address.b):$(port.b) backup", mode tcp, option httpchk GET /health, timeout server 1s,
+     default-server check inter 200ms fall 1 rise 1]}
+client: {direct: "http://127.0.0.1:8090", keepalive: false}
+faults: [{at: 500ms, for: 1500ms, reset: a}]
+expect: {lost: 0, failed_requests: at most 60}
