@@ -48,3 +48,15 @@ bool verdict_is_order_void(const struct scenario *scenario, const struct measure
     }
     return elsewhere >= VERDICT_CALLERS_MIN;
 }
+
+bool verdict_isolates_spare(const struct scenario *scenario, const struct measurement *measurement,
+                            const struct fault_record *record)
+{
+    bool is_unasked = scenario->faults[record->fault].kind == FAULT_ISOLATE &&
+                      measurement->servers_known && record->target_count > 0;
+
+    for (size_t i = 0; is_unasked && i < record->target_count; i++) {
+        is_unasked = measurement->nodes[record->targets[i]].requests == 0;
+    }
+    return is_unasked;
+}

@@ -114,15 +114,21 @@ static inline bool verdict_share_a_node(const uint16_t *a, size_t a_count, const
 }
 
 /* A list of targets may have nodes and services, in any order. */
+static inline size_t verdict_nodes_hit(const struct scenario *scenario,
+                                       const struct fault_record *record)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < record->target_count; i++) {
+        count += record->targets[i] < scenario->node_count;
+    }
+    return count;
+}
+
 static inline bool verdict_hits_service(const struct scenario *scenario,
                                         const struct fault_record *record)
 {
-    for (size_t i = 0; i < record->target_count; i++) {
-        if (record->targets[i] >= scenario->node_count) {
-            return true;
-        }
-    }
-    return false;
+    return verdict_nodes_hit(scenario, record) < record->target_count;
 }
 
 /* Is any target a node or service that is no stub? */
@@ -446,6 +452,9 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal,
    that time, but none there? */
 bool verdict_is_order_void(const struct scenario *scenario, const struct measurement *measurement,
                            nanos since);
+/* Is it an `isolate` of nodes that nobody ever asked? */
+bool verdict_isolates_spare(const struct scenario *scenario, const struct measurement *measurement,
+                            const struct fault_record *record);
 /* Were all faults orders to switch, and did every stream stay where it was? */
 bool verdict_have_orders_left_streams(const struct scenario *scenario,
                                       const struct journal *journal,
@@ -541,6 +550,8 @@ void verdict_apply_must(struct arena *arena, struct scenario_result *result);
 
 /* doubt/operations.c: adds what went wrong with operations, and returns whether anything did. */
 bool verdict_doubt_operations(const struct review *review);
+/* Says which process failed that an operation had left behind, or returns NULL. */
+const char *verdict_failed_leftover(const struct review *review, const struct fault_record *record);
 
 /* doubt/cues.c: returns whether a fault waited in vain. */
 bool verdict_doubt_cues(const struct review *review);

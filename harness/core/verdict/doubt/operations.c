@@ -6,16 +6,12 @@ static void doubt_programs(const struct review *review, const struct fault *faul
                            const struct operation_record *record)
 {
     static const char *const programs[OPERATION_STAGES] = {[OPERATION_EXITED] = "the command",
-                                                           [OPERATION_LEFTOVER_FAILED] =
-                                                               "a process in the background",
                                                            [OPERATION_DONE] = "'until'",
                                                            [OPERATION_UNDONE] = "'undo'"};
 
     for (size_t stage = OPERATION_EXITED; stage < OPERATION_STAGES; stage++) {
         const char *words = record->last_words[stage];
-        /* Where the operation had its effect, that process was not needed for it. */
-        bool is_excused = stage == OPERATION_LEFTOVER_FAILED && record->reached;
-        if (record->status[stage] != 0 && !is_excused) {
+        if (record->status[stage] != 0) {
             VERDICT_ADD_REASON(review, REASON_OPERATION_FAILED,
                                "%s of '%s' ended with status %u%s%s", programs[stage], fault->id,
                                record->status[stage], words[0] != '\0' ? "; its last words: " : "",

@@ -11,7 +11,7 @@ static bool is_swallowed_unasked(const struct run_result *run, const struct faul
     return run->verdict == VERDICT_PASS && record->was_active &&
            record->disturbance != DISTURBANCE_NONE &&
            !measurement->disturbances[record->disturbance].was_active &&
-           record->target_count < run->scenario->node_count &&
+           verdict_nodes_hit(run->scenario, record) < run->scenario->node_count &&
            scenario_has_node(run->scenario, NODE_COMMAND);
 }
 
@@ -239,8 +239,7 @@ static void note_order(struct arena *arena, struct run_result *run,
     const struct measurement *measurement = &run->measurement;
     const struct fault *fault = &run->scenario->faults[record->fault];
 
-    if (fault->kind == FAULT_ISOLATE && record->target_count == 1 && measurement->servers_known &&
-        measurement->nodes[record->targets[0]].requests == 0) {
+    if (verdict_isolates_spare(run->scenario, measurement, record)) {
         reason_list_add(
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "fault '%s' met no caller: its node was never asked", fault->id));

@@ -33,15 +33,12 @@ static const char *drained_switchover_text(const struct review *review, uint32_t
 
 static bool has_substitute(const struct scenario *scenario, const struct fault_record *record)
 {
-    size_t nodes = 0;
-
     for (size_t i = 0; i < record->target_count; i++) {
         if (scenario_is_asked_directly(scenario, record->targets[i])) {
             return false;
         }
-        nodes += record->targets[i] < scenario->node_count;
     }
-    return nodes < scenario->node_count;
+    return verdict_nodes_hit(scenario, record) < scenario->node_count;
 }
 
 /* The time until a node is started again counts from the signal, so a drain may leave next to

@@ -171,6 +171,7 @@ static nanos last_onset(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     nanos last = NANOS_NEVER;
+    const struct fault_record *holding = NULL;
 
     if (measurement->fault_count == 0) {
         return measurement->settled == NANOS_NEVER ? NANOS_NEVER : measurement->usual_until;
@@ -182,11 +183,17 @@ static nanos last_onset(const struct review *review)
             continue;
         }
         nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));
-        if (undone > measurement->traffic_end - QUIET_NS &&
-            !is_meant_to_last(review, record->fault)) {
-            return NANOS_NEVER;
+        bool lasts = is_meant_to_last(review, record->fault);
+        if (!lasts && undone > measurement->traffic_end - QUIET_NS &&
+            !verdict_isolates_spare(review->scenario, measurement, record)) {
+            holding = record;
+        } else if (holding != NULL && (holding->is_bystander || (lasts && record->opens))) {
+            holding = NULL; /* Its end need not be that of the harm which this one does. */
         }
         last = record->opens ? record->onset : last;
+    }
+    if (holding != NULL) {
+        return NANOS_NEVER;
     }
     /* An order to the client opens no disturbance, and may send callers to their harm. */
     return last == NANOS_NEVER ? last_fault(measurement)->onset : last;

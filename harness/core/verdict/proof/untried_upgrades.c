@@ -49,7 +49,7 @@ static bool kept_versions_apart(const struct review *review, const struct fault_
 
     for (const struct fault_record *record = review->measurement->faults; record <= turn;
          record++) {
-        if (record->fault != turn->fault && record->target_count >= nodes &&
+        if (record->fault != turn->fault && verdict_nodes_hit(review->scenario, record) >= nodes &&
             record->cleared > turn->applied) {
             return false;
         }
