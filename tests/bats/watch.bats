@@ -38,14 +38,15 @@ source "$BATS_TEST_DIRNAME/operations.bash"
     witness_agrees watch
 }
 
-@test "watch: work in the background that fails is 4, unless the operation had its effect" {
+@test "watch: work in the background that fails is no proof, unless the operation had its effect" {
     local once_orphaned='tail --pid=$$ -s 0.05 -f /dev/null'
-    watches 4 "$url" -- sh -c "($once_orphaned; echo no such release; exit 7) &"
-    says "a process in the background of 'run-1' ended with status 7; its last words: no such release"
+    watches 3 "$url" -- sh -c "($once_orphaned; exec false) &"
+    says "left 'false' in the background, which ended with status 1"
     witness_agrees watch
-    watches 0 "$url" -- sh -c "($once_orphaned; exit 143) &"
+    watches 0 "$url" -- sh -c "($once_orphaned; exit 143) & ($once_orphaned; /bin/false || true) &"
     watches 0 "$url" --expect 'downtime < 1m' -- \
-        sh -c "($once_orphaned; server stop $port; server start $port; exit 7) &"
+        sh -c "($once_orphaned; server stop $port; server start $port; exit 255) &"
+    report reports/watch.json '.verdict != "pass" or any(.notes[]; contains("status 255"))'
 }
 
 @test "watch: a URL is not well again because the last request happened to be served" {

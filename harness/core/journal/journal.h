@@ -82,7 +82,7 @@ enum operation_stage {
 };
 
 struct operation_news {
-    const char *last_words; /* of a program that failed, else "" */
+    const char *last_words; /* of a program that failed, else ""; of a leftover its name */
     uint32_t fault;
     uint8_t stage;
     uint8_t status; /* of the program that ended with this stage */

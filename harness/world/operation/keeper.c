@@ -35,11 +35,11 @@
 struct keeper {
     const struct keeper_settings *settings;
     struct operation_output output;
-    enum keeper_order order; /* the latest */
-    int control;             /* -1: bascule is gone */
-    pid_t child;             /* 0: none runs */
-    uint8_t status;          /* of the last child */
-    uint8_t leftover_status; /* of the last orphan that failed */
+    struct keeper_report leftover; /* of the last orphan that failed; without one its status is 0 */
+    enum keeper_order order;       /* the latest */
+    int control;                   /* -1: bascule is gone */
+    pid_t child;                   /* 0: none runs */
+    uint8_t status;                /* of the last child */
     bool is_interrupted;
 };
 
@@ -64,6 +64,25 @@ static void pass_signal(struct keeper *keeper, int signal)
     }
 }
 
+/* Returns a process that has ended, or 0. An orphan that failed is noted while it still has a name.
+ * A signal is no failure: that may be how the command ended a helper. */
+static pid_t reap(struct keeper *keeper, int *status)
+{
+    siginfo_t end = {0};
+
+    if (waitid(P_ALL, 0, &end, WEXITED | WNOHANG | WNOWAIT) != 0 || end.si_pid == 0) {
+        return 0;
+    }
+    bool is_signal = end.si_code != CLD_EXITED ||
+                     (end.si_status > BY_SIGNAL && end.si_status < BY_SIGNAL + NSIG);
+    if (end.si_pid != keeper->child && end.si_status != 0 && !is_signal) {
+        keeper->leftover = (struct keeper_report){.stage = OPERATION_LEFTOVER_FAILED,
+                                                  .status = (uint8_t)end.si_status};
+        leftovers_name(end.si_pid, keeper->leftover.last_words, sizeof keeper->leftover.last_words);
+    }
+    return waitpid(end.si_pid, status, 0);
+}
+
 /* Waits for a moment, and takes orders, output and the ends of processes. */
 static void step(struct keeper *keeper)
 {
@@ -78,16 +97,12 @@ static void step(struct keeper *keeper)
             pass_signal(keeper, order);
         }
     }
-    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+    for (pid_t pid; (pid = reap(keeper, &status)) > 0;) {
         if (pid == keeper->child) {
             keeper->child = 0;
             keeper->status =
                 (uint8_t)(WIFEXITED(status) ? WEXITSTATUS(status) : BY_SIGNAL + WTERMSIG(status));
             (void)output_relay(&keeper->output, -1, 0);
-        } else if (WIFEXITED(status) && WEXITSTATUS(status) > 0 &&
-                   WEXITSTATUS(status) < BY_SIGNAL) {
-            /* A signal may be how the command ended a helper. */
-            keeper->leftover_status = (uint8_t)WEXITSTATUS(status);
         }
     }
 }
@@ -175,7 +190,7 @@ static uint8_t ask_until(struct keeper *keeper)
 static void run_command(struct keeper *keeper)
 {
     report(keeper, OPERATION_STARTED, 0);
-    keeper->leftover_status = 0;
+    keeper->leftover.status = 0;
     start(keeper, &keeper->settings->operation->command);
     /* What a person started at a terminal is theirs to end. */
     while (keeper->child != 0 && (keeper->order == KEEPER_START || keeper->settings->is_attached)) {
@@ -233,8 +248,9 @@ static void operate(struct keeper *keeper)
     run_command(keeper);
     bool has_failed = keeper->status != 0;
     await_leftovers(keeper);
-    if (!has_failed && keeper->leftover_status != 0) {
-        report(keeper, OPERATION_LEFTOVER_FAILED, keeper->leftover_status);
+    if (!has_failed && keeper->leftover.status != 0) {
+        keeper->leftover.at = loop_clock();
+        (void)send(keeper->control, &keeper->leftover, sizeof keeper->leftover, MSG_NOSIGNAL);
     }
     uint8_t status = has_failed ? 0 : await_until(keeper);
     if (keeper->order == KEEPER_START) {

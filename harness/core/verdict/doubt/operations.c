@@ -11,13 +11,28 @@ static void doubt_programs(const struct review *review, const struct fault *faul
 
     for (size_t stage = OPERATION_EXITED; stage < OPERATION_STAGES; stage++) {
         const char *words = record->last_words[stage];
-        if (record->status[stage] != 0) {
+        if (record->status[stage] != 0 && programs[stage] != NULL) {
             VERDICT_ADD_REASON(review, REASON_OPERATION_FAILED,
                                "%s of '%s' ended with status %u%s%s", programs[stage], fault->id,
                                record->status[stage], words[0] != '\0' ? "; its last words: " : "",
                                words);
         }
     }
+}
+
+const char *verdict_failed_leftover(const struct review *review, const struct fault_record *record)
+{
+    const struct operation_record *operation = record->operation;
+
+    if (operation == NULL || operation->status[OPERATION_LEFTOVER_FAILED] == 0) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "'%s' left '%s' in the background, which ended with status %u; if that "
+                        "does no harm, add '|| true' to it",
+                        review->scenario->faults[record->fault].id,
+                        operation->last_words[OPERATION_LEFTOVER_FAILED],
+                        operation->status[OPERATION_LEFTOVER_FAILED]);
 }
 
 static const char *what_went_on(const struct fault *fault, const struct operation_record *record,
@@ -71,6 +86,11 @@ bool verdict_doubt_operations(const struct review *review)
         }
         doubt_start(review, fault, record->applied);
         doubt_programs(review, fault, record->operation);
+        /* That may have been a mere helper, or the very thing that was to reach callers. */
+        const char *leftover = verdict_failed_leftover(review, record);
+        if (leftover != NULL && !record->operation->reached) {
+            VERDICT_ADD_REASON(review, REASON_FAULT_UNCONFIRMED, "%s", leftover);
+        }
         if (record->cleared == NANOS_NEVER) {
             nanos end =
                 nanos_min(measurement->traffic_end, record->planned + fault->operation.within);

@@ -166,6 +166,12 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     if (answers != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);
     }
+    for (size_t i = 0; i < run->measurement.fault_count; i++) {
+        const char *leftover = verdict_failed_leftover(&review, &run->measurement.faults[i]);
+        if (leftover != NULL) {
+            add(arena, run, leftover);
+        }
+    }
     verdict_note_entries(&review, run);
     note_unasked_writes(arena, run);
     note_writes_found_anywhere(arena, run);
