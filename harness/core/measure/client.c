@@ -148,6 +148,29 @@ static bool was_answered(const struct measure_state *m, uint32_t fault)
     return false;
 }
 
+/* Each instance of a program follows by itself. Returns when the last request was due that one of
+ * them still sent elsewhere, up to the next fault. The wait for its next turn is not its doing. */
+static nanos last_straggler(const struct measure_state *m, const struct fault_record *order,
+                            uint16_t node)
+{
+    const struct client_settings *client = &m->scenario->client;
+    bool *has_come = ARENA_ARRAY(m->scratch, bool, client->instances);
+    nanos until = order + 1 < m->ret->faults + m->ret->fault_count ? order[1].applied : NANOS_NEVER;
+    nanos last = order->applied;
+
+    for (size_t i = measure_requests_first_due(m->ret, order->applied);
+         !scenario_client_is_seen(client) && i < m->ret->request_count &&
+         m->ret->requests[i].due < until;
+         i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->success && record->client < client->instances && !has_come[record->client]) {
+            has_come[record->client] = record->node == node;
+            last = record->node == node ? last : record->due;
+        }
+    }
+    return last;
+}
+
 static struct figure switch_time_of(const struct measure_state *m, const struct fault_record *fault)
 {
     const struct fault *planned = &m->scenario->faults[fault->fault];
@@ -164,8 +187,9 @@ static struct figure switch_time_of(const struct measure_state *m, const struct 
             first = nanos_min(first, record->ended);
         }
     }
-    return first == NANOS_NEVER ? (struct figure){.state = FIGURE_UNRECOVERED}
-                                : figure_of(first - fault->applied);
+    return first == NANOS_NEVER
+               ? (struct figure){.state = FIGURE_UNRECOVERED}
+               : figure_of(nanos_max(first, last_straggler(m, fault, node)) - fault->applied);
 }
 
 /* Did the named node give each client its last success before the order? Before any success the

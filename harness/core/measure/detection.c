@@ -76,37 +76,66 @@ static struct figure detection_of(const struct measure_state *m,
     return detection;
 }
 
-/* Did a client believe that the node had failed, at any moment of the disturbance? */
-static bool was_given_up(const struct measure_state *m, const struct disturbance *disturbance,
-                         uint16_t node)
+/* By client: did it believe that the node had failed, at any moment of the disturbance? */
+static const bool *find_who_gave_up(const struct measure_state *m,
+                                    const struct disturbance *disturbance, uint16_t node)
 {
     const struct event_list *beliefs = &m->events[EVENT_BELIEF];
-    bool is_given_up = false;
+    bool *has_given_up = ARENA_ARRAY(m->scratch, bool, m->scenario->client.instances);
 
     for (size_t i = 0; i < beliefs->count && beliefs->events[i]->at < disturbance->end; i++) {
         const struct event *event = beliefs->events[i];
-        if (event->node == node && (!is_given_up || event->at < disturbance->onset)) {
-            is_given_up = event->belief.belief == BELIEF_FAILED;
+        uint16_t client = event->belief.client;
+        if (event->node == node && client < m->scenario->client.instances &&
+            (!has_given_up[client] || event->at < disturbance->onset)) {
+            has_given_up[client] = event->belief.belief == BELIEF_FAILED;
         }
     }
-    return is_given_up;
+    return has_given_up;
 }
 
-/* `detection` ends with the first target that is given up. Where load is spread callers meet all of
-   them, and go on suffering from one that is kept. */
+/* Was the target given up by nobody, or kept by a client whose callers went on suffering? */
+static bool is_kept(const struct measure_state *m, const struct disturbance *disturbance,
+                    const bool *has_given_up)
+{
+    size_t clients = m->scenario->client.instances;
+    size_t *disturbed = ARENA_ARRAY(m->scratch, size_t, clients);
+    bool has_any = false;
+
+    for (size_t i = measure_requests_first_due(m->ret, disturbance->onset);
+         i < m->ret->request_count && m->ret->requests[i].due < disturbance->end; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->disturbed && record->client < clients && !has_given_up[record->client] &&
+            ++disturbed[record->client] >= QUIET_REQUESTS) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < clients; i++) {
+        has_any |= has_given_up[i];
+    }
+    return !has_any;
+}
+
+/* `detection` ends with the first target that is given up, by the clients that do so. Where load is
+ * spread callers meet all targets, and go on suffering from one that is kept. */
 static const char *kept_target_of(const struct measure_state *m,
                                   const struct disturbance *disturbance)
 {
-    if (disturbance->kind != DISTURBANCE_FAULT || !scenario_client_spreads(&m->scenario->client)) {
-        return NULL;
-    }
-    for (size_t i = 0; i < disturbance->target_count; i++) {
+    const char *kept = NULL;
+
+    for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->target_count;
+         i++) {
         uint16_t node = disturbance->targets[i];
-        if (node < m->scenario->node_count && !was_given_up(m, disturbance, node)) {
-            return m->scenario->nodes[node].name;
+        if (node >= m->scenario->node_count) {
+            continue;
+        }
+        if (is_kept(m, disturbance, find_who_gave_up(m, disturbance, node))) {
+            kept = kept != NULL ? kept : m->scenario->nodes[node].name;
+        } else if (!scenario_client_spreads(&m->scenario->client)) {
+            return NULL;
         }
     }
-    return NULL;
+    return kept;
 }
 
 void measure_detection_fill(const struct measure_state *m, struct disturbance *disturbance)

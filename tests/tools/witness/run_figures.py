@@ -46,6 +46,14 @@ def switches(requests: list[Request]) -> int | None:
     return sum(a != b for nodes in served.values() for a, b in zip(nodes, nodes[1:]))
 
 
+def straggling(requests: list[Request], faults: list[Fault], order: Fault) -> int:
+    """For how long a client that had not come to the named node yet was still served elsewhere."""
+    until = min((fault.applied for fault in faults[faults.index(order) + 1:]), default=None)
+    since = [r for r in requests if r.success and r.due >= order.applied and (until is None or r.due < until)]
+    came = {r.client: r.due for r in reversed(since) if r.node in order.targets}
+    return max((r.due - order.applied for r in since if r.due < came.get(r.client, r.due + 1)), default=0)
+
+
 def switch_time(run: Run, requests: list[Request], faults: list[Fault]) -> Figure:
     """From `switch_to` to the first success on the node it names, of a request due since."""
     worst: Figure = None
@@ -58,7 +66,8 @@ def switch_time(run: Run, requests: list[Request], faults: list[Fault]) -> Figur
                    if event["fault"] == fault.index]
         served = [r.ended - fault.applied for r in requests
                   if r.success and r.due >= fault.applied and r.node in fault.targets]
-        value = min(served) if served and answers else UNRECOVERED
+        least = 0 if run.looked_into else straggling(requests, faults, fault)
+        value = max(min(served), least) if served and answers else UNRECOVERED
         serving = {r.client: r.node for r in requests if r.success and r.ended < fault.applied}
         if value != UNRECOVERED and run.scenario["order"] == "primary-first" and all(
                 serving.get(client, 0) in fault.targets for client in range(run.scenario["clients"])):

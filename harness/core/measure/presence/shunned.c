@@ -244,6 +244,19 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     return lately_elsewhere >= STAYED_REQUESTS && !scenario_client_spreads(&m->scenario->client);
 }
 
+/* Callers may come, and all go on to another node. */
+static bool has_kept_nobody(const struct measure_state *m, uint16_t node, nanos from)
+{
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->ended > from &&
+            (record->place == node || (record->place == NODE_NONE && !record->failed))) {
+            return false;
+        }
+    }
+    return node < m->scenario->node_count && m->ret->request_count > 0;
+}
+
 /* A program may come back as another one than it was: without its data, say. Then no target
    vouches for another that callers had used. */
 static bool is_return_shunned(const struct measure_state *m, const struct fault_record *record)
@@ -255,7 +268,8 @@ static bool is_return_shunned(const struct measure_state *m, const struct fault_
     for (size_t i = 0; i < record->target_count; i++) {
         uint16_t node = record->targets[i];
         bool came_nobody = measure_presence_came_nobody(m, node, since.from, since.to) ||
-                           (is_emptied && has_starved_streams(m, node, since));
+                           (is_emptied && (has_starved_streams(m, node, since) ||
+                                           has_kept_nobody(m, node, since.from)));
         bool was_used = m->ret->request_count > 0
                             ? !measure_presence_came_nobody(m, node, INT64_MIN, record->applied)
                             : measure_presence_has_fed_stream(

@@ -128,10 +128,11 @@ static const char *kept_target_text(const struct review *review, uint32_t index)
         !verdict_is_bounded(review, METRIC_DETECTION, index)) {
         return NULL;
     }
-    return arena_printf(review->arena,
-                        "the client never gave up '%s' and callers did not recover, which "
-                        "'detection' leaves out; hit that node by itself to judge it",
-                        disturbance->kept_target);
+    return arena_printf(
+        review->arena,
+        "a client never gave up '%s' and callers did not recover, which "
+        "'detection' leaves out; hit that node by itself to judge it, or bound 'switchover'",
+        disturbance->kept_target);
 }
 
 /* A few callers do not prove that a spare was missed, since they may be an accident. Nor do they
