@@ -95,7 +95,9 @@ void engine_end_request(struct engine *engine, uint32_t request, struct event ev
                         event.request_end.status);
     if (engine->requests[request].acknowledged && event.node != NODE_NONE) {
         engine->serving = event.node;
-        engine_verify_note_server(engine, request, event.node);
+        if (scenario_client_is_seen(&engine->scenario->client)) {
+            engine_verify_note_taker(engine, request, event.node, true);
+        }
     }
     if ((int64_t)request + engine->pacer.first >= 0) { /* not one of the warm-up */
         bool ok = answered && event.request_end.status < 500;

@@ -119,6 +119,7 @@ struct engine {
     uint64_t turns;
     nanos now; /* sampled once a turn */
     nanos traffic_end;
+    nanos faults_changed_at; /* when one last came or went, while traffic lasted */
     nanos progress_at;
     struct answer_facts answer; /* what is known of the answer that came last ... */
     uint32_t answer_of;         /* ... to that attempt */
@@ -243,8 +244,6 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen);
 /* That node was seen to get the request. */
 void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
                               bool has_accepted);
-/* A client had its success from that node. */
-void engine_verify_note_server(struct engine *engine, uint32_t request, uint16_t node);
 
 /* external.c: a client that is a program. Where it is none only init, abandon and end may be
    called, and do nothing. */

@@ -3,6 +3,10 @@
 
 void engine_record(struct engine *engine, struct event event)
 {
+    if ((event.kind == EVENT_FAULT_APPLIED || event.kind == EVENT_FAULT_CLEARED) &&
+        event.at < engine->traffic_end) {
+        engine->faults_changed_at = event.at;
+    }
     journal_append(engine->settings->journal, event);
     if (engine->cues != NULL) {
         engine_cues_see(engine, &event);

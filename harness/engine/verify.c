@@ -139,10 +139,6 @@ void engine_verify_init(struct engine *engine)
     engine->verify = ARENA_NEW(engine->arena, struct verify_run);
     engine->verify->takers =
         ARENA_ARRAY(engine->arena, struct taker, scenario_request_count(scenario) + 1);
-    engine->verify->last_servers = ARENA_ARRAY(engine->arena, uint16_t, scenario->client.instances);
-    for (uint32_t i = 0; i < scenario->client.instances; i++) {
-        engine->verify->last_servers[i] = NODE_NONE;
-    }
     engine_verify_find_home(engine);
     engine->verify->is_deaf = ARENA_ARRAY(engine->arena, bool, scenario->node_count);
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
@@ -173,12 +169,16 @@ void engine_verify_begin(struct engine *engine)
     }
 }
 
-/* A node that drops the questions for what it lacks is not deaf, and will have the last write. */
+/* A node that drops the questions for what it lacks is not deaf, and will have the last write.
+ * Behind a balancer it has to show one that it took itself. */
 static void try_last_write(struct engine *engine, nanos limit)
 {
+    const struct verify_run *verify = engine->verify;
     uint64_t count = scenario_request_count(engine->scenario);
+    bool needs_own = engine->scenario->client.profile == PROFILE_DIRECT;
 
-    while (count > 0 && !engine_verify_is_to_be_found(engine, (uint32_t)(count - 1))) {
+    while (count > 0 && (!engine_verify_is_to_be_found(engine, (uint32_t)(count - 1)) ||
+                         (needs_own && verify->takers[count - 1].node != verify->home))) {
         count--;
     }
     if (count > 0) {
@@ -239,9 +239,10 @@ static void look_at_other_homes(struct engine *engine)
 {
     struct verify_run *verify = engine->verify;
     const struct verify_run first = *verify;
+    const enum stay *stays = engine_verify_find_stays(engine);
 
     for (uint16_t node = 0; engine->signal == 0 && node < engine->scenario->node_count; node++) {
-        if (node == first.home || !engine_verify_do_callers_stay(engine, node)) {
+        if (node == first.home || stays[node] == STAY_NONE) {
             continue;
         }
         nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
@@ -250,6 +251,7 @@ static void look_at_other_homes(struct engine *engine)
         verify->was_answered = verify->is_deaf[node] = false;
         try_last_write(engine, limit);
         if (verify->was_answered) {
+            verify->home = stays[node] == STAY_SURE ? node : NODE_NONE;
             (void)look_for_writes(engine, limit);
         }
     }

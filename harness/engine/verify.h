@@ -28,11 +28,13 @@ struct taker {
     bool was_seen;
 };
 
+/* Do callers stay with a node in the end? A few writes of a program make that only likely. */
+enum stay { STAY_NONE, STAY_LIKELY, STAY_SURE };
+
 struct verify_run {
     struct verification places[LOOKUPS_AT_ONCE];
     uint32_t out;             /* so many of them are taken */
     struct taker *takers;     /* by request */
-    uint16_t *last_servers;   /* by built-in client; NODE_NONE: it had no success */
     uint16_t home;            /* the node on which alone callers depend, or NODE_NONE */
     uint16_t likely_home;     /* the same, or what too few writes suggest */
     bool *is_deaf;            /* by node: it gave no answer to the last question */
@@ -48,9 +50,8 @@ bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 /* Has that fault no end, or one that did not come while traffic lasted? */
 bool engine_verify_is_for_good(const struct engine *engine, uint32_t index);
 void engine_verify_find_home(struct engine *engine);
-/* Does one of several clients stay with that node in the end, or the callers' kept connections
- * behind a load balancer? */
-bool engine_verify_do_callers_stay(const struct engine *engine, uint16_t node);
+/* By node: does one of several clients stay there, or a kept connection behind a balancer? */
+const enum stay *engine_verify_find_stays(const struct engine *engine);
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);
 /* The same, but only to learn whether the node that callers depend on answers such questions. */

@@ -25,12 +25,14 @@ void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t 
     }
 }
 
-void engine_verify_note_server(struct engine *engine, uint32_t request, uint16_t node)
+/* Of a built-in client any success tells where it is, of others only a write. */
+static bool tells_home(const struct engine *engine, uint32_t request)
 {
-    if (engine->verify != NULL && scenario_client_is_seen(&engine->scenario->client)) {
-        engine->verify->last_servers[engine_client_of(engine, request)] = node;
-        engine_verify_note_taker(engine, request, node, true);
-    }
+    const struct request_slot *slot = &engine->requests[request];
+
+    return slot->acknowledged &&
+           (scenario_client_is_seen(&engine->scenario->client) ||
+            scenario_request_is_numbered_write(&engine->scenario->traffic.requests[slot->mix]));
 }
 
 static uint16_t taker_of_last_writes(const struct engine *engine, uint32_t client, size_t least,
@@ -43,8 +45,8 @@ static uint16_t taker_of_last_writes(const struct engine *engine, uint32_t clien
     for (uint32_t request = (uint32_t)scenario_request_count(engine->scenario);
          count < LAST_WRITES && request-- > 0;) {
         const struct taker *taker = &engine->verify->takers[request];
-        if (engine_verify_is_to_be_found(engine, request) &&
-            (client == ALL_CLIENTS || client == engine_client_of(engine, request))) {
+        if ((client == ALL_CLIENTS || client == engine_client_of(engine, request)) &&
+            tells_home(engine, request)) {
             nodes[count] = taker->was_seen ? taker->node : NODE_NONE;
             changes += count > 0 && nodes[count] != nodes[count - 1];
             count++;
@@ -76,21 +78,56 @@ void engine_verify_find_home(struct engine *engine)
     }
 }
 
-bool engine_verify_do_callers_stay(const struct engine *engine, uint16_t node)
+/* Returns the first request that was due since a fault last came or went. */
+static uint32_t first_of_last_stretch(const struct engine *engine)
+{
+    uint32_t request = (uint32_t)pacer_taken(&engine->pacer);
+
+    while (request > 0 && pacer_due_of(&engine->pacer, request - 1) >= engine->faults_changed_at) {
+        request--;
+    }
+    return request;
+}
+
+/* `last` took that client's last request. */
+static enum stay stay_of(const struct engine *engine, uint32_t index, uint16_t last)
 {
     const struct client_settings *client = &engine->scenario->client;
 
     /* Our questions come on new connections, which a balancer may lead elsewhere. */
     if (client->profile == PROFILE_DIRECT) {
-        return client->keepalive && engine->scenario->node_count > 1 &&
-               taker_of_last_writes(engine, ALL_CLIENTS, LAST_WRITES, 0) == node;
+        return client->keepalive && taker_of_last_writes(engine, index, STAYS_FROM, 1) == last
+                   ? STAY_SURE
+                   : STAY_NONE;
     }
-    for (uint32_t i = 0; !scenario_client_spreads(client) && i < client->instances; i++) {
-        if (node == (scenario_client_is_seen(client)
-                         ? engine->verify->last_servers[i]
-                         : taker_of_last_writes(engine, i, LAST_WRITES, 1))) {
-            return true;
+    if (scenario_client_spreads(client) || client->instances == 1) {
+        return STAY_NONE;
+    }
+    if (scenario_client_is_seen(client) ||
+        taker_of_last_writes(engine, index, LAST_WRITES, 1) == last) {
+        return STAY_SURE;
+    }
+    return taker_of_last_writes(engine, index, STAYS_FROM, 1) == last ? STAY_LIKELY : STAY_NONE;
+}
+
+/* A client that has not asked since the last fault may go anywhere next. */
+const enum stay *engine_verify_find_stays(const struct engine *engine)
+{
+    const struct scenario *scenario = engine->scenario;
+    enum stay *stays = ARENA_ARRAY(engine->arena, enum stay, scenario->node_count);
+    bool *is_placed = ARENA_ARRAY(engine->arena, bool, scenario->client.instances);
+    uint32_t first = first_of_last_stretch(engine);
+
+    for (uint32_t request = (uint32_t)pacer_taken(&engine->pacer);
+         scenario->node_count > 1 && request-- > first;) {
+        const struct taker *taker = &engine->verify->takers[request];
+        uint16_t client = engine_client_of(engine, request);
+        if (!is_placed[client] && tells_home(engine, request) && taker->was_seen &&
+            taker->node < scenario->node_count) {
+            enum stay stay = stay_of(engine, client, taker->node);
+            stays[taker->node] = stay > stays[taker->node] ? stay : stays[taker->node];
+            is_placed[client] = true;
         }
     }
-    return false;
+    return stays;
 }

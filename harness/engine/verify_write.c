@@ -104,14 +104,14 @@ void engine_verify_record(struct engine *engine, uint32_t request, const struct 
 {
     bool found = is_success(seen) && seen->looked_up.holds;
     bool was_made = request < scenario_request_count(engine->scenario);
-    bool is_as_it_should_be = was_made ? found : !found;
+    bool is_as_it_should_be = was_made ? found && answered : !found;
 
     if ((engine->verify->is_second_look && is_as_it_should_be) ||
         (bypasses_balancer(engine) && !answered)) {
         return;
     }
     if (was_made) {
-        engine->requests[request].was_missed = !found;
+        engine->requests[request].was_missed = !is_as_it_should_be;
     }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = answered ? seen->node : NODE_NONE,

@@ -65,7 +65,7 @@ const char *verdict_why_finds_prove_nothing(const struct measurement *measuremen
                "'register')";
     }
     return measurement->verify_found_elsewhere
-               ? "the node that took the callers' last writes lacks earlier ones, which 'verify' "
+               ? "a node that took a client's last writes lacks earlier ones, which 'verify' "
                  "got from another on a new connection; if callers would get them too, say "
                  "'client: {keepalive: false}'"
                : NULL;
