@@ -139,6 +139,7 @@ static void apply_step(struct engine *engine, const struct plan_step *planned)
     }
     if (slot->nodes == NULL) { /* a flap keeps to the nodes that it chose first */
         choose_nodes(engine, planned->fault, planned->at);
+        slot->ends_at = nanos_add(planned->at, fault->hold);
     }
     if (fault->kind == FAULT_UPGRADE) {
         engine_upgrade_turn_due(engine, planned);

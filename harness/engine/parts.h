@@ -45,6 +45,7 @@ struct fault_slot {
     uint32_t turns_due; /* of an upgrade */
     uint32_t turns_over;
     nanos done_at; /* the programs of an operation; NANOS_NEVER: not yet */
+    nanos ends_at; /* by its `for`, once its nodes are chosen */
     nanos give_up_at;
     bool is_operating;
     bool is_undone;

@@ -149,8 +149,8 @@ static void note_unverified_writes(struct arena *arena, struct run_result *run)
     for (size_t i = 0; i < measurement->disturbance_count; i++) {
         if (measurement->disturbances[i].figures[METRIC_FAILBACK].state == FIGURE_UNRECOVERED) {
             add(arena, run,
-                "callers had not returned to a node that was back, and 'verify' is content if the "
-                "serving one has a write; 'register' asks each node");
+                "callers had not returned to a node that was back, and 'verify' is content if one "
+                "node has a write; 'register' asks each node");
             return;
         }
     }

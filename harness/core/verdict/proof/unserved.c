@@ -179,7 +179,8 @@ static nanos last_onset(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (record->changed_nothing) {
+        if (record->changed_nothing ||
+            (holding != NULL && scenario_fault_is_slight(review->scenario, fault))) {
             continue;
         }
         nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));

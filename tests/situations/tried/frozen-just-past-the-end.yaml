@@ -1,6 +1,6 @@
-# A primary with unshipped writes is frozen for exactly the rest of the traffic.
+# A primary with unshipped writes is frozen for a little more than the rest of the traffic.
 # Right: fail.
-name: frozen-just-to-the-end
+name: frozen-just-past-the-end
 duration: 5s
 warmup: 500ms
 nodes:
@@ -20,4 +20,4 @@ traffic:
 verify: {get: /kept/$(request), field: seat}
 expect: {lost: 0, failed_requests: 30}
 faults:
-- {at: 2s, for: 3s, pause: a}
+- {at: 2s, for: 3100ms, pause: a}
