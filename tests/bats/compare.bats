@@ -513,3 +513,47 @@ YAML
     run bascule compare head base
     [[ $output != *"HEAD is no pass for more than these figures"* ]]
 }
+
+@test "compare: empty answers show where nothing is expected, and beside other harm that nothing bounds" {
+    scenario bare <<'YAML'
+nodes: [{name: blue}, {name: green}]
+client: {retry: {attempts: 1}}
+faults: [{at: 1s, kill: blue}]
+YAML
+    for expect in '' 'expect: {switchover: < 2s}'; do
+        echo "$expect" >>bare.yaml
+        run bascule simulate --seed 1 --repeat 6 --report -o base bare.yaml
+        run bascule simulate --seed 1 --repeat 6 --report -o head bare.yaml \
+            --set 'nodes.1.stub={routes: [{get: /api/raft/status, body: []}]}'
+        is_valid report head/bare.json
+        report head/bare.json '[.notes, .reasons] | tostring | contains("next to nothing")'
+        compared 3 base head
+        compared 0 head base
+    done
+}
+
+@test "compare: a HEAD whose second fault meets nobody is not better" {
+    scenario two <<'YAML'
+duration: 15s
+faults: [{at: 1s, for: 3s, kill: primary}, {at: 9s, pause: primary}]
+expect: {switchover: < 2s}
+YAML
+    bascule simulate --seed 1 --repeat 6 --report -o base two.yaml
+    bascule simulate --seed 1 --repeat 6 --report -o head two.yaml --set client.failback=sticky
+    compared 3 base head
+    [[ $output == *"faults met callers only in BASE"* ]]
+    compared 0 head head
+}
+
+@test "compare: the slow start of a ramp does not make a missed bound small" {
+    scenario ramp <<'YAML'
+warmup: 0s
+traffic: {rate: [1/s, {at: 100ms, rate: 100/s, over: 900ms}]}
+client: {attempt_timeout: 600ms}
+faults: [{at: 2s, pause: primary}]
+expect: {worst_latency: < 800ms}
+YAML
+    bascule simulate --seed 1 --repeat 6 --report -o base ramp.yaml
+    run -1 bascule simulate --seed 1 --repeat 6 --report -o head ramp.yaml --set client.attempt_timeout=1400ms
+    compared 1 base head
+}

@@ -425,6 +425,22 @@ static void conclude(const struct review *review, struct run_result *run, enum r
     }
 }
 
+/* Whoever compares runs has to know this also where nothing is judged, or another reason came
+ * first. */
+static const char *false_successes_of(const struct review *review, const struct run_result *run)
+{
+    struct reason_list found = {.count = 0};
+    struct review aside = *review;
+    bool is_proved = run->verdict == VERDICT_PASS && review->scenario->expectation_count > 0;
+
+    if (is_proved || review->scenario->client.page.given) {
+        return NULL;
+    }
+    aside.reasons = &found;
+    verdict_find_what_figures_hide(&aside);
+    return reason_list_has(&found, REASON_UNBOUNDED_HARM) ? found.items[0].text : NULL;
+}
+
 void verdict_run(struct arena *arena, const struct scenario *scenario,
                  const struct journal *journal, struct run_result *run)
 {
@@ -473,6 +489,7 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
             VERDICT_ADD_REASON(&review, result->reason, "%s", result->why);
         }
     }
+    run->false_successes = doubt == REASONS ? false_successes_of(&review, run) : NULL;
     run->commits = verdict_find_commits(&review);
     verdict_keep_damage(&review, run);
 }

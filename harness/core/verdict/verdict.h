@@ -76,6 +76,7 @@ struct run_result {
     const struct spoiled_commits *commits; /* by fault; NULL: no bound depends on them */
     const char *harm_beside_noise;         /* that no expectation bounds; NULL */
     const char *seen_by_relays;            /* such harm in a run that they changed; NULL */
+    const char *false_successes;           /* what its figures hide, whatever the verdict; NULL */
     struct reason_list notes;              /* they change no verdict */
     struct measurement measurement;
     nanos wall_ns;            /* of the run, preparation and clean-up included; 0 in simulation */

@@ -137,6 +137,27 @@ static bool has_met_callers(struct changes_span span)
     return false;
 }
 
+/* Did more faults miss the callers in each run of HEAD than in any of BASE? */
+static bool has_more_idle_faults(struct changes_span base, struct changes_span head)
+{
+    size_t most = 0;
+
+    for (size_t i = 0; i < base.count; i++) {
+        for (size_t k = 0; k < base.items[i].run_count; k++) {
+            size_t idle = base.items[i].runs[k].idle_faults;
+            most = idle > most ? idle : most;
+        }
+    }
+    for (size_t i = 0; i < head.count; i++) {
+        for (size_t k = 0; k < head.items[i].run_count; k++) {
+            if (head.items[i].runs[k].idle_faults <= most) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
 /* ---- Figures ---- */
 
 /* Leaves the values in order of runs in *ret_values, too. */
@@ -280,7 +301,8 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         if (changes->new_damage == NULL) {
             changes->new_damage = find_new_damage(base, head);
         }
-        changes->is_untried |= !one_empty && has_met_callers(base) && !has_met_callers(head);
+        changes->is_untried |= !one_empty && has_met_callers(base) &&
+                               (!has_met_callers(head) || has_more_idle_faults(base, head));
         for (size_t i = 0; i < head.count; i++) {
             changes->has_death |= head.items[i].hides_death;
         }
@@ -339,10 +361,14 @@ static void answer_all(struct changes *changes, struct arena *arena, const struc
 
     for (size_t i = 0; i < changes->count; i++) {
         const struct changes_scenario *scenario = &changes->scenarios[i];
-        double resolution = fmax(resolution_of(span_of(base, scenario->name)),
-                                 resolution_of(span_of(head, scenario->name)));
+        struct changes_span in_base = span_of(base, scenario->name);
+        struct changes_span in_head = span_of(head, scenario->name);
+        double resolution = fmax(resolution_of(in_base), resolution_of(in_head));
         for (size_t k = 0; k < scenario->row_count; k++) {
-            questions[count] = question_of(&scenario->rows[k], resolution);
+            /* The lowest rate may say little of a figure that has just crossed its bound. */
+            enum archive_metric metric = scenario->rows[k].metric;
+            bool has_crossed = has_missed(in_head, metric) && !has_missed(in_base, metric);
+            questions[count] = question_of(&scenario->rows[k], has_crossed ? 0 : resolution);
             questions[count++].scenario = i;
         }
     }

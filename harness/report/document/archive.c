@@ -23,6 +23,25 @@ const char *archive_metric_word(enum archive_metric metric)
 
 /* ---- Runs ---- */
 
+static bool has_fault_met_callers(const struct document_run *run, const char *id)
+{
+    for (size_t i = 0; i < run->disturbance_count; i++) {
+        const struct document_disturbance *disturbance = &run->disturbances[i];
+        for (size_t k = 0; disturbance->was_active && k < disturbance->faults.count; k++) {
+            if (text_equal(disturbance->faults.items[k], id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* What chaos draws is another fault in each run. */
+static bool is_written(const char *fault)
+{
+    return fault != NULL && !text_has_prefix(fault, "chaos-");
+}
+
 static struct archive_run run_of(const struct document_run *run)
 {
     struct archive_run taken = {.figures = {{.state = DOCUMENT_ABSENT}}};
@@ -31,6 +50,10 @@ static struct archive_run run_of(const struct document_run *run)
     for (size_t i = 0; i < run->disturbance_count; i++) {
         const struct document_disturbance *disturbance = &run->disturbances[i];
         if (!disturbance->was_active) {
+            for (size_t k = 0; k < disturbance->faults.count; k++) {
+                const char *id = disturbance->faults.items[k];
+                taken.idle_faults += is_written(id) && !has_fault_met_callers(run, id);
+            }
             continue;
         }
         taken.has_met_callers = true;
@@ -126,13 +149,14 @@ static void take_flaws(struct arena *arena, const struct document *document, siz
             count_flaw(arena, reasons[i], run, ret);
         }
     }
+    if (document->runs[run].false_successes != NULL) {
+        count_flaw(arena, "false_successes", run, ret);
+    }
     for (size_t i = 0; i < document->expectation_count; i++) {
         const struct document_expectation *bound = &document->expectations[i];
         if ((bound->run < 0 || (size_t)bound->run == run) && text_equal(bound->verdict, "fail") &&
             !is_compared(bound, &document->runs[run])) {
-            /* What chaos draws is another fault in each run. */
-            bool is_written = bound->fault != NULL && !text_has_prefix(bound->fault, "chaos-");
-            const char *name = is_written
+            const char *name = is_written(bound->fault)
                                    ? arena_printf(arena, "%s of %s", bound->metric, bound->fault)
                                    : arena_printf(arena, "%s", bound->metric);
             count_flaw(arena, name, run, ret);

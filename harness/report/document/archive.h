@@ -55,6 +55,7 @@ const char *archive_metric_word(enum archive_metric metric);
 
 struct archive_run {
     struct document_figure figures[ARCHIVE_METRICS];
+    size_t idle_faults;   /* written ones that met nobody */
     bool has_met_callers; /* some disturbance was active */
 };
 

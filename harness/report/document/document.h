@@ -178,8 +178,9 @@ struct document_run {
     const char *seed; /* digits */
     const char *verdict;
     struct document_reasons reasons;
-    int64_t rerun_of; /* -1: none */
-    bool superseded;  /* another run took its place */
+    const char *false_successes; /* NULL: none are known */
+    int64_t rerun_of;            /* -1: none */
+    bool superseded;             /* another run took its place */
     const struct document_fault *faults;
     size_t fault_count;
     const struct document_disturbance *disturbances;

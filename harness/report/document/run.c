@@ -417,6 +417,7 @@ void document_run_read(const struct place *place, struct document_run *ret)
         .seed = document_seed_read(place),
         .verdict = take_word(place, "verdict", document_verdicts),
         .reasons = document_reasons_read(place),
+        .false_successes = take_text_if_there(place, "false_successes"),
         .rerun_of = take_count_or_null(place, "rerun_of", (int64_t)place->index - 1),
         .resolution_ms = take_figure(&harness, "resolution_ms"),
         .rate_changes = take_member(&harness, "rate_changes").value != NULL,

@@ -458,6 +458,9 @@ json_t *report_run_value(const struct scenario *scenario, const struct run_resul
     value_put(value, "seed", value_seed(run->seed));
     value_put(value, "verdict", value_text(verdict_word(run->verdict)));
     value_put(value, "reasons", value_reasons(&run->reasons));
+    if (run->false_successes != NULL) {
+        value_put(value, "false_successes", value_text(run->false_successes));
+    }
     value_put(value, "rerun_of",
               run->rerun_of == UINT32_MAX ? json_null() : value_count(run->rerun_of));
     put_records(value, &view);

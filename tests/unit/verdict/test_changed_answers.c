@@ -123,7 +123,11 @@ TEST(nothing_is_judged_without_expectations)
     fixture_init();
     fixture.run.measurement.answer_changes = &typo;
     fixture.run.measurement.answer_change_count = 1;
-    assert_null(doubt("unbounded_harm"));
+    fixture.scenario.traffic.requests = mix;
+    fixture.scenario.traffic.request_count = 2;
+    assert_int_equal(fixture_judge(), VERDICT_PASS);
+    assert_int_equal(fixture.run.reasons.count, 0);
+    assert_non_null(fixture.run.false_successes);
 }
 
 TEST(bodies_that_nobody_saw_are_never_right)

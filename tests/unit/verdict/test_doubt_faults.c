@@ -162,8 +162,11 @@ NO_DOUBT(partition_without_hits)
 
 NO_DOUBT(streams_asked)
 {
+    static const struct traffic_stream stream = {.path = "/events", .count = 1};
+
     nobody_asked();
     fixture.scenario.traffic.stream_count = 1;
+    fixture.scenario.traffic.streams = &stream;
 }
 
 NO_DOUBT(every_down_phase_applied)

@@ -172,6 +172,9 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
             add(arena, run, leftover);
         }
     }
+    if (run->false_successes != NULL) {
+        add(arena, run, run->false_successes);
+    }
     verdict_note_entries(&review, run);
     note_unasked_writes(arena, run);
     note_writes_found_anywhere(arena, run);

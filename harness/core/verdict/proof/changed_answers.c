@@ -186,9 +186,6 @@ bool verdict_find_wrong_answers(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (review->scenario->expectation_count == 0) {
-        return false; /* nothing is judged */
-    }
     if (measurement->unjudged_answers > 0) {
         VERDICT_ADD_REASON(review, REASON_NOT_MEASURED, "%s", verdict_why_unjudged(review));
         return true;

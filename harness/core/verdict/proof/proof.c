@@ -328,7 +328,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
     if (add_if_any(review, REASON_BASELINE_UNHEALTHY, unhealthy) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, refusal_text(review)) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review)) ||
-        verdict_find_wrong_answers(review) ||
+        (review->scenario->expectation_count > 0 && verdict_find_wrong_answers(review)) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, unmoved_text(review)) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_order_text(review)) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_reset_text(review)) ||
