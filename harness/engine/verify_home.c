@@ -110,6 +110,33 @@ static enum stay stay_of(const struct engine *engine, uint32_t index, uint16_t l
     return taker_of_last_writes(engine, index, STAYS_FROM, 1) == last ? STAY_LIKELY : STAY_NONE;
 }
 
+/* A pool of connections may be split over nodes. One that once took all writes is no shard, so
+ * callers depend on it for as long as it gets some. */
+static void find_stays_of_pool(const struct engine *engine, enum stay *stays)
+{
+    enum { LATELY = 5 };
+    const struct scenario *scenario = engine->scenario;
+    bool *is_in_use = ARENA_ARRAY(engine->arena, bool, scenario->node_count);
+    uint16_t later = NODE_NONE;
+    size_t writes = 0;
+    size_t row = 0;
+
+    for (uint32_t request = (uint32_t)pacer_taken(&engine->pacer); request-- > 0;) {
+        const struct taker *taker = &engine->verify->takers[request];
+        if (!scenario_request_is_numbered_write(
+                &scenario->traffic.requests[engine->requests[request].mix])) {
+            continue;
+        }
+        uint16_t node = taker->was_seen ? taker->node : NODE_NONE;
+        row = node == later ? row + 1 : 1;
+        later = node;
+        if (node < scenario->node_count) {
+            is_in_use[node] |= writes++ < LATELY;
+            stays[node] = is_in_use[node] && row >= LAST_WRITES ? STAY_SURE : stays[node];
+        }
+    }
+}
+
 /* A client that has not asked since the last fault may go anywhere next. */
 const enum stay *engine_verify_find_stays(const struct engine *engine)
 {
@@ -128,6 +155,10 @@ const enum stay *engine_verify_find_stays(const struct engine *engine)
             stays[taker->node] = stay > stays[taker->node] ? stay : stays[taker->node];
             is_placed[client] = true;
         }
+    }
+    if (scenario->client.profile == PROFILE_DIRECT && scenario->client.keepalive &&
+        scenario->node_count > 1) {
+        find_stays_of_pool(engine, stays);
     }
     return stays;
 }
