@@ -76,7 +76,8 @@ static struct world_event nobody_answered(const struct engine *engine)
 /* Returns false if some questions had to be given up. */
 static bool await_answers(struct engine *engine, nanos limit)
 {
-    if (wait_for(engine, 1, limit)) {
+    /* The last answer may come just as the time is up. */
+    if (wait_for(engine, 1, limit) || engine->verify->out == 0) {
         return true;
     }
     const struct world_event nobody = nobody_answered(engine);
@@ -170,7 +171,7 @@ void engine_verify_begin(struct engine *engine)
 }
 
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write.
- * Behind a balancer it has to show one that it took itself. */
+   Behind a balancer it has to show one that it took itself. */
 static void try_last_write(struct engine *engine, nanos limit)
 {
     const struct verify_run *verify = engine->verify;
@@ -198,7 +199,7 @@ static bool let_nodes_settle(struct engine *engine)
 }
 
 /* Returns false if there was no time to ask. If one write cannot be checked, the result as a whole
- * is unknown. */
+   is unknown. */
 static bool look_for(struct engine *engine, uint32_t request, nanos limit)
 {
     if (!wait_for(engine, LOOKUPS_AT_ONCE, limit)) {
@@ -234,7 +235,7 @@ static bool look_for_writes(struct engine *engine, nanos limit)
 }
 
 /* What was found must also be at each other node on which callers stay, if that takes such
- * questions. */
+   questions. */
 static void look_at_other_homes(struct engine *engine)
 {
     struct verify_run *verify = engine->verify;
@@ -261,8 +262,8 @@ static void look_at_other_homes(struct engine *engine)
     verify->was_answered = first.was_answered;
 }
 
-/* The last question is about a write that never was. If it is found too, the answers mean nothing.
- */
+/* The last question is about a write that never was. If it is found too, the answers mean
+   nothing. */
 static void look_for_all(struct engine *engine)
 {
     nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;

@@ -111,7 +111,7 @@ static enum stay stay_of(const struct engine *engine, uint32_t index, uint16_t l
 }
 
 /* A pool of connections may be split over nodes. One that once took all writes is no shard, so
- * callers depend on it for as long as it gets some. */
+   callers depend on it for as long as it gets some. */
 static void find_stays_of_pool(const struct engine *engine, enum stay *stays)
 {
     enum { LATELY = 5 };

@@ -13,7 +13,7 @@
 #define REDIRECTED_ROUNDS 16
 
 /* Is a node asked itself, although callers have one address? That may have other paths, so only a
- * plain yes or no says something. */
+   plain yes or no says something. */
 static bool bypasses_balancer(const struct engine *engine)
 {
     return engine->scenario->client.profile == PROFILE_DIRECT && engine->verify->home != NODE_NONE;

@@ -99,6 +99,16 @@ struct stream_callers scenario_callers_of_entry(const struct traffic *traffic, s
     return callers;
 }
 
+size_t scenario_count_nodes(const struct scenario *scenario, const uint16_t *targets, size_t count)
+{
+    size_t nodes = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        nodes += targets[i] < scenario->node_count;
+    }
+    return nodes;
+}
+
 size_t scenario_fault_target_count(const struct scenario *scenario, const struct fault *fault)
 {
     size_t nodes = scenario->node_count;

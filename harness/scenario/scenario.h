@@ -290,6 +290,8 @@ struct stream_callers {
 
 struct stream_callers scenario_callers_of_entry(const struct traffic *traffic, size_t entry);
 
+/* How many of the targets are nodes? The others are services. */
+size_t scenario_count_nodes(const struct scenario *scenario, const uint16_t *targets, size_t count);
 /* Returns how many nodes the fault hits, whichever they will be. */
 size_t scenario_fault_target_count(const struct scenario *scenario, const struct fault *fault);
 

@@ -149,7 +149,7 @@ static bool was_answered(const struct measure_state *m, uint32_t fault)
 }
 
 /* Each instance of a program follows by itself. Returns when the last request was due that one of
- * them still sent elsewhere, up to the next fault. The wait for its next turn is not its doing. */
+   them still sent elsewhere, up to the next fault. The wait for its next turn is not its doing. */
 static nanos last_straggler(const struct measure_state *m, const struct fault_record *order,
                             uint16_t node)
 {

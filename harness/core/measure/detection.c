@@ -117,7 +117,7 @@ static bool is_kept(const struct measure_state *m, const struct disturbance *dis
 }
 
 /* `detection` ends with the first target that is given up, by the clients that do so. Where load is
- * spread callers meet all targets, and go on suffering from one that is kept. */
+   spread callers meet all targets, and go on suffering from one that is kept. */
 static const char *kept_target_of(const struct measure_state *m,
                                   const struct disturbance *disturbance)
 {

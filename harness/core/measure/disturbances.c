@@ -37,17 +37,6 @@ struct running {
     size_t target_count;
 };
 
-size_t measure_disturbances_nodes(const struct measure_state *m, const uint16_t *targets,
-                                  size_t count)
-{
-    size_t nodes = 0;
-
-    for (size_t i = 0; i < count; i++) {
-        nodes += targets[i] < m->scenario->node_count;
-    }
-    return nodes;
-}
-
 /* What opens a disturbance. */
 struct opening_event {
     nanos at;

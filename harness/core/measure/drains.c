@@ -26,7 +26,8 @@ static enum serving_side side_of(const struct measure_state *m, const struct fau
                                  uint16_t node)
 {
     if (node >= m->scenario->node_count ||
-        measure_disturbances_nodes(m, fault->targets, fault->target_count) < fault->target_count ||
+        scenario_count_nodes(m->scenario, fault->targets, fault->target_count) <
+            fault->target_count ||
         scenario_fault_deposes(m->scenario, &m->scenario->faults[fault->fault])) {
         return SIDE_UNKNOWN;
     }

@@ -453,9 +453,6 @@ struct latency_summary measure_totals_summary(int64_t *samples, size_t count);
 /* ---- disturbances.c, quiet.c ---- */
 
 void measure_disturbances_find(struct measure_state *m);
-/* How many of the targets are nodes? The others are services. */
-size_t measure_disturbances_nodes(const struct measure_state *m, const uint16_t *targets,
-                                  size_t count);
 
 /* Had callers recovered between onset and end? */
 struct recovery {

@@ -25,7 +25,8 @@ static bool has_gone_unnoticed(const struct scenario *scenario,
                    (figures[METRIC_SWITCHOVER].value == 0 || scenario->client.page.given);
     enum metric move =
         scenario_client_spreads(&scenario->client) ? METRIC_DETECTION : METRIC_FIRST_SUCCESS;
-    bool has_moved = verdict_nodes_hit(scenario, record) < scenario->node_count &&
+    bool has_moved = scenario_count_nodes(scenario, record->targets, record->target_count) <
+                         scenario->node_count &&
                      figures[move].state == FIGURE_VALUE;
 
     return is_calm && !has_moved && figures[METRIC_FAILED_REQUESTS].value == 0 &&

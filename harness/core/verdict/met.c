@@ -70,7 +70,7 @@ bool verdict_met_only_streams(const struct scenario *scenario,
                               const struct fault_record *record)
 {
     return record->met_stream && !record->met_request && measurement->request_count > 0 &&
-           record->target_count > 0 && !verdict_hits_service(scenario, record) &&
+           scenario_count_nodes(scenario, record->targets, record->target_count) > 0 &&
            !verdict_requests_met(scenario, measurement, record->onset, record->cleared).disturbed;
 }
 

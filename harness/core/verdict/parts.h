@@ -113,24 +113,6 @@ static inline bool verdict_share_a_node(const uint16_t *a, size_t a_count, const
     return false;
 }
 
-/* A list of targets may have nodes and services, in any order. */
-static inline size_t verdict_nodes_hit(const struct scenario *scenario,
-                                       const struct fault_record *record)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < record->target_count; i++) {
-        count += record->targets[i] < scenario->node_count;
-    }
-    return count;
-}
-
-static inline bool verdict_hits_service(const struct scenario *scenario,
-                                        const struct fault_record *record)
-{
-    return verdict_nodes_hit(scenario, record) < record->target_count;
-}
-
 /* Is any target a node or service that is no stub? */
 static inline bool verdict_hits_program(const struct scenario *scenario,
                                         const struct fault_record *record)
@@ -426,8 +408,8 @@ void verdict_keep_damage(const struct review *review, struct run_result *run);
 /* ---- backdrop.c ---- */
 
 bool verdict_only_slows(enum fault_kind kind);
-/* Tells by fault of the scenario whether it is backdrop. Returns NULL if none is, or all would be.
- */
+/* Tells by fault of the scenario whether it is backdrop. Returns NULL if none is, or all would
+   be. */
 const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
                                   const struct measurement *measurement);
 

@@ -426,7 +426,7 @@ static void conclude(const struct review *review, struct run_result *run, enum r
 }
 
 /* Whoever compares runs has to know this also where nothing is judged, or another reason came
- * first. */
+   first. */
 static const char *false_successes_of(const struct review *review, const struct run_result *run)
 {
     struct reason_list found = {.count = 0};

@@ -65,7 +65,7 @@ static void pass_signal(struct keeper *keeper, int signal)
 }
 
 /* Returns a process that has ended, or 0. An orphan that failed is noted while it still has a name.
- * A signal is no failure: that may be how the command ended a helper. */
+   A signal is no failure: that may be how the command ended a helper. */
 static pid_t reap(struct keeper *keeper, int *status)
 {
     siginfo_t end = {0};

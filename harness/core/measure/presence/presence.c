@@ -321,8 +321,8 @@ static void find_missed(struct measure_state *m)
         for (size_t k = 0; disturbance->kind == DISTURBANCE_FAULT && k < disturbance->fault_count;
              k++) {
             struct fault_record *fault = &m->ret->faults[disturbance->faults[k]];
-            bool hits_service = measure_disturbances_nodes(m, fault->targets, fault->target_count) <
-                                fault->target_count;
+            bool hits_service = scenario_count_nodes(m->scenario, fault->targets,
+                                                     fault->target_count) < fault->target_count;
             bool was_asked = fault->was_met && !scenario_client_is_seen(&m->scenario->client) &&
                              m->scenario->traffic.stream_count == 0;
             bool is_missed = missing >= (hits_service || was_asked ? 1 : missed_min);

@@ -184,9 +184,8 @@ static void find_struck(struct measure_state *m, uint32_t index)
 {
     struct disturbance *disturbance = &m->ret->disturbances[index];
     bool is_operation = count_faults(m, disturbance, FAULT_RUN) > 0; /* It has no targets. */
-    bool hits_service =
-        measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
-        disturbance->target_count;
+    bool hits_service = scenario_count_nodes(m->scenario, disturbance->targets,
+                                             disturbance->target_count) < disturbance->target_count;
 
     for (uint32_t i = 0; i < m->caller_count; i++) {
         const struct caller *caller = &m->callers[i];
@@ -224,7 +223,7 @@ void measure_streams_fill(struct measure_state *m)
         struct disturbance *disturbance = &m->ret->disturbances[i];
         find_struck(m, i);
         if (disturbance->kind == DISTURBANCE_FAULT && !disturbance->unreached &&
-            measure_disturbances_nodes(m, disturbance->targets, disturbance->target_count) <
+            scenario_count_nodes(m->scenario, disturbance->targets, disturbance->target_count) <
                 m->scenario->node_count) {
             disturbance->figures[METRIC_STREAM_SWITCHOVER] = switchover_of(m, i);
         }

@@ -11,7 +11,8 @@ static bool is_swallowed_unasked(const struct run_result *run, const struct faul
     return run->verdict == VERDICT_PASS && record->was_active &&
            record->disturbance != DISTURBANCE_NONE &&
            !measurement->disturbances[record->disturbance].was_active &&
-           verdict_nodes_hit(run->scenario, record) < run->scenario->node_count &&
+           scenario_count_nodes(run->scenario, record->targets, record->target_count) <
+               run->scenario->node_count &&
            scenario_has_node(run->scenario, NODE_COMMAND);
 }
 

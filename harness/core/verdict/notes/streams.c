@@ -42,7 +42,7 @@ static void note_restarted_nodes(struct arena *arena, const struct journal *jour
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const struct fault_record *record = &run->measurement.faults[i];
         if (run->scenario->faults[record->fault].kind != FAULT_RESTART ||
-            record->target_count == 0 || verdict_hits_service(run->scenario, record)) {
+            scenario_count_nodes(run->scenario, record->targets, record->target_count) == 0) {
             continue;
         }
         if (has_fed_since(journal, record)) {

@@ -38,7 +38,8 @@ static bool has_substitute(const struct scenario *scenario, const struct fault_r
             return false;
         }
     }
-    return verdict_nodes_hit(scenario, record) < scenario->node_count;
+    return scenario_count_nodes(scenario, record->targets, record->target_count) <
+           scenario->node_count;
 }
 
 /* The time until a node is started again counts from the signal, so a drain may leave next to

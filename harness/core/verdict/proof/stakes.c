@@ -7,8 +7,10 @@
 static bool takes_a_server_away(const struct scenario *scenario, const struct fault_record *record)
 {
     enum fault_kind kind = scenario->faults[record->fault].kind;
+    bool hits_service = scenario_count_nodes(scenario, record->targets, record->target_count) <
+                        record->target_count;
 
-    return (record->was_active || verdict_hits_service(scenario, record)) &&
+    return (record->was_active || hits_service) &&
            (fault_kind_class(kind) == FAULT_CLASS_PROCESS || kind == FAULT_BLACKHOLE ||
             kind == FAULT_CUT_OFF || kind == FAULT_RESET || kind == FAULT_DISCONNECT);
 }

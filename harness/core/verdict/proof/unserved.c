@@ -152,8 +152,8 @@ static bool is_of_the_end(const struct measurement *measurement, const struct ex
              bound->fault == last_fault(measurement)->fault));
 }
 
-/* A `for` that outlasts the traffic is as good as none. That of a flap counts from its first phase.
- */
+/* A `for` that outlasts the traffic is as good as none. That of a flap counts from its first
+   phase. */
 static bool is_meant_to_last(const struct review *review, uint32_t fault)
 {
     const struct fault_record *first = review->measurement->faults;

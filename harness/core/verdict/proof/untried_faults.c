@@ -125,7 +125,8 @@ static const struct fault *unable_standby(const struct review *review,
 
     if (!record->was_active || record->disturbance == DISTURBANCE_NONE ||
         measurement->disturbances[record->disturbance].was_active ||
-        verdict_nodes_hit(review->scenario, record) >= review->scenario->node_count ||
+        scenario_count_nodes(review->scenario, record->targets, record->target_count) >=
+            review->scenario->node_count ||
         !(verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
           verdict_is_bounded(review, METRIC_FIRST_SUCCESS, record->disturbance) ||
           verdict_is_bounded(review, METRIC_DETECTION, record->disturbance) ||

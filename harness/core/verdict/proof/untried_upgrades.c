@@ -49,7 +49,9 @@ static bool kept_versions_apart(const struct review *review, const struct fault_
 
     for (const struct fault_record *record = review->measurement->faults; record <= turn;
          record++) {
-        if (record->fault != turn->fault && verdict_nodes_hit(review->scenario, record) >= nodes &&
+        if (record->fault != turn->fault &&
+            scenario_count_nodes(review->scenario, record->targets, record->target_count) >=
+                nodes &&
             record->cleared > turn->applied) {
             return false;
         }
