@@ -3,6 +3,7 @@
 
 #include "base/socket_place.h"
 #include "base/text.h"
+#include "file/process_name.h"
 
 #include <ctype.h>
 #include <dirent.h>
@@ -130,18 +131,9 @@ bool port_is_held_by(const char *pid, const char *socket_link)
 
 static void describe(const char *pid, struct text *ret_text)
 {
-    char path[300];
     char name[32] = "?";
-    struct text text;
-    text_init(&text, path, sizeof path);
-    text_printf(&text, "/proc/%s/comm", pid);
-    FILE *file = fopen(path, "re");
-    if (file != NULL) {
-        if (fgets(name, sizeof name, file) != NULL) {
-            name[strcspn(name, "\n")] = '\0';
-        }
-        (void)fclose(file);
-    }
+
+    process_name_read((pid_t)strtol(pid, NULL, 10), name, sizeof name);
     text_printf(ret_text, "process %s (%s)", pid, name);
 }
 

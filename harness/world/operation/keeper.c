@@ -8,6 +8,7 @@
    It kills nothing that the command left behind: those may be the new servers. */
 #include "world/operation/keeper.h"
 
+#include "file/process_name.h"
 #include "ipc/loop.h"
 #include "world/operation/leftovers.h"
 #include "world/process/spawn.h"
@@ -78,7 +79,8 @@ static pid_t reap(struct keeper *keeper, int *status)
     if (end.si_pid != keeper->child && end.si_status != 0 && !is_signal) {
         keeper->leftover = (struct keeper_report){.stage = OPERATION_LEFTOVER_FAILED,
                                                   .status = (uint8_t)end.si_status};
-        leftovers_name(end.si_pid, keeper->leftover.last_words, sizeof keeper->leftover.last_words);
+        process_name_read(end.si_pid, keeper->leftover.last_words,
+                          sizeof keeper->leftover.last_words);
     }
     return waitpid(end.si_pid, status, 0);
 }

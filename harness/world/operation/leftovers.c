@@ -120,18 +120,3 @@ void leftovers_signal(pid_t pid, int signal)
     }
     arena_done(&family.arena);
 }
-
-void leftovers_name(pid_t pid, char *name, int size)
-{
-    char path[sizeof "/proc/-2147483648/comm"];
-
-    (void)snprintf(path, sizeof path, "/proc/%d/comm", (int)pid);
-    FILE *file = fopen(path, "re");
-    if (file == NULL) {
-        return;
-    }
-    if (fgets(name, size, file) != NULL) {
-        name[strcspn(name, "\n")] = '\0';
-    }
-    (void)fclose(file);
-}

@@ -10,7 +10,5 @@ pid_t leftovers_find_busy(void);
 
 /* Sends the signal to a process and to all below it. */
 void leftovers_signal(pid_t pid, int signal);
-/* Writes the name of its program, if that can be read. */
-void leftovers_name(pid_t pid, char *name, int size);
 
 #endif
