@@ -35,8 +35,10 @@ static bool tells_home(const struct engine *engine, uint32_t request)
             scenario_request_is_numbered_write(&engine->scenario->traffic.requests[slot->mix]));
 }
 
-static uint16_t taker_of_last_writes(const struct engine *engine, uint32_t client, size_t least,
-                                     size_t moves)
+/* Returns the node that took the last three of those successes, if there were at `least` so many,
+   and the last 20 changed nodes at most `moves` times. */
+static uint16_t steady_taker(const struct engine *engine, uint32_t client, size_t least,
+                             size_t moves)
 {
     uint16_t nodes[LAST_WRITES]; /* the latest first */
     size_t count = 0;
@@ -56,6 +58,19 @@ static uint16_t taker_of_last_writes(const struct engine *engine, uint32_t clien
                                                                                    : NODE_NONE;
 }
 
+/* Did an order or a name send callers to that node? */
+static bool is_destination(const struct engine *engine, uint16_t node)
+{
+    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
+        const struct fault *fault = &engine->scenario->faults[i];
+        if ((fault->kind == FAULT_SWITCH_TO && engine_fault_has_struck(engine, i, node)) ||
+            (fault->kind == FAULT_NAME && fault->parameters.to == node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void engine_verify_find_home(struct engine *engine)
 {
     const struct client_settings *client = &engine->scenario->client;
@@ -64,17 +79,18 @@ void engine_verify_find_home(struct engine *engine)
     if (client->profile == PROFILE_DIRECT) {
         verify->home = verify->likely_home = NODE_NONE;
     } else if (scenario_client_spreads(client)) {
-        /* An order may have put an end to that. */
-        verify->home = verify->likely_home =
-            scenario_has_fault(engine->scenario, FAULT_SWITCH_TO)
-                ? taker_of_last_writes(engine, ALL_CLIENTS, LAST_WRITES, 0)
+        /* An order or a name may have put an end to that. */
+        uint16_t last = steady_taker(engine, ALL_CLIENTS, STAYS_FROM, LAST_WRITES);
+        verify->home =
+            scenario_has_fault(engine->scenario, FAULT_SWITCH_TO) || is_destination(engine, last)
+                ? steady_taker(engine, ALL_CLIENTS, LAST_WRITES, 0)
                 : NODE_NONE;
+        verify->likely_home = is_destination(engine, last) ? last : verify->home;
     } else if (scenario_client_is_seen(client)) {
         verify->home = verify->likely_home = engine->serving;
     } else {
-        verify->home = taker_of_last_writes(engine, ALL_CLIENTS, LAST_WRITES, 1);
-        verify->likely_home =
-            taker_of_last_writes(engine, ALL_CLIENTS, STAYS_FROM, 2); /* there and back */
+        verify->home = steady_taker(engine, ALL_CLIENTS, LAST_WRITES, 1);
+        verify->likely_home = steady_taker(engine, ALL_CLIENTS, STAYS_FROM, 2); /* there and back */
     }
 }
 
@@ -96,18 +112,16 @@ static enum stay stay_of(const struct engine *engine, uint32_t index, uint16_t l
 
     /* Our questions come on new connections, which a balancer may lead elsewhere. */
     if (client->profile == PROFILE_DIRECT) {
-        return client->keepalive && taker_of_last_writes(engine, index, STAYS_FROM, 1) == last
-                   ? STAY_SURE
-                   : STAY_NONE;
+        return client->keepalive && steady_taker(engine, index, STAYS_FROM, 1) == last ? STAY_SURE
+                                                                                       : STAY_NONE;
     }
     if (scenario_client_spreads(client) || client->instances == 1) {
         return STAY_NONE;
     }
-    if (scenario_client_is_seen(client) ||
-        taker_of_last_writes(engine, index, LAST_WRITES, 1) == last) {
+    if (scenario_client_is_seen(client) || steady_taker(engine, index, LAST_WRITES, 1) == last) {
         return STAY_SURE;
     }
-    return taker_of_last_writes(engine, index, STAYS_FROM, 1) == last ? STAY_LIKELY : STAY_NONE;
+    return steady_taker(engine, index, STAYS_FROM, 1) == last ? STAY_LIKELY : STAY_NONE;
 }
 
 /* A pool of connections may be split over nodes. One that once took all writes is no shard, so
@@ -137,7 +151,22 @@ static void find_stays_of_pool(const struct engine *engine, enum stay *stays)
     }
 }
 
-/* A client that has not asked since the last fault may go anywhere next. */
+/* A client that has not asked since the last fault may go anywhere next, unless it is built in and
+   still prefers a node to which nothing has happened. */
+static bool would_come_again(const struct engine *engine, uint16_t client, uint16_t node)
+{
+    const struct scenario *scenario = engine->scenario;
+
+    for (uint32_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind != FAULT_SWITCH_TO &&
+            engine_fault_has_struck(engine, i, node)) {
+            return false;
+        }
+    }
+    return scenario_client_is_seen(&scenario->client) &&
+           policy_active(engine->policies[client]) == node;
+}
+
 const enum stay *engine_verify_find_stays(const struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
@@ -146,12 +175,13 @@ const enum stay *engine_verify_find_stays(const struct engine *engine)
     uint32_t first = first_of_last_stretch(engine);
 
     for (uint32_t request = (uint32_t)pacer_taken(&engine->pacer);
-         scenario->node_count > 1 && request-- > first;) {
+         scenario->node_count > 1 && request-- > 0;) {
         const struct taker *taker = &engine->verify->takers[request];
         uint16_t client = engine_client_of(engine, request);
         if (!is_placed[client] && tells_home(engine, request) && taker->was_seen &&
             taker->node < scenario->node_count) {
-            enum stay stay = stay_of(engine, client, taker->node);
+            bool is_there = request >= first || would_come_again(engine, client, taker->node);
+            enum stay stay = is_there ? stay_of(engine, client, taker->node) : STAY_NONE;
             stays[taker->node] = stay > stays[taker->node] ? stay : stays[taker->node];
             is_placed[client] = true;
         }

@@ -12,8 +12,8 @@
 /* In so many rounds chance misses the one leader less than once in a million times. */
 #define REDIRECTED_ROUNDS 16
 
-/* Is a node asked itself, although callers have one address? That may have other paths, so only a
-   plain yes or no says something. */
+/* Is a node asked itself, although callers have one address? That may have other paths, so it first
+   has to show a write. */
 static bool bypasses_balancer(const struct engine *engine)
 {
     return engine->scenario->client.profile == PROFILE_DIRECT && engine->verify->home != NODE_NONE;
@@ -70,11 +70,23 @@ static bool is_missing(const struct world_event *seen)
     return seen->looked_up.status == 404 || seen->looked_up.status == 410;
 }
 
+/* Many a server makes an error of what it does not find, or sends people back to the list. One that
+   is busy, names another node for it, or takes no such question at all, says nothing of the
+   write. */
+static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
+{
+    uint16_t status = seen->looked_up.status;
+
+    return is_serving(engine, seen->node) && status >= 300 && status != 307 && status != 308 &&
+           status != 405 && status != 429 && status != 503;
+}
+
 /* Where any node may have the write, it is gone once each has said so. */
 static bool is_answer(const struct engine *engine, const struct verification *verification,
                       const struct world_event *seen)
 {
     return (is_success(seen) && !verification->is_in_doubt) ||
+           (bypasses_balancer(engine) && may_lack_write(engine, seen)) ||
            (is_missing(seen) && (is_direct(engine) || is_serving(engine, seen->node) ||
                                  verification->lacking == engine->scenario->node_count));
 }
@@ -86,17 +98,6 @@ static bool is_echo(uint32_t request, const struct world_event *seen)
 
     (void)snprintf(number, sizeof number, "%u", request);
     return is_success(seen) && text_equal(seen->looked_up.value, number);
-}
-
-/* Many a server makes an error of what it does not find, or sends people back to the list. One that
-   is busy, names another node for it, or takes no such question at all, says nothing of the
-   write. */
-static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
-{
-    uint16_t status = seen->looked_up.status;
-
-    return is_serving(engine, seen->node) && status >= 300 && status != 307 && status != 308 &&
-           status != 405 && status != 429 && status != 503;
 }
 
 void engine_verify_record(struct engine *engine, uint32_t request, const struct world_event *seen,

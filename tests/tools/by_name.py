@@ -38,7 +38,7 @@ def ask(request):
             connection = http.client.HTTPConnection(NAME)
             plain = socket.create_connection((address(), 8080), 1)
             connection.sock = tls.wrap_socket(plain, server_hostname=NAME) if tls else plain
-            connection.request("GET", request["path"], headers=request["headers"])
+            connection.request(request["method"], request["path"], request.get("body"), request["headers"])
             return {"ev": "response", "status": connection.getresponse().status}
         except OSError as error:
             reason = type(error).__name__

@@ -129,6 +129,7 @@ static struct figure count_unverified(const struct measure_state *m)
         }
         if (event->verified.status == 0) {
             m->ret->verify_is_unanswered = true;
+            m->ret->verify_found_elsewhere |= event->verified.found;
             return (struct figure){.state = FIGURE_ABSENT};
         }
         asked++;

@@ -102,11 +102,8 @@ const char *verdict_why_not_measured(const struct review *review,
             review->arena,
             "'%s' was not measured: for some write 'verify' got no answer that settles it; check "
             "its path, have the serving node say 404 for what it lacks, and bring back the nodes "
-            "that are down ('for')%s",
-            expectation->name,
-            review->scenario->client.profile == PROFILE_EXEC
-                ? "; and only 20 writes since a failover tell which node your client depends on"
-                : "");
+            "that are down ('for')",
+            expectation->name);
     }
     if (review->measurement->unjudged_answers > 0 && counts_right_answers(expectation->metric)) {
         return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name,

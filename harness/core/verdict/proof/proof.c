@@ -64,6 +64,10 @@ const char *verdict_why_finds_prove_nothing(const struct measurement *measuremen
                "'$(request)' from another, and the store must hold none of an earlier run (or use "
                "'register')";
     }
+    if (measurement->verify_found_elsewhere && measurement->verify_is_unanswered) {
+        return "the node that served a client last lacks a write that another one has; to tell "
+               "whether callers depend on it, let each client make 20 writes after its last move";
+    }
     return measurement->verify_found_elsewhere
                ? "a node that took a client's last writes lacks earlier ones, which 'verify' "
                  "got from another on a new connection; if callers would get them too, say "
@@ -310,8 +314,8 @@ void verdict_find_what_figures_hide(const struct review *review)
 {
     if (!verdict_find_wrong_answers(review) &&
         !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_made_up_answers(review)) &&
-        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_altered_requests(review)) &&
-        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_poor_events(review))) {
+        !add_if_any(review, REASON_UNBOUNDED_HARM, verdict_altered_requests(review))) {
+        add_if_any(review, REASON_UNBOUNDED_HARM, verdict_poor_events(review));
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review));
     }
 }
