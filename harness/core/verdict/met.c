@@ -166,3 +166,15 @@ bool verdict_is_path_unasked(const struct scenario *scenario, const struct journ
     }
     return !is_asked;
 }
+
+bool verdict_was_active_in(const struct measurement *measurement, uint32_t disturbance,
+                           uint32_t fault)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (record->fault == fault && record->disturbance == disturbance && record->was_active) {
+            return true;
+        }
+    }
+    return false;
+}

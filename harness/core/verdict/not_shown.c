@@ -66,7 +66,7 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
                               struct expectation_result *result)
 {
     if (!verdict_is_visitor(scenario) || result->verdict != VERDICT_INCONCLUSIVE ||
-        result->reason != REASON_NOT_MEASURED ||
+        result->reason != REASON_NOT_MEASURED || result->is_unearned ||
         may_be_missed(downtime, scenario->traffic.slow, result->expectation)) {
         return NULL;
     }

@@ -37,6 +37,7 @@
          preludes.c            ... or of a harmless one that ended the past early?
          drains.c              ... or of a process that served on after its signal?
          unearned_figures.c    ... or of something else that the client did not do?
+         pooled_figures.c      has a run earned what it gives to a pool?
          passing_failback.c    does a `failback` rest on a moment between two faults?
          page_harm.c           the same questions, of a page
          page_aftermath.c      were its people harmed after the node was back?
@@ -330,6 +331,11 @@ const char *verdict_kept_by_drain(const struct review *review);
 /* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */
 bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit);
 const char *verdict_unearned_figure(const struct review *review);
+/* Tells by expectation why the run's figures for that pool prove nothing, or NULL. */
+const char *const *verdict_find_unearned_in_pools(const struct review *review,
+                                                  const struct run_result *run);
+/* Is verdict_find_hollow, or the same of a page, for a run that is judged once more. */
+bool verdict_find_hollow_again(const struct review *later, struct run_result *run);
 /* Adds the reasons for which the run would be no pass without its harmless first faults. */
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run);
 /* Likewise without its backdrop. That may show the run to be idle. */
@@ -480,6 +486,9 @@ static inline struct requests_met verdict_met_by(const struct review *review,
 }
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record);
+/* Of the faults that make up a disturbance one may have met nobody. */
+bool verdict_was_active_in(const struct measurement *measurement, uint32_t disturbance,
+                           uint32_t fault);
 /* Streams stay at a node that requests have left, or never ask. */
 bool verdict_met_only_streams(const struct scenario *scenario,
                               const struct measurement *measurement,
@@ -511,13 +520,18 @@ static inline bool verdict_run_counts(const struct run_result *run)
     return !run->superseded && !run->idle;
 }
 
+/* Returns why what the run gives to the pool of that bound proves nothing, or NULL. */
+const char *verdict_why_unearned(const struct scenario_result *result, const struct run_result *run,
+                                 const struct expectation *bound);
+
 /* The figure that a pooled expectation is about. */
 struct pooled_actual {
     struct figure figure;
     struct figure without_backdrop;
-    nanos error; /* the largest error among the pooled figures */
-    size_t n;    /* how many figures were pooled ... */
-    size_t runs; /* ... and from how many runs */
+    struct figure earned; /* with the worst in place of each figure that proves nothing */
+    nanos error;          /* the largest error among the pooled figures */
+    size_t n;             /* how many figures were pooled ... */
+    size_t runs;          /* ... and from how many runs */
 };
 
 struct pooled_actual verdict_pooled_figure(struct arena *scratch,

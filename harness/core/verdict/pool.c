@@ -16,6 +16,7 @@ struct pool_filter {
     bool is_judged;      /* only runs by which the scenario is judged */
     bool is_met;         /* only runs in which a fault that chance aimed met callers */
     bool lacks_backdrop; /* no disturbances of a backdrop alone */
+    const struct expectation *earning; /* figures that do not prove it are the worst; NULL */
 };
 
 struct pool {
@@ -80,8 +81,7 @@ static bool pool_disturbances(struct pool *pool, const struct measurement *measu
         struct figure figure = disturbance->figures[filter->metric];
         bool is_fault = disturbance->kind == DISTURBANCE_FAULT;
         if (disturbance->was_active && !is_of_backdrop(measurement, disturbance, backdrop) &&
-            (filter->fault == FAULT_NONE ||
-             verdict_disturbance_has_fault(measurement, i, filter->fault))) {
+            (filter->fault == FAULT_NONE || verdict_was_active_in(measurement, i, filter->fault))) {
             pool_add(pool, figure, disturbance->lateness_max);
             any |=
                 figure.state != FIGURE_ABSENT && (is_fault || filter->metric != METRIC_SWITCHOVER);
@@ -89,6 +89,12 @@ static bool pool_disturbances(struct pool *pool, const struct measurement *measu
         }
     }
     return any && !any_lacking;
+}
+
+const char *verdict_why_unearned(const struct scenario_result *result, const struct run_result *run,
+                                 const struct expectation *bound)
+{
+    return run->unearned == NULL ? NULL : run->unearned[bound - result->scenario->expectations];
 }
 
 static struct pool pool_collect(struct arena *scratch, const struct scenario_result *result,
@@ -107,6 +113,7 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
             (filter->is_met && !verdict_has_chance_met(result->scenario, measurement))) {
             continue;
         }
+        size_t first = pool.count;
         if (by_disturbance) {
             const bool *backdrop =
                 filter->lacks_backdrop ? backdrop_to_leave_out(scratch, &result->runs[i]) : NULL;
@@ -115,6 +122,12 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
             struct figure figure = verdict_run_figure(measurement, filter->metric, filter->node);
             pool_add(&pool, figure, verdict_run_error(measurement));
             pool.runs += figure.state != FIGURE_ABSENT;
+        }
+        if (filter->earning != NULL &&
+            verdict_why_unearned(result, &result->runs[i], filter->earning) != NULL) {
+            for (size_t k = first; k < pool.count; k++) {
+                pool.samples[k] = verdict_is_upper_bound(filter->earning) ? infinite : 0;
+            }
         }
     }
     return pool;
@@ -177,6 +190,20 @@ static int64_t shortfall_of(const struct pooled_figure *summary, const struct ex
     return verdict_shortfall(pick(summary, bound->pooled), bound->comparison, bound->limit);
 }
 
+/* Runs in which chance hit a spare must not make a percentile better. */
+static struct pooled_figure summarize(struct arena *scratch, const struct scenario_result *result,
+                                      const struct expectation *bound, struct pool_filter filter)
+{
+    struct pool all = pool_collect(scratch, result, &filter);
+    struct pooled_figure of_all = pool_summary(&all);
+
+    filter.is_met = bound->pooled == POOLED_P50 || bound->pooled == POOLED_P95;
+    struct pool met = pool_collect(scratch, result, &filter);
+    struct pooled_figure of_met = pool_summary(&met);
+    return met.count > 0 && shortfall_of(&of_met, bound) > shortfall_of(&of_all, bound) ? of_met
+                                                                                        : of_all;
+}
+
 struct pooled_actual verdict_pooled_figure(struct arena *scratch,
                                            const struct scenario_result *result,
                                            const struct expectation *expectation)
@@ -188,16 +215,11 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
         .is_judged = true,
     };
     struct pool pool = pool_collect(scratch, result, &filter);
-    struct pooled_figure summary = pool_summary(&pool);
+    struct pooled_figure summary = summarize(scratch, result, expectation, filter);
 
-    /* Runs in which chance hit a spare must not make a percentile better. */
-    filter.is_met = expectation->pooled == POOLED_P50 || expectation->pooled == POOLED_P95;
-    struct pool met = pool_collect(scratch, result, &filter);
-    struct pooled_figure of_met = pool_summary(&met);
-    if (met.count > 0 && shortfall_of(&of_met, expectation) > shortfall_of(&summary, expectation)) {
-        summary = of_met;
-    }
-    filter.is_met = false;
+    filter.earning = expectation;
+    struct pooled_figure earned = summarize(scratch, result, expectation, filter);
+    filter.earning = NULL;
     filter.lacks_backdrop = expectation->fault == FAULT_NONE;
     struct pool bare = pool_collect(scratch, result, &filter);
     struct pooled_figure of_bare = bare.runs > 0 ? pool_summary(&bare) : (struct pooled_figure){0};
@@ -205,6 +227,7 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
         .without_backdrop =
             pick(bare.count < pool.count ? &of_bare : &summary, expectation->pooled),
         .figure = pick(&summary, expectation->pooled),
+        .earned = pick(&earned, expectation->pooled),
         .error = pool.error,
         .n = summary.n,
         .runs = pool.runs,

@@ -159,14 +159,7 @@ static bool concerns(const struct review *review, const struct expectation *expe
                (disturbance->kind != DISTURBANCE_RECOVERY ||
                 disturbance->figures[expectation->metric].state != FIGURE_ABSENT);
     }
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        if (record->fault == expectation->fault && record->disturbance == index &&
-            record->was_active) {
-            return true;
-        }
-    }
-    return false;
+    return verdict_was_active_in(measurement, index, expectation->fault);
 }
 
 static int severity(enum verdict verdict)
@@ -490,6 +483,9 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
         }
     }
     run->false_successes = doubt == REASONS ? false_successes_of(&review, run) : NULL;
+    bool may_pass =
+        run->reasons.count == 0 && (run->verdict == VERDICT_PASS || scenario->known_why != NULL);
+    run->unearned = may_pass ? verdict_find_unearned_in_pools(&review, run) : NULL;
     run->commits = verdict_find_commits(&review);
     verdict_keep_damage(&review, run);
 }

@@ -157,6 +157,27 @@ static void doubt_backdrop(struct arena *arena, struct figure without,
     }
 }
 
+static void doubt_unearned(struct arena *arena, const struct scenario_result *result,
+                           struct figure earned, struct expectation_result *pooled)
+{
+    const struct expectation *bound = pooled->expectation;
+
+    if (verdict_judge(bound, earned, 0).verdict == VERDICT_PASS) {
+        return;
+    }
+    for (size_t i = 0; pooled->verdict == VERDICT_PASS && i < result->run_count; i++) {
+        const struct run_result *run = &result->runs[i];
+        const char *why = verdict_why_unearned(result, run, bound);
+        if (why != NULL && verdict_run_counts(run)) {
+            pooled->is_unearned = true;
+            pooled->verdict = VERDICT_INCONCLUSIVE;
+            pooled->reason = REASON_NOT_MEASURED;
+            pooled->why = arena_printf(arena, "too few runs prove '%s'; in run %u %s", bound->name,
+                                       (unsigned)run->index, why);
+        }
+    }
+}
+
 static struct expectation_result judge_pooled(struct arena *arena,
                                               const struct scenario_result *result,
                                               const struct expectation *expectation)
@@ -171,6 +192,7 @@ static struct expectation_result judge_pooled(struct arena *arena,
     }
     doubt_missing_runs(arena, result, actual.runs, &pooled);
     doubt_backdrop(arena, actual.without_backdrop, &pooled);
+    doubt_unearned(arena, result, actual.earned, &pooled);
     if (pooled.verdict == VERDICT_FAIL && doubt != REASONS &&
         !verdict_is_noise_proof(&pooled, &result->reasons)) {
         pooled.verdict = VERDICT_INCONCLUSIVE;
@@ -326,6 +348,9 @@ bool verdict_lacks_only_luck(const struct scenario_result *result)
     /* A run passes by itself, although it lacks the figure for a pool. */
     bool is_pool_open = false;
     for (size_t i = 0; i < result->result_count; i++) {
+        if (result->results[i].is_unearned) {
+            return false;
+        }
         is_pool_open |= result->results[i].expectation->pooled != POOLED_NONE &&
                         result->results[i].verdict == VERDICT_INCONCLUSIVE;
     }

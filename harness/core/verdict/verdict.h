@@ -50,6 +50,7 @@ struct expectation_result {
     uint32_t run;         /* index of the run; UINT32_MAX: pooled over all */
     uint32_t disturbance; /* index, DISTURBANCE_NONE */
     const char *why;      /* a sentence; NULL where figure and limit say it all */
+    bool is_unearned;     /* a pool keeps the bound only by figures that prove nothing */
 };
 
 /* Which requests were executed, and then got the error of a fault with `after_commit`? */
@@ -74,6 +75,7 @@ struct run_result {
         *results; /* one a (not pooled) expectation of the scenario, in its order */
     size_t result_count;
     const struct spoiled_commits *commits; /* by fault; NULL: no bound depends on them */
+    const char *const *unearned;           /* by pooled bound: why it is not proved here; NULL */
     const char *harm_beside_noise;         /* that no expectation bounds; NULL */
     const char *seen_by_relays;            /* such harm in a run that they changed; NULL */
     const char *false_successes;           /* what its figures hide, whatever the verdict; NULL */

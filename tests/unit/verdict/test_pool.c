@@ -2,6 +2,8 @@
 
 #include "unit/verdict/fixture.h"
 
+#include <string.h>
+
 TEST(pool_uses_the_nearest_rank)
 {
     struct pooled_figure pooled;
@@ -169,4 +171,25 @@ TEST(pooled_failed_requests_of_run_and_of_fault)
     assert_int_equal(series_judge(), VERDICT_PASS);
     assert_int_equal(series.result.results[0].actual.value, 9);
     assert_int_equal(series.result.results[1].actual.value, 2);
+}
+
+TEST(median_counts_a_run_that_proves_nothing_as_the_worst)
+{
+    static const char *const why[] = {"nobody was there"};
+
+    for (size_t unearned = 0; unearned <= 3; unearned++) {
+        series_init(5);
+        fixture_expect(METRIC_SWITCHOVER, COMPARISON_LESS, S)->pooled = POOLED_P50;
+        for (size_t i = 0; i < 5; i++) {
+            series_set_switchover(i, MS);
+        }
+        assert_int_equal(series_judge(), VERDICT_PASS);
+        for (size_t i = 0; i < unearned; i++) {
+            series.runs[i].unearned = why;
+        }
+        verdict_scenario(&fixture.arena, &series.result);
+        assert_int_equal(series.result.verdict, unearned < 3 ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
+    }
+    assert_non_null(strstr(series_reason("not_measured"), why[0]));
+    assert_false(verdict_lacks_only_luck(&series.result));
 }

@@ -184,7 +184,9 @@ void verdict_doubt_baseline(const struct review *review)
                             (unsigned long long)measurement->baseline_silences);
     } else if (measurement->first_fault >= baseline_min_ns && !has_page_paused(review) &&
                !any_success_before(measurement, measurement->first_fault)) {
-        text = arena_printf(review->arena, "no request succeeded in the %s before the first fault",
+        text = arena_printf(review->arena,
+                            "no request succeeded in the %s before the first fault; if answers "
+                            "take that long, let it come later",
                             verdict_nanos_text(review->arena, measurement->first_fault));
     }
     if (text != NULL) {

@@ -23,7 +23,8 @@ const struct spoiled_commits *verdict_find_commits(const struct review *review)
     const struct scenario *scenario = review->scenario;
 
     if (!measure_has_writes(&scenario->traffic) ||
-        !verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE)) {
+        (!verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE) &&
+         verdict_tightest_bound(review, METRIC_DUPLICATES, DISTURBANCE_NONE) == NULL)) {
         return NULL;
     }
     struct spoiled_commits *by_fault =

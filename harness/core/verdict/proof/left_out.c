@@ -164,6 +164,42 @@ static const char *missed_spare_text(const struct review *review, uint32_t index
     return NULL;
 }
 
+/* A request that was under way at the onset may belong to the disturbance before, on which a bound
+   at this fault says nothing. */
+static const char *under_way_text(const struct review *review, const struct expectation *bound,
+                                  uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    bool is_count = bound->metric == METRIC_FAILED_REQUESTS;
+    int64_t count = 0;
+
+    if (index == 0 || bound->fault == FAULT_NONE || bound->pooled != POOLED_NONE ||
+        (!is_count && bound->metric != METRIC_WORST_LATENCY) ||
+        !verdict_is_upper_bound_on(review, bound, index) ||
+        verdict_is_upper_bound_on(review, bound, index - 1)) {
+        return NULL;
+    }
+    for (size_t i = measure_requests_first_due(measurement, disturbance->onset); i > 0; i--) {
+        const struct request_record *record = &measurement->requests[i - 1];
+        nanos overdue = nanos_add(record->due, bound->limit);
+        count +=
+            record->disturbance != index && record->ended > disturbance->onset &&
+            !record->unavoidable &&
+            (is_count ? record->failed : overdue > disturbance->onset && overdue < record->ended);
+    }
+    if (count < VERDICT_CALLERS_MIN ||
+        (is_count && count + disturbance->figures[bound->metric].value <= bound->limit)) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "'%s' of '%s' leaves out %lld callers who were under way when it struck, and then %s, as "
+        "they count for the fault before; write the bound at the top, for all faults",
+        bound->name, review->scenario->faults[bound->fault].id, (long long)count,
+        is_count ? "failed" : "waited too long");
+}
+
 const char *verdict_left_out(const struct review *review)
 {
     const char *text = verdict_taken_by_dark(review);
@@ -179,6 +215,9 @@ const char *verdict_left_out(const struct review *review)
         text = stay_text(review, i);
         text = text != NULL ? text : kept_target_text(review, i);
         text = text != NULL ? text : missed_spare_text(review, i);
+        for (size_t k = 0; text == NULL && k < review->scenario->expectation_count; k++) {
+            text = under_way_text(review, &review->scenario->expectations[k], i);
+        }
     }
     text = text != NULL ? text : verdict_harm_of_newcomers(review);
     text = text != NULL ? text : warmup_text(review);

@@ -89,7 +89,7 @@ static bool find_lost_bound(const struct review *review, const struct review *la
     return false;
 }
 
-static bool find_hollow(const struct review *later, struct run_result *run)
+bool verdict_find_hollow_again(const struct review *later, struct run_result *run)
 {
     return later->scenario->client.page.given ? verdict_page_find_hollow(later, false)
                                               : verdict_find_hollow(later, run);
@@ -109,7 +109,7 @@ static bool is_hollow_from(const struct review *review, struct run_result run,
     arena_init(&scratch, 0);
     measure_with_longer_past(&scratch, review->scenario, review->journal, first->applied,
                              review->measurement->ignored_faults, &run.measurement);
-    bool is_hollow = find_lost_bound(review, &later) || find_hollow(&later, &run);
+    bool is_hollow = find_lost_bound(review, &later) || verdict_find_hollow_again(&later, &run);
     for (size_t i = 0; i < reasons.count; i++) {
         if (first == review->measurement->faults) {
             VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s", reasons.items[i].text);
@@ -176,7 +176,7 @@ bool verdict_rests_on_backdrop(const struct review *review, struct run_result *r
                              &bare.measurement);
     bare.verdict = find_lost_bound(review, &without) ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
     verdict_doubt_faults(&without);
-    bool is_hollow = find_hollow(&without, &bare) || reasons.count > 0 ||
+    bool is_hollow = verdict_find_hollow_again(&without, &bare) || reasons.count > 0 ||
                      verdict_rests_on_prelude(&without, &bare);
     for (size_t i = 0; i < reasons.count; i++) {
         VERDICT_ADD_REASON(review, reasons.items[i].reason, "without '%s', which did no harm: %s",

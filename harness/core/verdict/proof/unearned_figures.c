@@ -129,10 +129,12 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
         }
     }
     size_t end = measure_requests_first_due(measurement, disturbance->end);
-    for (size_t i = measure_requests_first_due(measurement, disturbance->onset); i < end; i++) {
+    nanos from = disturbance->onset - review->scenario->traffic.slow; /* These may be under way. */
+    for (size_t i = measure_requests_first_due(measurement, from); i < end; i++) {
         const struct request_record *record = &measurement->requests[i];
         nanos wait = record->ended - record->due;
-        if (record->success && !record->disturbed && !record->unavoidable &&
+        if (record->ended - disturbance->onset > bound->limit && record->success &&
+            !record->disturbed && !record->unavoidable &&
             wait - usual - disturbance->lateness_max > bound->limit) {
             uncounted_add(&callers, wait);
         }
