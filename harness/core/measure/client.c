@@ -148,14 +148,28 @@ static bool was_answered(const struct measure_state *m, uint32_t fault)
     return false;
 }
 
+/* The fault of a spare gives nobody a reason to stay away from the named node. */
+static nanos order_holds_until(const struct measurement *ret, const struct fault_record *order,
+                               uint16_t node)
+{
+    for (const struct fault_record *next = order + 1; next < ret->faults + ret->fault_count;
+         next++) {
+        if (!next->was_idle || next->was_active ||
+            measure_is_among(next->targets, next->target_count, node)) {
+            return next->applied;
+        }
+    }
+    return NANOS_NEVER;
+}
+
 /* Each instance of a program follows by itself. Returns when the last request was due that one of
-   them still sent elsewhere, up to the next fault. The wait for its next turn is not its doing. */
+   them still sent elsewhere, while it held. The wait for its next turn is not its doing. */
 static nanos last_straggler(const struct measure_state *m, const struct fault_record *order,
                             uint16_t node)
 {
     const struct client_settings *client = &m->scenario->client;
     bool *has_come = ARENA_ARRAY(m->scratch, bool, client->instances);
-    nanos until = order + 1 < m->ret->faults + m->ret->fault_count ? order[1].applied : NANOS_NEVER;
+    nanos until = order_holds_until(m->ret, order, node);
     nanos last = order->applied;
 
     for (size_t i = measure_requests_first_due(m->ret, order->applied);

@@ -2,6 +2,7 @@
 #include "core/measure/page/parts.h"
 
 #include "base/check.h"
+#include "core/measure/presence/presence.h"
 #include "scenario/rate.h"
 
 const char *ability_word(enum ability ability)
@@ -152,6 +153,7 @@ void measure_up_to_figures(struct measure_state *m)
     measure_answers_count_wrong_errors(m);
     measure_disturbances_find(m);
     measure_recurrence_settle(m); /* Now it is known which faults met nobody. */
+    measure_presence_find_shunned(m);
     measure_figures_fill(m);
 }
 

@@ -459,4 +459,15 @@ nanos measure_harm_least_wait(const struct fault *fault);
 /* The index of the first request that was due at that time or later. */
 size_t measure_requests_first_due(const struct measurement *ret, nanos from);
 
+/* Returns the last fault that changed anything. The first always counts as such. */
+const struct fault_record *measure_last_fault(const struct measurement *measurement);
+
+/* Returns when a fault first weighed on that node, or NANOS_NEVER. */
+static inline nanos measure_well_until(const struct measurement *measurement, uint16_t node)
+{
+    const struct node_measurement *one = &measurement->nodes[node];
+
+    return one->state_count > 1 ? one->states[1].at : NANOS_NEVER;
+}
+
 #endif

@@ -40,6 +40,16 @@ void measure_recurrence_settle(struct measure_state *m)
     ret->settled = nanos_add(changed, QUIET_NS);
 }
 
+const struct fault_record *measure_last_fault(const struct measurement *measurement)
+{
+    const struct fault_record *record = &measurement->faults[measurement->fault_count - 1];
+
+    while (record->changed_nothing) {
+        record--;
+    }
+    return record;
+}
+
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
 {
     recurrence->is_usual |= at < m->ret->first_fault;

@@ -29,13 +29,14 @@ bool verdict_have_orders_left_streams(const struct scenario *scenario,
 bool verdict_is_order_void(const struct scenario *scenario, const struct measurement *measurement,
                            nanos since)
 {
-    const struct fault_record *last = &measurement->faults[measurement->fault_count - 1];
+    const struct fault_record *last = measure_last_fault(measurement);
     const struct fault *order = &scenario->faults[last->fault];
     size_t elsewhere = 0;
 
     if (order->kind != FAULT_SWITCH_TO || order->by_chance || last->refusal != NULL ||
         !measurement->servers_known || order->node_count == 0 ||
-        measurement->nodes[order->nodes[0]].state_count > 1) {
+        measure_well_until(measurement, order->nodes[0]) <
+            nanos_add(nanos_max(since, last->applied), QUIET_NS)) {
         return false;
     }
     for (size_t i = measure_requests_first_due(measurement, nanos_max(since, last->applied));
@@ -44,7 +45,8 @@ bool verdict_is_order_void(const struct scenario *scenario, const struct measure
         if (request->success && request->node == order->nodes[0]) {
             return false;
         }
-        elsewhere += request->success;
+        elsewhere +=
+            request->success && request->ended < measure_well_until(measurement, order->nodes[0]);
     }
     return elsewhere >= VERDICT_CALLERS_MIN;
 }

@@ -360,6 +360,8 @@ uint32_t verdict_judged_in(const struct measurement *measurement,
 /* Does an expectation on that metric cover what happened in that disturbance? An expectation of the
    run covers everything, one of a fault only the disturbance of that fault. */
 bool verdict_is_bounded(const struct review *review, enum metric metric, uint32_t disturbance);
+/* Is it at the top, or at the only fault that met callers? */
+bool verdict_speaks_for_all_faults(const struct review *review, const struct expectation *bound);
 /* Is it an upper bound, and one that speaks for that disturbance? */
 bool verdict_is_upper_bound_on(const struct review *review, const struct expectation *bound,
                                uint32_t disturbance);

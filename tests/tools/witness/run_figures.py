@@ -48,7 +48,9 @@ def switches(requests: list[Request]) -> int | None:
 
 def straggling(requests: list[Request], faults: list[Fault], order: Fault) -> int:
     """For how long a client that had not come to the named node yet was still served elsewhere."""
-    until = min((fault.applied for fault in faults[faults.index(order) + 1:]), default=None)
+    until = min((fault.applied for fault in faults[faults.index(order) + 1:]
+                 if not fault.was_idle or fault.was_active or set(fault.targets) & set(order.targets)),
+                default=None)
     since = [r for r in requests if r.success and r.due >= order.applied and (until is None or r.due < until)]
     came = {r.client: r.due for r in reversed(since) if r.node in order.targets}
     return max((r.due - order.applied for r in since if r.due < came.get(r.client, r.due + 1)), default=0)

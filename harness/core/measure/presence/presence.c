@@ -242,7 +242,6 @@ void measure_presence_of_faults(struct measure_state *m)
     for (size_t i = 0; i < survey.count; i++) {
         answer_query(&survey, &survey.queries[i]);
     }
-    measure_presence_find_shunned(m);
 }
 
 /* ---- Disturbances ---- */

@@ -21,6 +21,7 @@ bool measure_presence_targets(const struct fault_record *fault, uint16_t node);
 
 /* Before disturbances are looked for: fills was_active and was_met of each fault. */
 void measure_presence_of_faults(struct measure_state *m);
+/* Once it is known which faults changed nothing. */
 void measure_presence_find_shunned(struct measure_state *m);
 /* Is it certain that no request came to the node in that time? A trial is no return. */
 bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, nanos from,

@@ -220,14 +220,15 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     size_t entries = m->scenario->traffic.request_count;
     size_t *elsewhere = ARENA_ARRAY(m->scratch, size_t, entries + 1);
     bool *has_come = ARENA_ARRAY(m->scratch, bool, entries + 1);
-    nanos lately = nanos_max(m->ret->traffic_end - QUIET_NS, nanos_add(order->applied, QUIET_NS));
     size_t lately_elsewhere = 0;
 
-    if (fault->node_count == 0 || m->ret->nodes[fault->nodes[0]].state_count > 1 ||
-        !measure_presence_find_watched(m)[fault->nodes[0]]) {
+    if (fault->node_count == 0 || !measure_presence_find_watched(m)[fault->nodes[0]]) {
         return false;
     }
-    for (size_t i = 0; i < arrivals.count; i++) {
+    nanos until = measure_well_until(m->ret, fault->nodes[0]);
+    nanos lately = nanos_max(nanos_min(until, m->ret->traffic_end) - QUIET_NS,
+                             nanos_add(order->applied, QUIET_NS));
+    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < until; i++) {
         const struct event *event = arrivals.events[i];
         uint16_t mix = m->replies[measure_arrived_request(event)].mix;
         if (event->at >= order->applied) {
@@ -316,7 +317,7 @@ void measure_presence_find_shunned(struct measure_state *m)
             record->was_shunned = is_return_shunned(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             measure_presence_follow_move(m, record);
-        } else if (fault->kind == FAULT_SWITCH_TO && i + 1 == m->ret->fault_count &&
+        } else if (fault->kind == FAULT_SWITCH_TO && record == measure_last_fault(m->ret) &&
                    record->refusal == NULL && scenario_client_is_external(&m->scenario->client)) {
             record->was_shunned = is_order_shunned(m, record);
         }

@@ -252,8 +252,7 @@ static void note_order(struct arena *arena, struct run_result *run,
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "fault '%s' came and went between two requests", fault->id));
     }
-    if (run->verdict == VERDICT_PASS &&
-        record == &measurement->faults[measurement->fault_count - 1] &&
+    if (run->verdict == VERDICT_PASS && record == measure_last_fault(measurement) &&
         verdict_is_order_void(run->scenario, measurement, measurement->traffic_end - QUIET_NS)) {
         reason_list_add(&run->notes, arena, REASONS, "fault",
                         arena_printf(arena,

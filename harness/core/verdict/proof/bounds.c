@@ -71,6 +71,17 @@ bool verdict_is_upper_bound_on(const struct review *review, const struct expecta
             verdict_disturbance_has_fault(review->measurement, disturbance, bound->fault));
 }
 
+bool verdict_speaks_for_all_faults(const struct review *review, const struct expectation *bound)
+{
+    for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
+        if (review->measurement->disturbances[i].was_active &&
+            !has_disturbance(review, i, bound->fault)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool is_any_bounded(const struct review *review, const enum metric *metrics, size_t count,
                            uint32_t disturbance)
 {

@@ -54,8 +54,7 @@ static const char *greeting_text(const struct review *review)
     for (size_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *bound = &scenario->expectations[i];
         if (bound->metric == METRIC_STREAM_SWITCHOVER && verdict_is_upper_bound(bound) &&
-            (bound->fault == FAULT_NONE || review->measurement->disturbance_count == 1) &&
-            gap.value - usual > bound->limit) {
+            verdict_speaks_for_all_faults(review, bound) && gap.value - usual > bound->limit) {
             return arena_printf(review->arena,
                                 "a stream was silent for %s, which '%s' leaves out, as it ends "
                                 "with the first event from another node; bound 'stream_gap' too",

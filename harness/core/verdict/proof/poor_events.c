@@ -32,8 +32,9 @@ static const char *padded_text(const struct review *review)
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         bool is_gap = bound->metric == METRIC_STREAM_GAP;
-        bool is_of_all = (bound->fault == FAULT_NONE || review->scenario->fault_count == 1) &&
-                         (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX);
+        bool is_of_all =
+            (verdict_speaks_for_all_faults(review, bound) || review->scenario->fault_count == 1) &&
+            (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX);
         nanos wait = is_gap ? streams->padded_gap : streams->put_off;
         bool is_switchover = bound->metric == METRIC_STREAM_SWITCHOVER ||
                              (bound->metric == METRIC_SWITCHOVER && would_disturb);

@@ -178,7 +178,7 @@ static const char *unmoved_text(const struct review *review)
                      "node"
                    : NULL;
     }
-    const struct fault_record *last = &measurement->faults[count - 1];
+    const struct fault_record *last = measure_last_fault(measurement);
     if (measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
         (measurement->disturbance_count == 0 ||
          verdict_is_order_void(review->scenario, measurement, last->applied))) {

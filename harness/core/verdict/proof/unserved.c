@@ -133,23 +133,12 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
     return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
 }
 
-/* Of those that changed anything. The first always counts as such. */
-static const struct fault_record *last_fault(const struct measurement *measurement)
-{
-    const struct fault_record *record = &measurement->faults[measurement->fault_count - 1];
-
-    while (record->changed_nothing) {
-        record--;
-    }
-    return record;
-}
-
 static bool is_of_the_end(const struct measurement *measurement, const struct expectation *bound)
 {
     return bound->fault == FAULT_NONE ||
            (measurement->fault_count > 0 &&
             (bound->fault == measurement->faults[measurement->fault_count - 1].fault ||
-             bound->fault == last_fault(measurement)->fault));
+             bound->fault == measure_last_fault(measurement)->fault));
 }
 
 /* A `for` that outlasts the traffic is as good as none. That of a flap counts from its first
@@ -197,7 +186,7 @@ static nanos last_onset(const struct review *review)
         return NANOS_NEVER;
     }
     /* An order to the client opens no disturbance, and may send callers to their harm. */
-    return last == NANOS_NEVER ? last_fault(measurement)->onset : last;
+    return last == NANOS_NEVER ? measure_last_fault(measurement)->onset : last;
 }
 
 /* Some callers may change their minds at any time, so it takes more of them than usual. */
