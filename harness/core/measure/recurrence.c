@@ -19,7 +19,7 @@ static bool were_disturbed_before(const struct measurement *measurement, nanos a
 }
 
 /* All has settled a second after a fault last came or went. The late fault of a spare must not make
-   old harm look new. */
+   old harm look new, nor must a late `reset_failed`. */
 void measure_recurrence_settle(struct measure_state *m)
 {
     struct measurement *ret = m->ret;
@@ -28,9 +28,12 @@ void measure_recurrence_settle(struct measure_state *m)
 
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
-        fault->changed_nothing = follows_another && !m->scenario->faults[fault->fault].by_chance &&
-                                 (fault->is_bystander ||
-                                  (fault->was_idle && were_disturbed_before(ret, fault->applied)));
+        bool is_late_reset = m->scenario->faults[fault->fault].kind == FAULT_RESET_FAILED &&
+                             fault->applied > ret->traffic_end - 3 * QUIET_NS;
+        fault->changed_nothing =
+            follows_another && !m->scenario->faults[fault->fault].by_chance &&
+            (fault->is_bystander ||
+             ((fault->was_idle || is_late_reset) && were_disturbed_before(ret, fault->applied)));
         follows_another |= !fault->was_idle;
         if (!fault->changed_nothing) {
             changed = nanos_max(changed, fault->cleared <= ret->traffic_end ? fault->cleared

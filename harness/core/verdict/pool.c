@@ -64,7 +64,8 @@ static bool is_of_backdrop(const struct measurement *measurement,
     bool is_alone = backdrop != NULL && disturbance->kind == DISTURBANCE_FAULT;
 
     for (size_t i = 0; is_alone && i < disturbance->fault_count; i++) {
-        is_alone = backdrop[measurement->faults[disturbance->faults[i]].fault];
+        const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
+        is_alone = backdrop[record->fault] || !record->was_active;
     }
     return is_alone;
 }

@@ -136,6 +136,9 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
 static bool is_of_the_end(const struct measurement *measurement, const struct expectation *bound)
 {
     return bound->fault == FAULT_NONE ||
+           (measurement->disturbance_count > 0 &&
+            verdict_disturbance_has_fault(measurement, (uint32_t)measurement->disturbance_count - 1,
+                                          bound->fault)) ||
            (measurement->fault_count > 0 &&
             (bound->fault == measurement->faults[measurement->fault_count - 1].fault ||
              bound->fault == measure_last_fault(measurement)->fault));
