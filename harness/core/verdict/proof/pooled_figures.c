@@ -6,20 +6,6 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
-/* Where a figure misses the bound openly, the question is whether worse is hidden. */
-static struct expectation make_own(const struct review *review, struct expectation bound)
-{
-    bound.pooled = POOLED_NONE;
-    struct expectation_result result = verdict_judge_in_run(review, &bound);
-
-    if (result.verdict != VERDICT_PASS && result.actual.state == FIGURE_VALUE &&
-        verdict_is_upper_bound(&bound)) {
-        bound.comparison = COMPARISON_AT_MOST;
-        bound.limit = nanos_max(bound.limit, result.actual.value);
-    }
-    return bound;
-}
-
 /* Another bound of the same rank that the run keeps may cover what this one leaves out. */
 static const char *why_unearned(const struct review *review, struct run_result run,
                                 const struct expectation *bound)
@@ -27,6 +13,13 @@ static const char *why_unearned(const struct review *review, struct run_result r
     struct arena scratch;
     struct scenario scenario = *review->scenario;
     struct review alone = *review;
+    struct expectation_result own = verdict_judge_in_run(review, bound);
+    bool is_kept = own.verdict == VERDICT_PASS;
+
+    verdict_doubt_unlogged_attempts(review, &own);
+    if (is_kept && own.verdict != VERDICT_PASS) {
+        return own.why;
+    }
 
     arena_init(&scratch, 0);
     struct expectation *bounds =
@@ -36,7 +29,8 @@ static const char *why_unearned(const struct review *review, struct run_result r
         bool is_own =
             other == bound || (other->pooled == bound->pooled &&
                                verdict_judge_in_run(review, other).verdict == VERDICT_PASS);
-        bounds[i] = is_own ? make_own(review, *other) : *other;
+        bounds[i] = *other;
+        bounds[i].pooled = is_own ? POOLED_NONE : other->pooled;
     }
     scenario.expectations = bounds;
     run.reasons = (struct reason_list){.count = 0};

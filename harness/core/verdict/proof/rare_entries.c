@@ -133,7 +133,8 @@ static const char *entry_text(const struct review *review, const struct expectat
 }
 
 /* Any answer ends an `outage`, so reads hide that writes stand still. Returns the longest time in
-   which callers of the group kept coming while none of them was answered. */
+   which callers of the group kept coming while none of them was answered. A figure that misses
+   the bound hides nothing. */
 static nanos longest_standstill(const struct review *review, const struct expectation *bound,
                                 size_t group)
 {
@@ -146,7 +147,9 @@ static nanos longest_standstill(const struct review *review, const struct expect
             continue;
         }
         if (!is_left_to_downtime(review, record) || record->disturbance == DISTURBANCE_NONE ||
-            !verdict_is_upper_bound_on(review, bound, record->disturbance)) {
+            !verdict_is_upper_bound_on(review, bound, record->disturbance) ||
+            review->measurement->disturbances[record->disturbance].figures[METRIC_OUTAGE].value >
+                bound->limit) {
             row.count = 0;
             continue;
         }

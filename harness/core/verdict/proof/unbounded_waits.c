@@ -211,22 +211,49 @@ static const char *outside_text(const struct review *review)
     return NULL;
 }
 
-/* Does a figure that counts tell of so long a gap? */
-static bool is_judged_gap(const struct measurement *measurement, const struct gap *gap)
+/* Does a figure that counts tell of that gap? A recovery may begin a moment after it. */
+static bool is_judged_gap(const struct review *review, const struct expectation *bound,
+                          const struct gap *gap)
 {
-    for (size_t i = 0; i < measurement->disturbance_count; i++) {
-        const struct disturbance *disturbance = &measurement->disturbances[i];
+    for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
+        const struct disturbance *disturbance = &review->measurement->disturbances[i];
         struct figure outage = disturbance->figures[METRIC_OUTAGE];
         if (disturbance->was_active && outage.state == FIGURE_VALUE &&
-            outage.value >= gap->to - gap->from) {
+            outage.value >= gap->to - gap->from && disturbance->end >= gap->from &&
+            disturbance->onset <= gap->to + QUIET_NS &&
+            verdict_is_upper_bound_on(review, bound, i)) {
             return true;
         }
     }
     return false;
 }
 
-/* Who bounds the `outage` of all disturbances means every outage: also one that dark time
-   swallowed, or that came after a fault was over. */
+/* A bound at a fault speaks until another one comes that changes anything. Returns how much of the
+   gap lies in such a time. */
+static nanos meant_part(const struct measurement *measurement, const struct expectation *bound,
+                        struct gap gap)
+{
+    nanos since = NANOS_NEVER;
+
+    if (bound->fault == FAULT_NONE) {
+        /* Until the first answer that counts, those of the warm-up came. */
+        return gap.from == 0 && gap.to <= measurement->first_fault ? 0 : gap.to - gap.from;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        since = record->fault == bound->fault && record->applied < gap.to ? record->applied : since;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *other = &measurement->faults[i];
+        if (other->fault != bound->fault && other->applied > since && !other->is_bystander) {
+            gap.to = nanos_min(gap.to, other->applied);
+        }
+    }
+    return since == NANOS_NEVER ? 0 : gap.to - nanos_max(gap.from, since);
+}
+
+/* Who bounds `outage` means every outage: also one that dark time swallowed, or that came after a
+   fault was over. */
 static const char *unjudged_outage_text(const struct review *review)
 {
     struct gaps gaps = {.items = NULL};
@@ -235,14 +262,15 @@ static const char *unjudged_outage_text(const struct review *review)
         const struct expectation *bound = &review->scenario->expectations[i];
         bool is_upper =
             bound->comparison == COMPARISON_LESS || bound->comparison == COMPARISON_AT_MOST;
-        if (bound->metric != METRIC_OUTAGE || bound->fault != FAULT_NONE || !is_upper ||
+        if (bound->metric != METRIC_OUTAGE || !is_upper ||
             (bound->pooled != POOLED_NONE && bound->pooled != POOLED_MAX)) {
             continue;
         }
         gaps = gaps.items == NULL ? verdict_find_gaps(review) : gaps;
         for (size_t k = 0; k < gaps.count; k++) {
             const struct gap *gap = &gaps.items[k];
-            if (gap->to - gap->from > bound->limit && !is_judged_gap(review->measurement, gap)) {
+            if (meant_part(review->measurement, bound, *gap) > bound->limit &&
+                !is_judged_gap(review, bound, gap)) {
                 return arena_printf(
                     review->arena,
                     "from %s on nobody was answered for %s, and '%s' leaves that out, as no "
