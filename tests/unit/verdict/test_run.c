@@ -350,13 +350,13 @@ TEST(expectation_of_a_fault_is_judged_at_its_disturbance)
     struct expectation *expectation;
 
     with_three_disturbances();
-    expectation = fixture_expect(METRIC_OUTAGE, COMPARISON_LESS, S);
+    expectation = fixture_expect(METRIC_WORST_LATENCY, COMPARISON_LESS, S);
     expectation->fault = 1;
-    fixture.disturbances[0].figures[METRIC_OUTAGE] = figure_of(9 * S);
-    fixture.disturbances[1].figures[METRIC_OUTAGE] = figure_of(7 * MS);
+    fixture.disturbances[0].figures[METRIC_WORST_LATENCY] = figure_of(9 * S);
+    fixture.disturbances[1].figures[METRIC_WORST_LATENCY] = figure_of(7 * MS);
     assert_int_equal(fixture_judge(), VERDICT_PASS);
     assert_int_equal(fixture.run.results[0].actual.value, 7 * MS);
-    fixture.disturbances[1].figures[METRIC_OUTAGE] = figure_of(2 * S);
+    fixture.disturbances[1].figures[METRIC_WORST_LATENCY] = figure_of(2 * S);
     assert_int_equal(fixture_judge(), VERDICT_FAIL);
     fixture.disturbances[1].was_active = fixture.records[1].was_active = false;
     assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
