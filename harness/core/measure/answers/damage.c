@@ -3,8 +3,8 @@
    changed. Later it may come from a cache that has kept a changed one:
 
      corrupt            ├──────────────┤
-     bodies    a   a      a   b   a        b      b is not proven to be
-   whole */
+     bodies    a   a      a   b   a        b      b is not proven to be whole
+ */
 #include "core/measure/parts.h"
 
 #include "core/stats.h"

@@ -187,8 +187,9 @@ static const char *under_way_text(const struct review *review, const struct expe
             !record->unavoidable &&
             (is_count ? record->failed : overdue > disturbance->onset && overdue < record->ended);
     }
+    struct figure failed = figure_of(count + disturbance->figures[METRIC_FAILED_REQUESTS].value);
     if (count < VERDICT_CALLERS_MIN ||
-        (is_count && count + disturbance->figures[bound->metric].value <= bound->limit)) {
+        (is_count && verdict_judge(bound, failed, 0).verdict == VERDICT_PASS)) {
         return NULL;
     }
     return arena_printf(

@@ -148,8 +148,9 @@ static nanos longest_standstill(const struct review *review, const struct expect
         }
         if (!is_left_to_downtime(review, record) || record->disturbance == DISTURBANCE_NONE ||
             !verdict_is_upper_bound_on(review, bound, record->disturbance) ||
-            review->measurement->disturbances[record->disturbance].figures[METRIC_OUTAGE].value >
-                bound->limit) {
+            (verdict_judged_in(review->measurement, record) != DISTURBANCE_NONE &&
+             review->measurement->disturbances[record->disturbance].figures[METRIC_OUTAGE].value >
+                 bound->limit)) {
             row.count = 0;
             continue;
         }

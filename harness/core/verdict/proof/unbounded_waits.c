@@ -230,14 +230,16 @@ static bool is_judged_gap(const struct review *review, const struct expectation 
 
 /* A bound at a fault speaks until another one comes that changes anything. Returns how much of the
    gap lies in such a time. */
-static nanos meant_part(const struct measurement *measurement, const struct expectation *bound,
+static nanos meant_part(const struct review *review, const struct expectation *bound,
                         struct gap gap)
 {
+    const struct measurement *measurement = review->measurement;
     nanos since = NANOS_NEVER;
 
     if (bound->fault == FAULT_NONE) {
-        /* Until the first answer that counts, those of the warm-up came. */
-        return gap.from == 0 && gap.to <= measurement->first_fault ? 0 : gap.to - gap.from;
+        /* Until the first answer that counts, those of a long enough warm-up came. */
+        nanos covered = nanos_min(measurement->first_fault, review->scenario->warmup);
+        return gap.from == 0 && gap.to <= covered ? 0 : gap.to - gap.from;
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -269,7 +271,7 @@ static const char *unjudged_outage_text(const struct review *review)
         gaps = gaps.items == NULL ? verdict_find_gaps(review) : gaps;
         for (size_t k = 0; k < gaps.count; k++) {
             const struct gap *gap = &gaps.items[k];
-            if (meant_part(review->measurement, bound, *gap) > bound->limit &&
+            if (meant_part(review, bound, *gap) > bound->limit &&
                 !is_judged_gap(review, bound, gap)) {
                 return arena_printf(
                     review->arena,
