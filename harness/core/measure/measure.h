@@ -393,11 +393,11 @@ struct measurement {
     bool *was_stream_met;                           /* by a fault, for each entry of `streams` */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */
     nanos first_sourceless_event;                   /* ... from then on */
-    bool opened_other_feed;     /* since the first fault, a stream that was not ordered */
-    const char *unasked_source; /* a stub that the client named for an event before it had opened a
-                                   stream there */
-    bool goes_on[METRICS]; /* what it counts happened again and again since `settled`, to the end */
-    bool is_closed_at_end; /* to newcomers */
+    bool opened_other_feed;      /* since the first fault, a stream that was not ordered */
+    const char *unasked_source;  /* a stub that the client named for an event before it had opened a
+                                    stream there */
+    bool goes_on[METRICS];       /* what it counts was still happening at the end: recurrence.c */
+    bool is_closed_at_end;       /* to newcomers */
     bool verify_is_unanswered;   /* of some write no node could tell */
     bool verify_finds_anything;  /* `verify` found even a write that never was */
     bool verify_found_elsewhere; /* ... or one that the node of the callers lacks */

@@ -85,19 +85,32 @@ void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_
     m->ret->goes_on[METRIC_LOST] |= measure_recurrence_goes_on(m, &losses);
 }
 
-void measure_recurrence_of_repetitions(const struct measure_state *m)
+/* A page may be tried too rarely for a recurrence to show. So harm is not over either if it met the
+   last try of a tab. */
+static bool does_page_harm_go_on(const struct measure_state *m, enum metric metric)
 {
-    struct recurrence failures = {.count = 0};
     struct recurrence harms = {.count = 0};
+    uint32_t harmed_last = 0; /* a bit for each tab */
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
-        if (m->ret->requests[i].failed && !m->ret->requests[i].unavoidable) {
-            measure_recurrence_add(m, &failures, m->ret->requests[i].ended);
+        const struct request_record *record = &m->ret->requests[i];
+        bool is_harmed =
+            record->disturbed &&
+            (metric == METRIC_PAGE_WELL || record->failed == (metric == METRIC_FAILED_REQUESTS));
+        uint32_t tab = 1U << record->client;
+        if (is_harmed) {
+            measure_recurrence_add(m, &harms, record->ended);
         }
-        if (m->ret->requests[i].disturbed) {
-            measure_recurrence_add(m, &harms, m->ret->requests[i].ended);
+        if (record->outcome != OUTCOME_UNFINISHED) {
+            harmed_last = is_harmed ? harmed_last | tab : harmed_last & ~tab;
         }
     }
-    m->ret->goes_on[METRIC_FAILED_REQUESTS] = measure_recurrence_goes_on(m, &failures);
-    m->ret->goes_on[METRIC_PAGE_WELL] = measure_recurrence_goes_on(m, &harms);
+    return (harmed_last != 0 && !harms.is_usual) || measure_recurrence_goes_on(m, &harms);
+}
+
+void measure_recurrence_of_repetitions(const struct measure_state *m)
+{
+    m->ret->goes_on[METRIC_FAILED_REQUESTS] = does_page_harm_go_on(m, METRIC_FAILED_REQUESTS);
+    m->ret->goes_on[METRIC_SLOW_REQUESTS] = does_page_harm_go_on(m, METRIC_SLOW_REQUESTS);
+    m->ret->goes_on[METRIC_PAGE_WELL] = does_page_harm_go_on(m, METRIC_PAGE_WELL);
 }

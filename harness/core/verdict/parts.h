@@ -280,7 +280,7 @@ const char *verdict_suspected_answers(const struct review *review);
 const char *verdict_unended_wait(const struct review *review);
 /* The same of a budget that callers were still using up. */
 const char *verdict_open_budget(const struct review *review);
-/* ... or of a count that went on growing long after the last fault. */
+/* ... or of a count that went on growing up to the end. */
 const char *verdict_growing_count(const struct review *review);
 /* Returns for how long the callers of some address had not been served in time at the end, or 0. */
 nanos verdict_unended_downtime(const struct review *review);

@@ -111,6 +111,7 @@ TEST(a_failure_that_lasts_long_is_a_wait_too)
     repetition(1 * S, 1100 * MS, PRIMARY);
     repetition(3 * S, 9 * S, BACKUP_1);
     sign(8500 * MS, PAGE_RELOADED);
+    repetition(9500 * MS, 9600 * MS, BACKUP_1);
     assert_verdict(METRIC_FAILED_REQUESTS, 1, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
     assert_verdict(METRIC_PAGE_BROKEN, RATIO_ONE * 9 / 10, VERDICT_PASS, REASONS);
     sign(3100 * MS, PAGE_BLANK);

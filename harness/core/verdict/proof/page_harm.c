@@ -134,7 +134,7 @@ static const char *diluted_text(const struct review *review)
             verdict_judge_in_run(review, bound).verdict == VERDICT_PASS) {
             return arena_printf(
                 review->arena,
-                "people were disturbed again and again up to the end, more than '%s' "
+                "people were disturbed up to the end, more than '%s' "
                 "allows but for the time before the fault; a longer 'duration' tells",
                 bound->name);
         }

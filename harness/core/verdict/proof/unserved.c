@@ -270,12 +270,15 @@ const char *verdict_growing_count(const struct review *review)
 {
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
+        /* Slow requests are counted for each disturbance, and not for the run. */
+        bool counts_it = bound->metric == METRIC_SLOW_REQUESTS
+                             ? is_of_the_end(review->measurement, bound)
+                             : review->measurement->metrics[bound->metric].value > 0;
         if (verdict_is_upper_bound(bound) && review->measurement->goes_on[bound->metric] &&
-            review->measurement->metrics[bound->metric].value > 0 &&
-            !verdict_is_known_to_fail(review, bound)) {
+            counts_it && !verdict_is_known_to_fail(review, bound)) {
             return arena_printf(review->arena,
-                                "'%s' was still growing when the run ended, long after the last "
-                                "fault; a longer 'duration' tells whether its bound holds",
+                                "'%s' was still growing when the run ended; a longer "
+                                "'duration' tells whether its bound holds",
                                 bound->name);
         }
     }
