@@ -35,7 +35,8 @@ setup() {
 # watched NAME FAULT NODE...: writes the scenario of a run whose nodes have a witness each, and that does not
 # begin before these reach each other; and the stub that brings its witness.
 #
-# A connection that was silent for 2.2 s tries again 0.8 s later.
+# A connection that was silent for 2.2 s tries again 0.8 s later. Only probes bring a killed node back, since a
+# caller's trial of it would count as two switches.
 watched() {
     local name=$1 fault=$2 node
     shift 2
@@ -44,7 +45,7 @@ watched() {
         echo "warmup: 1s"
         echo "duration: ${duration:-6s}"
         echo "traffic: {rate: 50/s}"
-        echo "client: {health_check: {interval: 200ms, timeout: 2s}}"
+        echo "client: {eject_for: 30s, health_check: {interval: 200ms, timeout: 2s}}"
         echo "nodes:"
         for node; do
             echo "  - {name: $node}"
