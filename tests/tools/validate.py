@@ -5,6 +5,7 @@ A FILE that ends in .yaml is read as YAML; then exit status 77 means that python
 A FILE that ends in .jsonl has a document a line; of events that differ only in their digits one is
 looked at. Prints the first mistake and exits 1 if there is one."""
 
+import collections
 import json
 import re
 import sys
@@ -39,14 +40,15 @@ def documents(path):
 
 
 def by_event(schema):
-    """Of a schema that is one of many, told apart by a constant event: the one of each event.
+    """Of a schema that is one of many, told apart by their events: the one of each event.
 
     Trying all of them for each line takes ten times as long and says the same."""
-    branches = schema.get("oneOf", [])
-    events = [branch.get("properties", {}).get("event", {}).get("const") for branch in branches]
-    if None in events or len(set(events)) < len(events):
-        return {}
-    return {event: dict(schema, oneOf=[branch]) for event, branch in zip(events, branches)}
+    branches = collections.defaultdict(list)
+    for branch in schema.get("oneOf", []):
+        event = branch["properties"]["event"]
+        for name in event.get("enum") or [event["const"]]:
+            branches[name].append(branch)
+    return {name: dict(schema, oneOf=own) for name, own in branches.items()}
 
 
 def main():
