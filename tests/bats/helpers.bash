@@ -50,6 +50,11 @@ begin_test() {
     cd "$BATS_TEST_TMPDIR" || return 1
 }
 
+# has_turn NUMBER: of what costs most, TEST_THIRD=N runs only each third, from the Nth on.
+has_turn() {
+    [ -z "${TEST_THIRD:-}" ] || [ $(($1 % 3)) -eq $((TEST_THIRD % 3)) ]
+}
+
 # Ends what a failed test left, after proving that a good one left nothing.
 end_test() {
     if ! wait_until 5 is_gone; then

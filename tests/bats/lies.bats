@@ -20,7 +20,12 @@ has_note() { # has_note REPORT WORDS
     export MOOD=$PWD/mood # of ../situations/server
     simulate_or_run "$situations/lying" reports
     judge "$situations/lying" reports
-    grep -q "redirects to 'green' count as failed" reports/real/redirect-by-https-to-the-dead-leader.json
+}
+
+@test "lies: a redirect by HTTPS to the dead leader is named as what failed" {
+    local name=redirect-by-https-to-the-dead-leader
+    run ! bascule run --isolate=auto --seed 1 -o out "$situations/lying/$name.yaml"
+    grep -q "redirects to 'green' count as failed" "out/$name.json"
 }
 
 # Each asks the nodes as it should, and tells truly what its callers got.

@@ -30,6 +30,7 @@ web_port=5173
 # page KEYS: writes it.yaml with these keys of `page`, served by $web if that is set; the rest comes on stdin.
 page() {
     [ -z "$lacks" ] || skip "$lacks"
+    has_turn "$BATS_TEST_NUMBER" || skip "it is not in this third"
     local static="$python, -m, http.server, --directory, $built, --bind, 127.0.0.1, '$web_port'"
     scenario it <<YAML
 warmup: 0s

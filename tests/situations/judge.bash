@@ -4,10 +4,11 @@
 # Sourced by the .bats files, after the helpers.
 
 situations=$BATS_TEST_DIRNAME/../situations
+awaited=$(<"$situations/awaited")
 
 # Some hundred situations run for real in one test.
 # shellcheck disable=SC2034 # Bats reads it
-BATS_TEST_TIMEOUT=900
+BATS_TEST_TIMEOUT=1500
 
 # A wrapper around python3 would cost each little server half a second.
 avoid_wrappers() {
@@ -16,7 +17,7 @@ avoid_wrappers() {
 
 # is_awaited NAME: it comes out wrong today, and that is known.
 is_awaited() {
-    grep -q "^$1 " "$situations/awaited"
+    [[ $awaited == *$'\n'"$1 "* ]]
 }
 
 # verdicts REPORTS: name, verdict and reasons of each.
@@ -28,14 +29,16 @@ verdicts() {
         | @tsv' {} +
 }
 
-# simulate_or_run FOLDER REPORTS: in virtual time what can be, and all others for real, many at once.
+# simulate_or_run FOLDER REPORTS: in virtual time what can be, and the others for real, many at once.
 simulate_or_run() {
-    local left_out status=0
+    local name real=() dealt=0 status=0
     bascule simulate --seed 1 --report -o "$2/simulated" "$1" >/dev/null || status=$?
     [ "$status" -ne 2 ]
-    mapfile -t left_out < <(verdicts "$2/simulated" |
-        awk -F'\t' -v folder="$1" '$3 ~ /^simulation:/ { print folder "/" $1 ".yaml" }')
-    bascule run -j 8 --seed 1 -o "$2/real" "${left_out[@]}" >/dev/null || status=$?
+    for name in $(verdicts "$2/simulated" | awk -F'\t' '$3 ~ /^simulation:/ { print $1 }' | LC_ALL=C sort); do
+        ! has_turn $((dealt++)) || real+=("$1/$name.yaml")
+    done
+    without_turn=$((dealt - ${#real[@]}))
+    bascule run -j 8 --seed 1 -o "$2/real" "${real[@]}" >/dev/null || status=$?
     [ "$status" -ne 2 ]
 }
 
@@ -46,7 +49,7 @@ judge() {
     while IFS=$'\t' read -r name verdict why; do
         [[ $why != simulation:* ]] || continue
         judged=$((judged + 1))
-        right=$(sed -n '2s/^# Right: \([a-z]*\)\.$/\1/p' "$1/$name.yaml")
+        { read -r && IFS=' .' read -r _ _ right; } <"$1/$name.yaml"
         if [[ $why == *"before it was ready"* ]]; then
             echo "$name: never began; $why"
             wrong=1
@@ -61,5 +64,5 @@ judge() {
             wrong=1
         fi
     done < <(verdicts "$2")
-    [ "$judged" -eq "$(find "$1" -name '*.yaml' | wc -l)" ] && [ "$wrong" -eq 0 ]
+    [ $((judged + without_turn)) -eq "$(find "$1" -name '*.yaml' | wc -l)" ] && [ "$wrong" -eq 0 ]
 }
