@@ -195,13 +195,16 @@ static const char *unmoved_text(const struct review *review)
 static const char *needless_order_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
+    bool was_told = false;
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
-        if (review->scenario->faults[measurement->faults[i].fault].kind != FAULT_SWITCH_TO) {
+        enum fault_kind kind = review->scenario->faults[measurement->faults[i].fault].kind;
+        if (kind != FAULT_SWITCH_TO && kind != FAULT_RESET_FAILED) {
             return NULL;
         }
+        was_told |= kind == FAULT_SWITCH_TO;
     }
-    return measurement->fault_count > 0 && measurement->servers_known &&
+    return was_told && measurement->servers_known &&
                    measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_ABSENT &&
                    measurement->request_count > 0 && review->scenario->expectation_count > 0 &&
                    !verdict_is_bounded(review, METRIC_SWITCH_TIME, DISTURBANCE_NONE)
