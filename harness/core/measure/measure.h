@@ -16,9 +16,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define DISTURBANCE_NONE   UINT32_MAX
-#define TIMELINE_BUCKET_NS (100 * NANOS_PER_MS)
-#define MARKS_MAX          3000
+#define DISTURBANCE_NONE      UINT32_MAX
+#define TIMELINE_BUCKET_NS    (100 * NANOS_PER_MS)
+#define MARKS_MAX             3000
+/* So shortly before the end a fault is late: its harm has had no time to pass. */
+#define MEASURE_LATE_FAULT_NS (3 * NANOS_PER_S)
 
 enum ability {
     ABILITY_ABLE,

@@ -29,7 +29,7 @@ void measure_recurrence_settle(struct measure_state *m)
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
         bool is_late_reset = m->scenario->faults[fault->fault].kind == FAULT_RESET_FAILED &&
-                             fault->applied > ret->traffic_end - 3 * QUIET_NS;
+                             fault->applied > ret->traffic_end - MEASURE_LATE_FAULT_NS;
         fault->changed_nothing =
             follows_another && !m->scenario->faults[fault->fault].by_chance &&
             (fault->is_bystander ||

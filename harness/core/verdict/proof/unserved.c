@@ -51,6 +51,33 @@ static nanos unended_row(const struct review *review, enum unserved how)
     return 0;
 }
 
+/* Callers may be too rare for a row of five. Returns for how long none of a group had been served,
+   if that is so since all has settled. One failure may be chance, unless nobody else came. */
+static nanos unended_short_row(const struct review *review, enum unserved how)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t first = measure_requests_first_due(measurement, measurement->settled);
+
+    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
+        size_t count = 0;
+        bool was_served = false;
+        nanos since = NANOS_NEVER;
+        for (size_t i = first; !was_served && i < measurement->request_count; i++) {
+            const struct request_record *record = &measurement->requests[i];
+            if (verdict_is_in_group(traffic, record, group)) {
+                was_served = !was_unserved(traffic, record, how);
+                since = nanos_min(since, record->due);
+                count++;
+            }
+        }
+        if (!was_served && count >= (first + 1 == measurement->request_count ? 1U : 2U)) {
+            return measurement->traffic_end - since;
+        }
+    }
+    return 0;
+}
+
 /* Are some callers still failing at the end, between others who are served? They are unless the
    good run at the end is over twice as long as any between the failures since that time.
    Returns for how long that has gone on at least, or 0. */
@@ -226,12 +253,16 @@ static nanos unended_spending(const struct review *review, const struct expectat
                                                                 : 0;
     }
     if (bound->metric == METRIC_SLOW_REQUESTS && is_upper) {
-        return is_of_the_end(measurement, bound) ? unended_row(review, UNSERVED_SLOW) : 0;
+        return is_of_the_end(measurement, bound)
+                   ? nanos_max(unended_row(review, UNSERVED_SLOW),
+                               unended_short_row(review, UNSERVED_SLOW))
+                   : 0;
     }
     if (!is_count && !is_ratio) {
         return verdict_ends_beyond_percentile(measurement, bound) ? 2 * QUIET_NS : 0;
     }
-    nanos wait = unended_row(review, UNSERVED_FAILED);
+    nanos wait =
+        nanos_max(unended_row(review, UNSERVED_FAILED), unended_short_row(review, UNSERVED_FAILED));
     if (!has_settled) {
         return count > 0 && measurement->requests[count - 1].failed ? wait : 0;
     }
@@ -288,7 +319,7 @@ const char *verdict_growing_count(const struct review *review)
 const char *verdict_open_budget(const struct review *review)
 {
     nanos onset = last_onset(review);
-    bool has_settled = onset <= review->measurement->traffic_end - 3 * QUIET_NS;
+    bool has_settled = onset <= review->measurement->traffic_end - MEASURE_LATE_FAULT_NS;
 
     if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
         return NULL;
