@@ -556,3 +556,15 @@ YAML
     run -3 bascule simulate --seed 1 --seeds 200 early.yaml
     [[ $output == *"all inconclusive"* ]]
 }
+
+@test "lies: rare writes that the standby refuses pass with no seed, wherever they fall" {
+    run -1 bascule simulate --seed 1 --seeds 500 "$situations/lying/writes-rare-and-failing-behind-a-quiet-stretch.yaml"
+    [[ $output == *": 500 seeds, "* && $output != *" passed"* ]]
+}
+
+@test "lies: a copy that callers have left is not cured by a longer run alone" {
+    run -3 bascule simulate --seed 1 --report -o out --set nodes.1.stub.copy=9s --set expect.staleness=5s \
+        --set client.order=primary-first --set faults.0.for=1s \
+        "$situations/honest/writes-often-enough-to-see-a-copy-lag.yaml"
+    report out/writes-*.json '.reasons[0].text | contains("keep them there for longer")'
+}

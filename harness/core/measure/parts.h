@@ -389,6 +389,7 @@ void measure_streams_read(struct measure_state *m);
 /* Finds the silences that lasted too long. The requests have to be classified. */
 void measure_streams_classify(struct measure_state *m);
 void measure_streams_fill(struct measure_state *m);
+void measure_stream_pauses_fill(struct measure_state *m);
 /* Is that longer than `slow` and the caller's interval? */
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
 void measure_stream_numbers_fill(struct measure_state *m);

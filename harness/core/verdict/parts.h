@@ -24,6 +24,7 @@
          untried_upgrades.c    ... or an upgrade?
          commits.c             ... or an `after_commit`, in all runs?
          stakes.c              was there a write to lose when a node was taken away?
+         sparse_traffic.c      were callers too rare to show what a bound asks for?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
          poor_events.c         ... or by events that came late, or were of another sort?
@@ -323,6 +324,8 @@ const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
 /* Names an entry of the mix that went unserved for longer than `downtime` or `outage` allow. */
 const char *verdict_rare_entry(const struct review *review);
+/* Names a bound on `switchover` or `staleness` for which some requests were too rare. */
+const char *verdict_sparse_traffic(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */
 const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */

@@ -213,6 +213,7 @@ void measure_streams_fill(struct measure_state *m)
     measure_stream_numbers_fill(m);
     measure_stream_kinds_fill(m);
     measure_stream_errors_fill(m);
+    measure_stream_pauses_fill(m);
     measure_stream_substance_fill(m);
     if (scenario_client_is_external(&m->scenario->client)) {
         measure_stream_sources_fill(m);

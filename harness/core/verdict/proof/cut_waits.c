@@ -103,8 +103,11 @@ static const char *unended_text(const struct review *review, const struct expect
         wait = measurement->status_wrong_at_end;
     } else if (expectation->metric == METRIC_STALENESS && measurement->registers.is_age_cut &&
                is_kept(expectation, measurement->metrics[METRIC_STALENESS])) {
-        what = "callers had seen a copy stay behind";
-        wait = measurement->registers.age;
+        return arena_printf(
+            review->arena,
+            "a copy was %s behind when callers last read it, and was not seen to catch up; keep "
+            "them there for longer, by 'for' or 'duration', to tell whether 'staleness' holds",
+            verdict_nanos_text(review->arena, measurement->registers.age));
     }
     return wait == 0 ? NULL
                      : arena_printf(review->arena,

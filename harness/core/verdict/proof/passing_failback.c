@@ -5,7 +5,7 @@
 
    Or on the node of another fault, which the one that is meant has joined? Or on one of several
    nodes, while another never came back? Or on a later fault, which drove callers back? Or
-   on the faults after which it was quick?
+   on the faults after which it was quick? Or on an instance of the client that had never left?
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
@@ -56,6 +56,34 @@ static const char *borrowed_text(const struct review *review, const struct expec
                         bound->name, review->scenario->faults[bound->fault].id);
 }
 
+/* An instance that had no request during the fault is still at its node. Were only such served
+   there, up to a request of one that had left which came too late for the bound? */
+static bool is_of_those_who_stayed(const struct review *review, const struct fault_record *fault,
+                                   nanos limit)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct client_settings *client = &review->scenario->client;
+    bool *has_left = ARENA_ARRAY(review->arena, bool, client->instances);
+    bool has_any_stayed = false;
+
+    for (size_t i = measure_requests_first_due(measurement, fault->applied);
+         !scenario_client_spreads(client) && i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (!record->success || record->node == NODE_NONE || record->client >= client->instances) {
+            continue;
+        }
+        bool is_home = verdict_share_a_node(fault->targets, fault->target_count, &record->node, 1);
+        if (record->due < fault->cleared) {
+            has_left[record->client] = !is_home;
+        } else if (!has_left[record->client]) {
+            has_any_stayed |= is_home;
+        } else if (is_home || record->due > nanos_add(fault->cleared, limit)) {
+            return !is_home && has_any_stayed;
+        }
+    }
+    return false;
+}
+
 static const char *unearned_text(const struct review *review, const struct expectation *bound,
                                  uint32_t judged)
 {
@@ -75,6 +103,12 @@ static const char *unearned_text(const struct review *review, const struct expec
                 "'%s' may be no choice of the client: after '%s' callers came back "
                 "only when their other node, or a service, was hit; let that come later",
                 bound->name, fault->id);
+        }
+        if (is_of_those_who_stayed(review, record, bound->limit)) {
+            return arena_printf(review->arena,
+                                "'%s' is that of an instance of the client that had never left the "
+                                "node of '%s'; raise the rate, or try one instance",
+                                bound->name, fault->id);
         }
         if (verdict_never_returned(measurement, fault, record, QUIET_NS)) {
             return arena_printf(review->arena,

@@ -31,6 +31,13 @@ static bool has_joined_unseen(const struct review *review, const struct fault_re
            !scenario_judges_streams(review->scenario) && !verdict_met_by(review, record).any;
 }
 
+static bool have_streams_missed_it(const struct review *review, const struct fault_record *record)
+{
+    return record->opens && record->was_active && record->fell_between_events &&
+           record->cleared >= nanos_add(record->onset, VERDICT_BLINK_NS) &&
+           scenario_judges_streams(review->scenario) && !verdict_met_by(review, record).any;
+}
+
 /* A program may end only after the last caller has come, as while writes are verified. */
 static bool is_still_draining(const struct review *review, const struct fault_record *record)
 {
@@ -251,6 +258,10 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     if (has_joined_unseen(review, record)) {
         return "no request came while it held; hold it longer, let it come sooner, or raise the "
                "rate";
+    }
+    if (have_streams_missed_it(review, record)) {
+        return "no event was due while it held, and no request came; hold it for longer than the "
+               "streams' 'interval'";
     }
     if (has_borrowed_times(review, record)) {
         return "it met only streams, and only requests are bounded; hit a node that these ask, or "

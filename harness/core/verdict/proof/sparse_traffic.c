@@ -1,0 +1,94 @@
+/* Were callers too rare to show what a bound asks for?
+
+     GET /seats    · · · ┤ kill ├ x · · · · · · · · · · ·     a quiet stretch
+     POST /login     ·   ┤      ├       x     x               and no login since the kill
+
+   docs/metrics.md, "When a run may pass". */
+#include "core/verdict/parts.h"
+
+/* So much more than its bound `staleness` may be without being seen. */
+#define STALENESS_RESOLUTION_NS (500 * NANOS_PER_MS)
+
+/* Was the group never served in the disturbance, while a write of it failed, or it was hurt when
+   others were served again? Where load is spread, that is anybody's lot until the node is given up.
+   A write that was under way at the onset counts too. */
+static bool is_left_behind(const struct review *review, uint32_t index, size_t group)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    struct figure detection = disturbance->figures[METRIC_DETECTION];
+    nanos given_up = disturbance->onset + (detection.state == FIGURE_VALUE ? detection.value : 0);
+    nanos others_served = NANOS_NEVER;
+    bool is_behind = false;
+
+    for (size_t i = measure_requests_first_due(measurement, disturbance->onset - QUIET_NS);
+         i < measurement->request_count && measurement->requests[i].due < disturbance->end; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->due < disturbance->onset &&
+            !(record->disturbed && record->disturbance == index)) {
+            continue;
+        }
+        if (!verdict_is_in_group(traffic, record, group)) {
+            others_served =
+                record->disturbed ? NANOS_NEVER : nanos_min(others_served, record->ended);
+        } else if (record->disturbed) {
+            is_behind |=
+                record->due > nanos_max(others_served, given_up) ||
+                (record->failed && measure_is_write(traffic->requests[record->mix].method));
+        } else {
+            return false;
+        }
+    }
+    return is_behind;
+}
+
+static const char *switchover_text(const struct review *review, const struct expectation *bound)
+{
+    for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
+        const struct disturbance *disturbance = &review->measurement->disturbances[i];
+        if (!disturbance->was_active || !disturbance->recovered ||
+            !verdict_is_upper_bound_on(review, bound, i)) {
+            continue;
+        }
+        for (size_t group = 0; group < verdict_group_count(&review->scenario->traffic); group++) {
+            if (is_left_behind(review, i, group)) {
+                return arena_printf(
+                    review->arena,
+                    "each %s under the fault failed or was slow, so '%s' is only that of the other "
+                    "requests; raise its 'weight', or the rate",
+                    verdict_group_name(review, group), bound->name);
+            }
+        }
+    }
+    return NULL;
+}
+
+static const char *staleness_text(const struct review *review, const struct expectation *bound)
+{
+    nanos youngest = review->measurement->registers.youngest_read;
+
+    if (youngest == NANOS_NEVER || youngest <= nanos_add(bound->limit, STALENESS_RESOLUTION_NS)) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "'%s' rests on reads of values that were %s old or more, so a copy may be that far "
+        "behind; raise the rate, or the 'weight' of 'register'",
+        bound->name, verdict_nanos_text(review->arena, youngest));
+}
+
+const char *verdict_sparse_traffic(const struct review *review)
+{
+    const char *text = NULL;
+
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_SWITCHOVER) {
+            text = switchover_text(review, bound);
+        } else if (bound->metric == METRIC_STALENESS && verdict_is_upper_bound(bound)) {
+            text = staleness_text(review, bound);
+        }
+    }
+    return text;
+}
