@@ -57,11 +57,12 @@ ask() { # ask PATH FILTER
     curl -s --unix-socket "$BATS_FILE_TMPDIR/socket" "http://engine/$1" | jq -ec "$2"
 }
 
-# The three run and answer, and nothing else is left, in the engine or in the ledger.
+# The three run and answer, and nothing else is left, in the engine or in the ledger. One that was just started
+# runs before it listens.
 is_as_before() {
     ask 'containers/json?all=1' 'map(.State) == ["running", "running", "running"]' &&
         ask networks 'all(.Name | startswith("bascule") | not)' && ask volumes '.Volumes | length == 0' &&
-        beside curl -fsm 5 --fail-early 'http://127.0.0.1:900[1-3]/health' &&
+        wait_until "$patience_s" beside curl -fsm 5 --fail-early 'http://127.0.0.1:900[1-3]/health' &&
         [ -z "$(ls "$BATS_FILE_TMPDIR/home/.local/state/bascule/hit")" ]
 }
 
