@@ -86,3 +86,14 @@ YAML
     run -1 bascule simulate --seed 1 --set client.profile=none rare.yaml
     run -1 bascule simulate --seed 1 --set client.profile=none --set 'traffic={rate: 2/s}' rare.yaml
 }
+
+@test "honest: a rare read that met the frozen node before it was given up casts no doubt on the switchover" {
+    scenario turns <<'YAML'
+client: {order: round-robin}
+traffic: {rate: 5/s, requests: [{path: /api/providers, weight: 30}, {path: /api/raft/status}]}
+faults: [{at: 3s, for: 5s, pause: primary}]
+expect: {switchover: < 3s}
+YAML
+    run -0 bascule simulate --seed 1 --seeds 300 turns.yaml
+    [[ $output == *"300 seeds, all passed"* ]]
+}

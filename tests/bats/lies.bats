@@ -568,3 +568,11 @@ YAML
         "$situations/honest/writes-often-enough-to-see-a-copy-lag.yaml"
     report out/writes-*.json '.reasons[0].text | contains("keep them there for longer")'
 }
+
+@test "lies: a rare read that the standby refuses is not covered by the switchover of the others" {
+    local name=writes-rare-and-failing-behind-a-quiet-stretch
+    sed 's/{post:/{get:/; s/method: POST, //; s/, body: {seat: a}//; s|reservations|raft/status|' \
+        "$situations/lying/$name.yaml" >reads.yaml
+    run -3 bascule simulate --seed 1 --report -o out reads.yaml
+    report "out/$name.json" '.reasons[0].text | startswith("each GET /api/raft/status under the fault")'
+}

@@ -56,8 +56,8 @@ static const char *borrowed_text(const struct review *review, const struct expec
                         bound->name, review->scenario->faults[bound->fault].id);
 }
 
-/* An instance that had no request during the fault is still at its node. Were only such served
-   there, up to a request of one that had left which came too late for the bound? */
+/* An instance that had no request during the fault is still at its node. Returns true if only
+   such instances used the node, while one that had left was still elsewhere after the limit. */
 static bool is_of_those_who_stayed(const struct review *review, const struct fault_record *fault,
                                    nanos limit)
 {

@@ -9,9 +9,9 @@
 /* So much more than its bound `staleness` may be without being seen. */
 #define STALENESS_RESOLUTION_NS (500 * NANOS_PER_MS)
 
-/* Was the group never served in the disturbance, while a write of it failed, or it was hurt when
-   others were served again? Where load is spread, that is anybody's lot until the node is given up.
-   A write that was under way at the onset counts too. */
+/* Returns true if each request of the group was hurt in the disturbance, and one of them was a
+   write that failed, or came when others were served again. The latter counts only from `detection`
+   on: until then a client that spreads load sends anybody to the bad node. */
 static bool is_left_behind(const struct review *review, uint32_t index, size_t group)
 {
     const struct measurement *measurement = review->measurement;
