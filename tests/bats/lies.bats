@@ -22,6 +22,16 @@ has_note() { # has_note REPORT WORDS
     judge "$situations/lying" reports
 }
 
+@test "lies: rare requests hide no harm, however chance deals them" {
+    local name
+    for name in register-copy-that-lags-beside-a-fresh-node writes-of-which-the-only-one-at-the-standby-fails \
+        writes-too-rare-to-use-up-downtime writes-of-many-rare-entries-refused-under-downtime; do
+        run ! bascule simulate --seeds 100 "$situations/lying/$name.yaml"
+        output=$(grep "^$name: 100 seeds" <<<"$output")
+        [[ $output != *passed* ]]
+    done
+}
+
 @test "lies: a redirect by HTTPS to the dead leader is named as what failed" {
     local name=redirect-by-https-to-the-dead-leader
     run ! bascule run --isolate=auto --seed 1 -o out "$situations/lying/$name.yaml"

@@ -11,6 +11,11 @@ size_t verdict_group_count(const struct traffic *traffic)
     return traffic->request_count + (has_wide_ones ? WIDE_GROUPS : 0);
 }
 
+bool verdict_is_group_of_writes(const struct traffic *traffic, size_t group)
+{
+    return group == traffic->request_count + GROUP_WRITES;
+}
+
 bool verdict_is_in_group(const struct traffic *traffic, const struct request_record *record,
                          size_t group)
 {

@@ -33,7 +33,7 @@
          newcomers.c           ... such as that of callers without an open connection?
          taken_by_dark.c       ... since a second fault made it dark?
          impatience.c          ... since callers gave up?
-         rare_entries.c        ... or who are too few for `downtime`, however long they fail?
+         diluted_downtime.c    ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          preludes.c            ... or of a harmless one that ended the past early?
          drains.c              ... or of a process that served on after its signal?
@@ -323,7 +323,7 @@ uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
 const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
 /* Names an entry of the mix that went unserved for longer than `downtime` or `outage` allow. */
-const char *verdict_rare_entry(const struct review *review);
+const char *verdict_diluted_downtime(const struct review *review);
 /* Names a bound on `switchover` or `staleness` for which some requests were too rare. */
 const char *verdict_sparse_traffic(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */
@@ -460,6 +460,7 @@ bool verdict_is_move_by_order(const struct scenario *scenario, const struct faul
 /* Requests are looked at in groups: each entry of the mix, all reads, all writes, and all. A mix
    from an access log has so many entries that none has a row of its own. */
 size_t verdict_group_count(const struct traffic *traffic);
+bool verdict_is_group_of_writes(const struct traffic *traffic, size_t group);
 bool verdict_is_in_group(const struct traffic *traffic, const struct request_record *record,
                          size_t group);
 /* Returns "GET /seats", "read", "write" or "request". */

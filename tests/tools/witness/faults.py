@@ -156,10 +156,12 @@ def describe(run: Run, parameters: dict[str, Event], index: int) -> Fault:
     is_before_callers = described["kind"] in ON_THE_WIRE or (
         described["kind"] in ("blackhole", "loss") and not described.get("between_nodes")
         and not run.scenario.get("containers"))
+    are_all_stubs = set(run.scenario["node_kinds"]) == {"stub"}
     return Fault(
         index=index, id=described["id"], kind=described["kind"], acts_as=described["acts_as"],
         of=described["of_ppm"], after_bytes=described["after_bytes"], path=described["path"],
-        ratio=described["ratio_ppm"], deposes=described["target"] == "leader" and not is_before_callers,
+        ratio=described["ratio_ppm"],
+        deposes=described["target"] == "leader" and not is_before_callers and not are_all_stubs,
         is_slight=described.get("slight", False),
         statuses=parameters.get(described["id"], {}).get("statuses", []))
 

@@ -336,6 +336,7 @@ TEST(a_leader_serves_through_the_others)
     for (int served = 0; served < 2; served++) {
         builder_init(200, 10 * S);
         builder_fault(FAULT_KILL, 1U << BACKUP_2, STRUCK, NANOS_NEVER);
+        builder.nodes[BACKUP_2].kind = NODE_COMMAND;
         builder.faults[0].target = TARGET_LEADER;
         if (!served) {
             builder_refuse(0, 10 * S, 1 * MS);

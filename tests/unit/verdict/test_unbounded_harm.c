@@ -314,8 +314,8 @@ TEST(a_rare_entry_that_is_refused_slowly_needs_a_bound_on_its_wait)
     const struct review review = {.arena = &fixture.arena,
                                   .scenario = &fixture.scenario,
                                   .measurement = &fixture.run.measurement};
-    const char *text = verdict_rare_entry(&review);
+    const char *text = verdict_diluted_downtime(&review);
     assert_true(text != NULL && strstr(text, "'latency.max: <") != NULL);
     fixture_expect(METRIC_LATENCY_MAX, COMPARISON_LESS, 2 * S);
-    assert_null(verdict_rare_entry(&review));
+    assert_null(verdict_diluted_downtime(&review));
 }

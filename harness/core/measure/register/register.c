@@ -172,45 +172,6 @@ static nanos find_first_stake(const struct measure_state *m, const struct regist
     return first;
 }
 
-/* Callers may be at the copy only while a fault holds. Where none met them, any time will do. */
-static bool tries_a_copy(const struct measurement *measurement, const struct register_access *read)
-{
-    bool has_any_met = false;
-
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        const struct fault_record *fault = &measurement->faults[i];
-        if (fault->was_active && read->start >= fault->onset && read->start < fault->cleared) {
-            return true;
-        }
-        has_any_met |= fault->was_active;
-    }
-    return !has_any_met;
-}
-
-/* A copy is at most as far behind as a value that it gives is old. A key without a value
-   has been so since the warm-up began. */
-static nanos find_youngest_read(const struct measure_state *m,
-                                const struct register_history *history)
-{
-    nanos *written_at = ARENA_ARRAY(m->scratch, nanos, history->values + 1);
-    nanos youngest = NANOS_NEVER;
-
-    for (size_t i = 0; i < history->count; i++) {
-        if (history->accesses[i].is_write) {
-            written_at[history->accesses[i].request] = history->accesses[i].end;
-        }
-    }
-    for (size_t i = 0; i < history->count; i++) {
-        const struct register_access *at = &history->accesses[i];
-        nanos age = at->start -
-                    (at->value < history->values ? written_at[at->value] : -m->scenario->warmup);
-        if (!at->is_write && at->start >= 0 && age < youngest && tries_a_copy(m->ret, at)) {
-            youngest = age;
-        }
-    }
-    return youngest;
-}
-
 void measure_register_fill(struct measure_state *m)
 {
     if (!m->scenario->registers.enabled) {
@@ -222,7 +183,7 @@ void measure_register_fill(struct measure_state *m)
         m->ret->registers.unreadable == 0 && was_read_since(&history, m->ret->first_fault);
 
     m->ret->first_stake = find_first_stake(m, &history);
-    m->ret->registers.youngest_read = find_youngest_read(m, &history);
+    m->ret->registers.resolution = measure_register_resolution(m, &history);
     measure_register_surveys(m);
     /* A `read` that never finds a value is mistyped, and a journal that is full lacks writes. */
     if (!m->ret->registers.any_value || m->journal->full || (order.read == NULL && !is_proof)) {

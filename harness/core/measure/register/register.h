@@ -19,14 +19,14 @@ struct register_survey {
 
 struct register_measurement {
     uint64_t acknowledged;
-    uint64_t unreadable;         /* reads with a 2xx whose value nobody can tell */
-    bool any_value;              /* `read` gave one of ours, to a caller or after the run */
-    struct register_access read; /* the stalest */
-    nanos age;                   /* of what it read; NANOS_NEVER: nobody had written that */
-    bool is_age_cut;             /* in a longer run it might have been older */
-    nanos youngest_read;         /* the least age of a value that was read; NANOS_NEVER: none was */
-    uint32_t newer_value;        /* that it should have known of */
-    uint32_t sent_twice;         /* one of these two values, or REQUEST_NONE */
+    uint64_t unreadable;            /* reads with a 2xx whose value nobody can tell */
+    bool any_value;                 /* `read` gave one of ours, to a caller or after the run */
+    struct register_access read;    /* the stalest */
+    nanos age;                      /* of what it read; NANOS_NEVER: nobody had written that */
+    bool is_age_cut;                /* in a longer run it might have been older */
+    nanos resolution;               /* a copy may be so far behind unseen; NANOS_NEVER: no read */
+    uint32_t newer_value;           /* that it should have known of */
+    uint32_t sent_twice;            /* one of these two values, or REQUEST_NONE */
     struct register_access *around; /* by their starts; none unless a read was stale */
     size_t around_count;
     struct register_survey kept, copies;
@@ -35,6 +35,9 @@ struct register_measurement {
 
 struct measure_state;
 void measure_register_fill(struct measure_state *m);
+/* resolution.c */
+nanos measure_register_resolution(const struct measure_state *m,
+                                  const struct register_history *history);
 /* survey.c */
 void measure_register_surveys(struct measure_state *m);
 

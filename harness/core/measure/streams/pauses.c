@@ -25,13 +25,41 @@ static bool was_pausing(const struct measure_state *m, const struct caller *call
     return false;
 }
 
+/* The events on both sides of the fault's beginning came from one node, which it did not hit. */
+static bool was_elsewhere(const struct measure_state *m, const struct caller *caller,
+                          const struct fault_record *fault)
+{
+    const struct event_list *all = &caller->messages;
+    size_t next = measure_events_before(all, (struct moment){.at = fault->applied});
+
+    if (next == 0 || next == all->count) {
+        return false;
+    }
+    uint16_t node = all->events[next]->node;
+    return node < m->scenario->node_count && node == all->events[next - 1]->node &&
+           !measure_is_among(fault->targets, fault->target_count, node);
+}
+
+static bool fell_between_events(const struct measure_state *m, const struct fault_record *fault)
+{
+    bool may_reach_all = scenario_fault_deposes(m->scenario, &m->scenario->faults[fault->fault]) ||
+                         scenario_count_nodes(m->scenario, fault->targets, fault->target_count) <
+                             fault->target_count;
+    bool was_any_pausing = false;
+
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        if (was_pausing(m, &m->callers[i], fault)) {
+            was_any_pausing = true;
+        } else if (may_reach_all || !was_elsewhere(m, &m->callers[i], fault)) {
+            return false;
+        }
+    }
+    return was_any_pausing;
+}
+
 void measure_stream_pauses_fill(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
-        struct fault_record *fault = &m->ret->faults[i];
-        fault->fell_between_events = m->caller_count > 0;
-        for (uint32_t k = 0; fault->fell_between_events && k < m->caller_count; k++) {
-            fault->fell_between_events = was_pausing(m, &m->callers[k], fault);
-        }
+        m->ret->faults[i].fell_between_events = fell_between_events(m, &m->ret->faults[i]);
     }
 }

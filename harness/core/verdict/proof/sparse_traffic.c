@@ -66,16 +66,17 @@ static const char *switchover_text(const struct review *review, const struct exp
 
 static const char *staleness_text(const struct review *review, const struct expectation *bound)
 {
-    nanos youngest = review->measurement->registers.youngest_read;
+    nanos resolution = review->measurement->registers.resolution;
 
-    if (youngest == NANOS_NEVER || youngest <= nanos_add(bound->limit, STALENESS_RESOLUTION_NS)) {
+    if (resolution == NANOS_NEVER ||
+        resolution <= nanos_add(bound->limit, STALENESS_RESOLUTION_NS)) {
         return NULL;
     }
     return arena_printf(
         review->arena,
         "'%s' rests on reads of values that were %s old or more, so a copy may be that far "
         "behind; raise the rate, or the 'weight' of 'register'",
-        bound->name, verdict_nanos_text(review->arena, youngest));
+        bound->name, verdict_nanos_text(review->arena, resolution));
 }
 
 const char *verdict_sparse_traffic(const struct review *review)

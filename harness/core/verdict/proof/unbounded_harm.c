@@ -384,7 +384,7 @@ const char *verdict_hidden_harm(const struct review *review)
         verdict_hidden_damage,    events_text,         disguised_text,
         verdict_made_up_answers,  damage_text,         failures_text,
         giving_up_text,           verdict_hidden_wait, unnumbered_text,
-        verdict_altered_requests, verdict_left_out,    verdict_rare_entry,
+        verdict_altered_requests, verdict_left_out,    verdict_diluted_downtime,
     };
     const char *text = NULL;
 

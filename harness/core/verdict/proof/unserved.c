@@ -24,6 +24,38 @@ static bool was_unserved(const struct traffic *traffic, const struct request_rec
                                         record->ended - record->due > traffic->slow;
 }
 
+/* Callers may be too rare for a row of five. Has none of the group, whose last request went
+   unserved, been served since all settled? A 4xx may be chance, and so may one failure among
+   those of others. */
+static bool is_unserved_since_settled(const struct review *review, size_t group, enum unserved how,
+                                      const struct request_record *last)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t own = 0;
+    size_t others = 0;
+
+    for (size_t i = measure_requests_first_due(measurement, measurement->settled);
+         i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        bool is_unserved =
+            was_unserved(traffic, record, how) && (record->disturbed || !record->answered_4xx);
+        if (!verdict_is_in_group(traffic, record, group)) {
+            others += is_unserved;
+        } else if (is_unserved) {
+            own++;
+        } else {
+            return false;
+        }
+    }
+    if (own == 0) { /* Then nobody has seen that writes work again. */
+        return verdict_is_group_of_writes(traffic, group) &&
+               measurement->settled < measurement->traffic_end && last->failed &&
+               last->ended >= measurement->first_fault;
+    }
+    return own >= (others == 0 ? 1U : 2U);
+}
+
 /* Reads that are served must not hide that no write is. Returns for how long that had been so. */
 static nanos unended_row(const struct review *review, enum unserved how)
 {
@@ -32,6 +64,7 @@ static nanos unended_row(const struct review *review, enum unserved how)
 
     for (size_t group = 0; group < verdict_group_count(traffic); group++) {
         size_t count = 0;
+        const struct request_record *last = NULL;
         nanos since = 0;
         for (size_t i = measurement->request_count; i > 0; i--) {
             const struct request_record *record = &measurement->requests[i - 1];
@@ -41,37 +74,10 @@ static nanos unended_row(const struct review *review, enum unserved how)
             if (!was_unserved(traffic, record, how)) {
                 break;
             }
-            count++;
+            last = count++ == 0 ? record : last;
             since = record->due;
         }
-        if (count >= 5) {
-            return measurement->traffic_end - since;
-        }
-    }
-    return 0;
-}
-
-/* Callers may be too rare for a row of five. Returns for how long none of a group had been served,
-   if that is so since all has settled. One failure may be chance, unless nobody else came. */
-static nanos unended_short_row(const struct review *review, enum unserved how)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct traffic *traffic = &review->scenario->traffic;
-    size_t first = measure_requests_first_due(measurement, measurement->settled);
-
-    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
-        size_t count = 0;
-        bool was_served = false;
-        nanos since = NANOS_NEVER;
-        for (size_t i = first; !was_served && i < measurement->request_count; i++) {
-            const struct request_record *record = &measurement->requests[i];
-            if (verdict_is_in_group(traffic, record, group)) {
-                was_served = !was_unserved(traffic, record, how);
-                since = nanos_min(since, record->due);
-                count++;
-            }
-        }
-        if (!was_served && count >= (first + 1 == measurement->request_count ? 1U : 2U)) {
+        if (count >= 5 || (last != NULL && is_unserved_since_settled(review, group, how, last))) {
             return measurement->traffic_end - since;
         }
     }
@@ -253,16 +259,12 @@ static nanos unended_spending(const struct review *review, const struct expectat
                                                                 : 0;
     }
     if (bound->metric == METRIC_SLOW_REQUESTS && is_upper) {
-        return is_of_the_end(measurement, bound)
-                   ? nanos_max(unended_row(review, UNSERVED_SLOW),
-                               unended_short_row(review, UNSERVED_SLOW))
-                   : 0;
+        return is_of_the_end(measurement, bound) ? unended_row(review, UNSERVED_SLOW) : 0;
     }
     if (!is_count && !is_ratio) {
         return verdict_ends_beyond_percentile(measurement, bound) ? 2 * QUIET_NS : 0;
     }
-    nanos wait =
-        nanos_max(unended_row(review, UNSERVED_FAILED), unended_short_row(review, UNSERVED_FAILED));
+    nanos wait = unended_row(review, UNSERVED_FAILED);
     if (!has_settled) {
         return count > 0 && measurement->requests[count - 1].failed ? wait : 0;
     }

@@ -42,6 +42,28 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
                                judged_in);
 }
 
+/* Two failed writes are a row as well, if no other came while a fault held. */
+static struct row writes_under(const struct review *review, size_t group,
+                               const struct fault_record *fault)
+{
+    const struct measurement *measurement = review->measurement;
+    struct row row = {.has_failures = true};
+
+    for (size_t i = measure_requests_first_due(measurement, fault->onset);
+         i < measurement->request_count && measurement->requests[i].due < fault->cleared; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (!verdict_is_in_group(&review->scenario->traffic, record, group) || record->cancelled) {
+            continue;
+        }
+        if (!record->failed || !is_left_to_downtime(review, record)) {
+            return (struct row){.count = 0};
+        }
+        row.from = row.count++ == 0 ? record->due : row.from;
+        row.to = record->due;
+    }
+    return row;
+}
+
 static struct row longest_row(const struct review *review, size_t group)
 {
     struct row longest = {.count = 0};
@@ -67,6 +89,11 @@ static struct row longest_row(const struct review *review, size_t group)
         if (row.count >= ROW_MIN && row.to - row.from > longest.to - longest.from) {
             longest = row;
         }
+    }
+    bool are_writes = verdict_is_group_of_writes(&review->scenario->traffic, group);
+    for (size_t i = 0; are_writes && i < review->measurement->fault_count; i++) {
+        row = writes_under(review, group, &review->measurement->faults[i]);
+        longest = row.to - row.from > longest.to - longest.from ? row : longest;
     }
     return longest;
 }
@@ -184,7 +211,7 @@ static const char *standstill_text(const struct review *review, const struct exp
     return NULL;
 }
 
-const char *verdict_rare_entry(const struct review *review)
+const char *verdict_diluted_downtime(const struct review *review)
 {
     const char *text = NULL;
 
