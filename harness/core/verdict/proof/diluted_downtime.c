@@ -42,7 +42,7 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
                                judged_in);
 }
 
-/* Two failed writes are a row as well, if no other came while a fault held. */
+/* If each write under a fault failed, however few came, they stand for all of its time. */
 static struct row writes_under(const struct review *review, size_t group,
                                const struct fault_record *fault)
 {
@@ -55,11 +55,13 @@ static struct row writes_under(const struct review *review, size_t group,
         if (!verdict_is_in_group(&review->scenario->traffic, record, group) || record->cancelled) {
             continue;
         }
-        if (!record->failed || !is_left_to_downtime(review, record)) {
+        if (!record->failed && record->ended < fault->cleared) {
             return (struct row){.count = 0};
         }
-        row.from = row.count++ == 0 ? record->due : row.from;
-        row.to = record->due;
+        if (record->failed && is_left_to_downtime(review, record)) {
+            row.from = fault->onset;
+            row.to = nanos_min(fault->cleared, measurement->traffic_end);
+        }
     }
     return row;
 }

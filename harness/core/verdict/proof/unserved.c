@@ -24,6 +24,13 @@ static bool was_unserved(const struct traffic *traffic, const struct request_rec
                                         record->ended - record->due > traffic->slow;
 }
 
+/* Such a caller was neither served nor let down, and ends no row of those who were. */
+static bool has_left_early(const struct traffic *traffic, const struct request_record *record,
+                           enum unserved how)
+{
+    return record->cancelled && !was_unserved(traffic, record, how);
+}
+
 /* Callers may be too rare for a row of five. Has none of the group, whose last request went
    unserved, been served since all settled? A 4xx may be chance, and so may one failure among
    those of others. */
@@ -44,13 +51,14 @@ static bool is_unserved_since_settled(const struct review *review, size_t group,
             others += is_unserved;
         } else if (is_unserved) {
             own++;
-        } else {
+        } else if (!has_left_early(traffic, record, how)) {
             return false;
         }
     }
-    if (own == 0) { /* Then nobody has seen that writes work again. */
-        return verdict_is_group_of_writes(traffic, group) &&
-               measurement->settled < measurement->traffic_end && last->failed &&
+    if (own == 0) { /* Then nobody has seen that writes, or any requests, work again. */
+        bool is_missed = verdict_is_group_of_writes(traffic, group) ||
+                         last == &measurement->requests[measurement->request_count - 1];
+        return is_missed && measurement->settled <= measurement->traffic_end && last->failed &&
                last->ended >= measurement->first_fault;
     }
     return own >= (others == 0 ? 1U : 2U);
@@ -68,7 +76,8 @@ static nanos unended_row(const struct review *review, enum unserved how)
         nanos since = 0;
         for (size_t i = measurement->request_count; i > 0; i--) {
             const struct request_record *record = &measurement->requests[i - 1];
-            if (!verdict_is_in_group(traffic, record, group)) {
+            if (!verdict_is_in_group(traffic, record, group) ||
+                has_left_early(traffic, record, how)) {
                 continue;
             }
             if (!was_unserved(traffic, record, how)) {
@@ -85,7 +94,8 @@ static nanos unended_row(const struct review *review, enum unserved how)
 }
 
 /* Are some callers still failing at the end, between others who are served? They are unless the
-   good run at the end is over twice as long as any between the failures since that time.
+   good run at the end is over twice as long as any between the failures since that time. Where
+   callers are too few for three such runs, it has to be longer than two.
    Returns for how long that has gone on at least, or 0. */
 static nanos unended_share(const struct review *review, enum unserved how, nanos from)
 {
@@ -95,6 +105,7 @@ static nanos unended_share(const struct review *review, enum unserved how, nanos
     size_t run = 0;
     size_t longest = 0;
     size_t pauses = 0;
+    size_t late = 0; /* unserved requests since all settled */
     nanos since = NANOS_NEVER;
 
     for (size_t back = 1; back <= measurement->request_count; back++) {
@@ -113,10 +124,13 @@ static nanos unended_share(const struct review *review, enum unserved how, nanos
             pauses++;
             longest = run > longest ? run : longest;
         }
+        late += record->due >= measurement->settled;
         since = record->due;
         run = 0;
     }
-    return pauses >= 3 && tail <= 2 * longest ? measurement->traffic_end - since : 0;
+    bool goes_on =
+        pauses >= 3 ? tail <= 2 * longest : pauses > 0 && tail <= 2 && late >= VERDICT_CALLERS_MIN;
+    return goes_on ? measurement->traffic_end - since : 0;
 }
 
 static nanos lately(const struct review *review)
@@ -225,6 +239,17 @@ static nanos last_onset(const struct review *review)
     return last == NANOS_NEVER ? measure_last_fault(measurement)->onset : last;
 }
 
+static bool was_giving_up_usual(const struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        if (measurement->requests[i].cancelled &&
+            measurement->requests[i].ended < measurement->usual_until) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Some callers may change their minds at any time, so it takes more of them than usual. */
 static nanos unended_giving_up(const struct review *review, bool has_settled)
 {
@@ -233,6 +258,8 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
     if (verdict_gave_up_more(review, lately(review), NANOS_NEVER) > 0) {
         wait = nanos_max(unended_row(review, UNSERVED_GONE),
                          has_settled ? unended_share(review, UNSERVED_GONE, lately(review)) : 0);
+    } else if (!was_giving_up_usual(review->measurement)) {
+        wait = unended_row(review, UNSERVED_GONE);
     }
     return wait == 0 && has_settled && review->measurement->metrics[METRIC_CANCELLED].value > 0
                ? unended_row(review, UNSERVED_DOWN)
