@@ -316,6 +316,7 @@ const char *verdict_harm_of_newcomers(const struct review *review);
 const char *verdict_taken_by_dark(const struct review *review);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
 const char *verdict_kept_by_impatience(const struct review *review);
+bool verdict_was_giving_up_usual(const struct measurement *measurement);
 /* Returns how many of those who were due in that time gave up, if their share is far over
    what the usual time makes likely, or else 0. */
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to);

@@ -42,9 +42,9 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
                                judged_in);
 }
 
-/* If each write under a fault failed, however few came, they stand for all of its time. */
+/* If no write under a fault was taken, however few came, they stand for all of its time. */
 static struct row writes_under(const struct review *review, size_t group,
-                               const struct fault_record *fault)
+                               const struct fault_record *fault, bool is_4xx_new)
 {
     const struct measurement *measurement = review->measurement;
     struct row row = {.has_failures = true};
@@ -55,10 +55,11 @@ static struct row writes_under(const struct review *review, size_t group,
         if (!verdict_is_in_group(&review->scenario->traffic, record, group) || record->cancelled) {
             continue;
         }
-        if (!record->failed && record->ended < fault->cleared) {
+        bool is_unserved = record->failed || (record->answered_4xx && is_4xx_new);
+        if (!is_unserved && record->ended < fault->cleared) {
             return (struct row){.count = 0};
         }
-        if (record->failed && is_left_to_downtime(review, record)) {
+        if (is_unserved && is_left_to_downtime(review, record)) {
             row.from = fault->onset;
             row.to = nanos_min(fault->cleared, measurement->traffic_end);
         }
@@ -94,7 +95,7 @@ static struct row longest_row(const struct review *review, size_t group)
     }
     bool are_writes = verdict_is_group_of_writes(&review->scenario->traffic, group);
     for (size_t i = 0; are_writes && i < review->measurement->fault_count; i++) {
-        row = writes_under(review, group, &review->measurement->faults[i]);
+        row = writes_under(review, group, &review->measurement->faults[i], !was_refused);
         longest = row.to - row.from > longest.to - longest.from ? row : longest;
     }
     return longest;

@@ -9,6 +9,17 @@
    excuses only one caller in so many. */
 #define UNPRECEDENTED_ONE_IN 10
 
+bool verdict_was_giving_up_usual(const struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        if (measurement->requests[i].cancelled &&
+            measurement->requests[i].ended < measurement->usual_until) {
+            return true;
+        }
+    }
+    return false;
+}
+
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
 {
     const struct measurement *measurement = review->measurement;
@@ -32,13 +43,14 @@ uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
 }
 
 /* Callers who give up soon are no `downtime`, also while nobody at all is answered, or behind a
-   caller who waited in vain. */
+   caller who waited in vain, or one after the other where nobody used to. */
 static const char *downtime_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     nanos down = measurement->metrics[METRIC_DOWNTIME].value;
     struct gaps gaps = verdict_find_gaps(review);
     bool was_last_down = false;
+    bool is_news = !verdict_was_giving_up_usual(measurement);
 
     for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -50,7 +62,8 @@ static const char *downtime_text(const struct review *review)
         while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
             gap++;
         }
-        if (was_last_down || (gap < gaps.count && gaps.items[gap].from < record->due)) {
+        if (was_last_down || (is_news && i > 0 && record[-1].cancelled) ||
+            (gap < gaps.count && gaps.items[gap].from < record->due)) {
             down += rate_span(&review->scenario->traffic, record->due, 1);
         }
     }

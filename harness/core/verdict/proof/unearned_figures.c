@@ -59,8 +59,10 @@ static const char *relapses_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     int64_t disturbed = disturbance->figures[METRIC_FAILED_REQUESTS].value +
                         disturbance->figures[METRIC_SLOW_REQUESTS].value;
+    size_t count = review->measurement->request_count;
+    bool was_last_disturbed = count > 0 && review->measurement->requests[count - 1].disturbed;
 
-    return !disturbance->recovered && disturbed >= QUIET_REQUESTS &&
+    return !disturbance->recovered && (disturbed >= QUIET_REQUESTS || was_last_disturbed) &&
                    disturbance->end >= review->measurement->traffic_end &&
                    !verdict_is_bounded(review, METRIC_SWITCHOVER, index)
                ? "callers never recovered, so that there could be no 'relapses'; add to expect: "

@@ -239,17 +239,6 @@ static nanos last_onset(const struct review *review)
     return last == NANOS_NEVER ? measure_last_fault(measurement)->onset : last;
 }
 
-static bool was_giving_up_usual(const struct measurement *measurement)
-{
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        if (measurement->requests[i].cancelled &&
-            measurement->requests[i].ended < measurement->usual_until) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Some callers may change their minds at any time, so it takes more of them than usual. */
 static nanos unended_giving_up(const struct review *review, bool has_settled)
 {
@@ -258,7 +247,7 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
     if (verdict_gave_up_more(review, lately(review), NANOS_NEVER) > 0) {
         wait = nanos_max(unended_row(review, UNSERVED_GONE),
                          has_settled ? unended_share(review, UNSERVED_GONE, lately(review)) : 0);
-    } else if (!was_giving_up_usual(review->measurement)) {
+    } else if (!verdict_was_giving_up_usual(review->measurement)) {
         wait = unended_row(review, UNSERVED_GONE);
     }
     return wait == 0 && has_settled && review->measurement->metrics[METRIC_CANCELLED].value > 0
