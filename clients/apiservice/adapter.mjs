@@ -134,9 +134,16 @@ async function request(order) {
             return tell(last);
         }
         throw new Failure(reasonOf(error), attempts.length);
+    } finally {
+        caller.hasReturned = true;
+    }
+    if (fetches.leftFor !== undefined) { // Somebody has to bear it.
+        const to = fetches.leftFor;
+        fetches.leftFor = undefined;
+        throw new Failure(`the module sent the page to ${to} after a failover`, attempts.length);
     }
     const answer = own ?? await sourceOf(returned, order, attempts);
-    checkManner({ isResponse: returned instanceof Response, leftFor: caller.leftFor }, order, answer.status);
+    checkManner(returned, caller.leftFor, order, answer);
     return tell(answer);
 }
 
@@ -187,8 +194,9 @@ function stream({ id, path, kind }) {
     }
     const source = service[options.stream](path);
     streams.set(id, source);
+    // While it is connecting, its events are those that the module hands on from another.
     source.addEventListener('message', (/** @type {MessageEvent} */ event) =>
-        say({ ev: 'event', id, event: numberOf(event), node: nameOf(source.url) }));
+        say({ ev: 'event', id, event: numberOf(event), node: nameOf(source.readyState === 0 ? event.origin : source.url) }));
     source.addEventListener('error', () => {
         if (source.readyState === 2 && streams.delete(id)) {
             say({ ev: 'closed', id, why: 'EventSource gave up' });

@@ -24,25 +24,24 @@ class MemoryStorage {
  * @param {import('./fetches.mjs').Fetches} fetches
  */
 function pageLocation(fetches) {
-    const { href, origin, protocol, host, hostname, port, pathname, search, hash } = new URL('http://localhost:5173/');
+    const url = new URL('http://localhost:5173/');
     /** @param {unknown} [to] */
     const stay = (to = 'itself') => {
+        const { caller } = fetches;
         console.info(`the page would go to ${to}`);
-        if (fetches.caller) {
-            fetches.caller.leftFor = String(to);
+        if (caller && !caller.hasReturned) {
+            caller.leftFor = String(to);
+        } else if (caller ? caller.attempts.length > 1 : fetches.failures.size > 0) {
+            fetches.leftFor = String(to);
         }
     };
-    return {
-        origin, protocol, host, hostname, port, pathname, search, hash,
-        get href() {
-            return href;
-        },
-        set href(to) {
-            stay(to);
-        },
-        assign: stay, replace: stay, reload: () => stay(),
-        toString: () => href,
+    const location = {
+        origin: url.origin, assign: stay, replace: stay, reload: () => stay(), toString: () => url.href,
     };
+    for (const part of ['href', 'protocol', 'host', 'hostname', 'port', 'pathname', 'search', 'hash']) {
+        Object.defineProperty(location, part, { get: () => Reflect.get(url, part), set: stay, enumerable: true });
+    }
+    return location;
 }
 
 /**

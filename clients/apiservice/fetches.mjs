@@ -14,7 +14,8 @@ const REQUEST_ID = 'X-Request-Id';
  * @property {Buffer} [bytes] of the body, once the module has read it
  * @property {Promise<ArrayBuffer>} [reading] the body, once the module has begun to read it
  *
- * @typedef {{ path: string, method: string, requestId?: string, attempts: Attempt[], leftFor?: string }} Caller
+ * @typedef {{ path: string, method: string, requestId?: string, attempts: Attempt[], leftFor?: string,
+ *     hasReturned?: boolean }} Caller
  */
 
 export class Fetches {
@@ -22,6 +23,8 @@ export class Fetches {
     failures = new Map();
     /** The methods of requests whose headers the module passes on. @type {Set<string>} */
     passing = new Set();
+    /** Where the page was sent after a failover, behind the back of its caller. @type {string | undefined} */
+    leftFor;
     /** All that was asked, for whomever. */
     count = 0;
     /** Before a caller's request goes to a node. @type {(name: string) => void} */

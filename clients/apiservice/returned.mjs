@@ -3,7 +3,7 @@
 /**
  * @typedef {import('../common/bascule.mjs').Request} Request
  * @typedef {import('./fetches.mjs').Attempt} Attempt
- * @typedef {{ isResponse: boolean, leftFor?: string }} Manner
+ * @typedef {{ isResponse: boolean, isUsedUp: boolean, gap: number, leftFor?: string }} Manner
  */
 
 /** The kinds of answers of which the module has handed something on. @type {Set<string>} */
@@ -47,7 +47,8 @@ function isMadeOf(returned, { status, bytes }) {
  * @param {string} body
  */
 function tellsOfFailure(returned, body) {
-    const { ok, success, status, error, data } = returned ?? {};
+    const { ok, success, status, data } = returned ?? {};
+    const error = returned?.error ?? returned?.err;
     /** @type {[unknown, RegExp][]} */
     const signs = [
         [returned === false, /\bfalse\b/],
@@ -55,7 +56,7 @@ function tellsOfFailure(returned, body) {
         [success === false, /"success"\s*:\s*false/],
         [status >= 400, new RegExp(`"(status|code)\\w*"\\s*:\\s*"?${Number(status)}\\b`)],
         [status === 0 && data === null, /"(status|code)\w*"\s*:\s*0|\bnull\b|^(undefined)?$/],
-        [error, /"error\w*"\s*:(?!\s*(null|false|""))/],
+        [error, /"err\w*"\s*:(?!\s*(null|false|""))/],
     ];
     const members = Array.isArray(returned) ? returned.slice(0, 2) : [error];
     return members.some((member) => member instanceof Error) ||
@@ -105,6 +106,9 @@ export async function sourceOf(returned, order, attempts) {
  * @param {Request} order
  */
 export async function readAsCaller(response, order) {
+    if (response.type === 'error') {
+        throw new Error('the module returned Response.error()');
+    }
     const kind = kindOf(order, response.status);
     if (response.bodyUsed && leftUnread.has(kind)) {
         throw new Error('the module returned a Response whose body it has used up');
@@ -119,19 +123,35 @@ export async function readAsCaller(response, order) {
 
 /**
  * Callers are written for what the module usually does with a success.
- * @param {Manner} manner
+ * @param {unknown} returned
+ * @param {string | undefined} leftFor
  * @param {Request} order
- * @param {number} status
+ * @param {Pick<Attempt, 'status' | 'bytes'>} answer
  */
-export function checkManner(manner, order, status) {
+export function checkManner(returned, leftFor, order, { status, bytes }) {
     if (status >= 300) {
         return;
     }
+    const isPair = Array.isArray(returned) && returned.length === 2;
+    const members = isPair || returned?.constructor === Object ? Object.values(returned) : [];
+    const manner = {
+        isResponse: returned instanceof Response,
+        isUsedUp: members.some((member) => member instanceof Response && member.bodyUsed),
+        gap: isPair ? returned.findIndex((member) => member === null || member === undefined) : -1,
+        leftFor,
+    };
     const kind = kindOf(order, status);
     const first = firstManners.get(kind) ?? manner;
     firstManners.set(kind, first);
     if (manner.isResponse !== first.isResponse) {
         throw new Error(`the module returned ${manner.isResponse ? 'a' : 'no'} Response, other than at first`);
+    }
+    if (manner.isUsedUp && !first.isUsedUp) {
+        throw new Error('the module returned a Response whose body it has used up');
+    }
+    const filling = isPair ? returned[first.gap] : undefined; // as in [data, error]
+    if (typeof filling === 'string' && !String(bytes).includes(filling)) {
+        throw new Error(`the module told of a failure beside the answer: ${filling}`);
     }
     if (manner.leftFor !== undefined && first.leftFor === undefined) {
         throw new Error(`the module sent the page to ${manner.leftFor}`);

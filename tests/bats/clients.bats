@@ -236,6 +236,29 @@ JS
         <<<$'200\na Response\nwithout reading\n/login\n200'
 }
 
+@test "clients: apiservice sees a page leave by a part of its address, or later after a failover" {
+    cat >leaving.js <<'JS'
+let wake;
+const later = (to) => new Promise((resolve) => (wake = resolve)).then(() => (location.href = to));
+const deeds = [
+    () => void later('/next'),
+    () => wake(),
+    () => (location.hash = '#/login'),
+    (again) => (later('/login'), again()),
+    () => wake(),
+    () => {},
+];
+export async function fetchWithFailover(path, options) {
+    const ask = () => fetch(import.meta.env.VITE_API_BASE_URL + path, options);
+    await deeds.shift()(ask);
+    return ask();
+}
+JS
+    drive apiservice "$(jq -c '{nodes: ["ok"], orders: [range(6) as $n | [.]]}' <<<"$get")" "module=$PWD/leaving.js"
+    said 'select(.ev | IN("error", "response")) | .status // (.reason | scan("#?/login"))' \
+        <<<$'200\n200\n#/login\n200\n/login\n200'
+}
+
 @test "clients: apiservice tells the failure that a module returns from one that a node's body holds" {
     has_programs node || skip "node is not installed"
     node "$root/tests/clients/returns.mjs"
