@@ -49,6 +49,6 @@ export async function readError(page, name) {
     }
     // What is no valid selector was a text after all.
     const tagged = name.split(/,(?![^(]*\))/).every((part) => TAGGED.test(part))
-        ? await read(page.locator(`css=${name}`)).catch(() => undefined) : undefined;
+        ? await read(page.locator(`css=${name}`), words).catch(() => undefined) : undefined;
     return tagged?.content ?? (/[ ']/.test(words.source) ? readAcrossLines(page, words) : undefined);
 }

@@ -54,8 +54,8 @@ export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.lo
 /**
  * Gives what the visible ones of these elements show, and when that changed last. `content` is undefined if none is.
  * @param {Locator} locator
- * @param {RegExp} [words] A text finds only the innermost element, which may be hidden. One around it that has these
- *     words itself counts too.
+ * @param {RegExp} [words] Those of an error. A text finds only the innermost element, which may be hidden. One around
+ *     it that has these words itself counts too.
  */
 export async function read(locator, words) {
     const { content, at } = await locator.evaluateAll((found, wanted) => {
@@ -82,6 +82,15 @@ export async function read(locator, words) {
             const box = node instanceof Text && range.getBoundingClientRect().height > 1 && boxAround(node);
             return Boolean(box && isDrawn(box));
         };
+        /** @param {Element} element */
+        const hasPlacedContent = (element) => isDrawn(element) && ['::before', '::after'].some((part) => {
+            const { content, position, display, visibility, opacity } = getComputedStyle(element, part);
+            return !['none', '""'].includes(content) && ['fixed', 'absolute'].includes(position) &&
+                display !== 'none' && visibility === 'visible' && opacity !== '0';
+        });
+        /** A backdrop that was left behind takes every click, however transparent it is. @param {Element} element */
+        const blocksPage = (element) =>
+            [0.2, 0.8].every((part) => document.elementFromPoint(innerWidth * part, innerHeight * part) === element);
         /** The frame around a toast often has no size of its own, and a web component no box at all.
          * @param {Element} element @returns {boolean} */
         const isSeen = (element) => {
@@ -92,8 +101,8 @@ export async function read(locator, words) {
                 return !list || isSeen(list);
             }
             const inner = [...element.childNodes, ...element.shadowRoot?.childNodes ?? []];
-            return overflow === 'visible' && clip === 'auto' &&
-                inner.some((node) => (node instanceof Element ? isSeen(node) : isSeenText(node)));
+            return overflow === 'visible' && clip === 'auto' && (hasPlacedContent(element) ||
+                inner.some((node) => (node instanceof Element ? isSeen(node) : isSeenText(node))));
         };
         /** A box that has collapsed hides what is in it, but for what is placed by a box further out.
          * @param {Element} element @returns {boolean} */
@@ -109,7 +118,8 @@ export async function read(locator, words) {
             const clips = (width <= 1 && overflowX !== 'visible') || (height <= 1 && overflowY !== 'visible');
             return (clips && display !== 'contents' && display !== 'inline') || isFoldedAway(box);
         };
-        const elements = all.filter((element) => isSeen(element) && !isFoldedAway(element));
+        const elements = all.filter((element) =>
+            (isSeen(element) && !isFoldedAway(element)) || (wanted !== undefined && blocksPage(element)));
         const contents = elements.map((element) => (element instanceof HTMLCanvasElement ? element.toDataURL()
             : Reflect.get(element, 'innerText') || Reflect.get(element, 'value') || element.outerHTML));
         /** @type {{ node: Node, at: number }[]} */

@@ -33,6 +33,8 @@ const seen = {
     'far below': box('height: 3000px', '') + box('content-visibility: auto', alert()),
     'as an icon': frame('', '<svg width="40" height="40"><circle r="20" cx="20" cy="20"/></svg>'),
     'as a style': `<style>[role]::after {content: "No server"}</style>${frame('', '')}`,
+    'as a style that is placed apart': `<style>[role]::after {content: "No"; position: fixed}</style>${frame('', '')}`,
+    'as a transparent backdrop that takes all clicks': frame('position: fixed; inset: 0; opacity: 0', ''),
     'as the chosen option': '<select><option role="alert">No server</option></select>',
     'visible in an invisible frame': frame('visibility: hidden', box('visibility: visible', 'No server')),
     'as a popover of a transparent parent': box(`opacity: 0; ${collapsed}`, popover('')),
@@ -49,6 +51,9 @@ const hidden = {
     'in a transparent box': box('opacity: 0', alert()),
     'as a transparent popover': popover('opacity: 0'),
     'for screen readers': alert('position: absolute; width: 1px; height: 1px; overflow: hidden'),
+    'as a backdrop that lets clicks pass': frame('position: fixed; inset: 0; opacity: 0; pointer-events: none', ''),
+    'as a style that has faded':
+        `<style>[role]::after {content: "No"; position: fixed; opacity: 0}</style>${frame('', '')}`,
     'as another option': '<select><option>Paris</option><option role="alert">No server</option></select>',
 };
 
