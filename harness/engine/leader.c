@@ -173,9 +173,14 @@ void engine_leader_await_one(struct engine *engine)
 static bool says_that_it_leads(const struct leader_settings *leader, const struct world_event *seen)
 {
     const char *wanted = leader->is != NULL ? leader->is : seen->looked_up.other;
+    const char *said = seen->looked_up.value;
 
-    return seen->looked_up.value != NULL && wanted != NULL &&
-           text_equal(seen->looked_up.value, wanted);
+    if (said == NULL || wanted == NULL) {
+        return false;
+    }
+    /* YAML may write a truth as True, which JSON never does. */
+    bool is_truth = text_equal(said, "true") || text_equal(said, "false");
+    return is_truth ? text_equal_caseless(said, wanted) : text_equal(said, wanted);
 }
 
 void engine_leader_hear(struct engine *engine, const struct world_event *seen)

@@ -152,6 +152,15 @@ TEST(the_node_that_says_so_is_hit)
     assert_null(stage_first(EVENT_FAULT_FAILED));
 }
 
+TEST(a_truth_may_be_written_in_capitals)
+{
+    stage.scenario.leader.is = "True";
+    toy.voices[0].role = "false";
+    toy.voices[1].role = "true";
+    run();
+    assert_int_equal(toy.hit, 1);
+}
+
 /* Nobody needs to know the leader earlier. Then all nodes are asked, again and again. */
 TEST(nodes_are_asked_only_shortly_before)
 {

@@ -294,7 +294,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (fault->target == TARGET_LEADER && !scenario_fault_deposes(run->scenario, fault) &&
                (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
                scenario_has_node(run->scenario, NODE_COMMAND)) {
-        what = "came only between the leader and its callers; to try an election, use 'pause', "
+        what = "came only between the leader and those who ask at its 'port'; to try an election, "
+               "use 'pause', "
                "'kill' or 'partition'";
     } else if (has_spared_streams(run, record)) {
         what = spared_streams_text(fault);
