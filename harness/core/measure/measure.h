@@ -143,6 +143,7 @@ struct fault_record {
     bool hit_only_spares;     /* all of its hits were at targets to which no caller had come */
     bool met_no_body;         /* it spoils bodies, and the answers to callers had none */
     bool fell_between_events; /* no stream that it met had an event due meanwhile, or ended */
+    bool spared_writes;       /* a page writes to its targets, but did not while it held */
     bool was_driven_back;     /* Callers returned only when their node, or a service, was hit. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
     const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */

@@ -13,6 +13,8 @@ bool verdict_page_misbehaved(const struct review *review, bool is_in_doubt);
 /* Adds the reason for which a pass would prove nothing. Returns false if there is none. Of a run
    that has failed as announced, a wait that the end cut is no such reason. */
 bool verdict_page_find_hollow(const struct review *review, bool has_failed);
+/* Adds the reason if a fault met no call, or no write, or if no call needed a node. */
+void verdict_page_doubt_calls(const struct review *review, bool has_failed);
 /* Adds the reason if the page looked well, and its calls say otherwise. */
 void verdict_page_doubt_answers(const struct review *review);
 /* Adds why people were disturbed. */

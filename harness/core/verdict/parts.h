@@ -41,6 +41,7 @@
          pooled_figures.c      has a run earned what it gives to a pool?
          passing_failback.c    does a `failback` rest on a moment between two faults?
          page_harm.c           the same questions, of a page
+         page_calls.c          did its calls meet the faults, and get what they used to?
          page_aftermath.c      were its people harmed after the node was back?
          bounds.c              which expectations bound which harm?
        page.c, register.c    what is asked besides of a page, and of a register?

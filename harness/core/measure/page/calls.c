@@ -100,6 +100,33 @@ static bool is_write(const char *call)
     return false;
 }
 
+/* A page that stays open may write only once, to log in. In dark time no task gets as far as its
+   write. */
+bool measure_page_has_spared_writes(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *list = &m->events[EVENT_CLIENT];
+    const struct page_settings *page = &m->scenario->client.page;
+    size_t dark = measure_dark_after(&m->dark_all, fault->onset);
+    size_t writes = 0;
+
+    if (m->scenario->faults[fault->fault].parameters.path != NULL ||
+        (dark < m->dark_all.count && m->dark_all.items[dark].from < fault->cleared)) {
+        return false;
+    }
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        const struct page_facts *told = &event->program.page;
+        if ((told->sign != PAGE_DATA && told->sign != PAGE_FAILED) || !is_write(told->text)) {
+            continue;
+        }
+        if (event->at >= fault->onset && event->at - told->span < fault->cleared) {
+            return false;
+        }
+        writes += may_be_at_target(fault, event) && (page->changes == NULL || event->at > 0);
+    }
+    return writes > (page->changes != NULL ? page->tabs : 0);
+}
+
 /* A new version or an emptied node is tried by data from it, which behind a proxy any may be; a
    disk by a write. */
 bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault)

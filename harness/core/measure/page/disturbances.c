@@ -46,18 +46,20 @@ static bool shows_recovery(const struct measure_state *m, const struct request_r
              !measure_is_among(disturbance->targets, disturbance->target_count, record->node)));
 }
 
-/* Did it take much longer than any before the first fault? */
-static bool was_held(const struct measure_state *m, size_t index)
+static void mark_long_waits(const struct measurement *ret)
 {
-    const struct repetition *repetitions = m->ret->page.repetitions;
+    struct repetition *repetitions = ret->page.repetitions;
     nanos usual = 0;
 
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        if (m->ret->requests[i].ended <= m->ret->first_fault) {
+    for (size_t i = 0; i < ret->request_count; i++) {
+        if (ret->requests[i].ended <= ret->first_fault) {
             usual = nanos_max(usual, repetitions[i].wait);
         }
     }
-    return page_wait_stands_out(repetitions[index].wait - repetitions[index].starved, usual);
+    for (size_t i = 0; i < ret->request_count; i++) {
+        repetitions[i].stands_out =
+            page_wait_stands_out(repetitions[i].wait - repetitions[i].starved, usual);
+    }
 }
 
 static void add_tab(const struct measure_state *m, const struct disturbance *disturbance,
@@ -83,7 +85,7 @@ static void add_tab(const struct measure_state *m, const struct disturbance *dis
         } else if (shows_recovery(m, record, disturbance)) {
             nanos first = is_shown ? 0 : nanos_min(since_onset, record->ended - record->due);
             all->switchover = nanos_max(all->switchover, first);
-            if (!is_shown && !is_stuck && was_held(m, i)) {
+            if (!is_shown && !is_stuck && m->ret->page.repetitions[i].stands_out) {
                 all->held_for = nanos_max(all->held_for, since_onset);
             }
             is_stuck = false;
@@ -286,6 +288,7 @@ void measure_page_disturbances(struct measure_state *m)
     size_t count = find_openings(m, openings);
     struct disturbance *running = NULL;
 
+    mark_long_waits(ret);
     ret->disturbances = ARENA_ARRAY(m->arena, struct disturbance, most);
     for (size_t i = 0; i < count && openings[i].at < ret->traffic_end; i++) {
         struct page_opening opening = openings[i];
@@ -312,5 +315,6 @@ void measure_page_disturbances(struct measure_state *m)
     }
     for (size_t i = 0; i < ret->fault_count; i++) {
         ret->faults[i].was_shunned = measure_page_has_shunned(m, &ret->faults[i]);
+        ret->faults[i].spared_writes = measure_page_has_spared_writes(m, &ret->faults[i]);
     }
 }

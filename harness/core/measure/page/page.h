@@ -17,6 +17,7 @@ struct repetition {
     nanos unwell_from;     /* NANOS_NEVER: it showed no error, and was done in time */
     const char *flaw_text; /* of the flaw that held for longest; NULL: none was told */
     enum reason flaw;
+    bool stands_out; /* without starving it took much longer than any before the first fault */
     bool is_error_excused; /* there was none, or the first came in dark time or soon after */
 };
 
@@ -56,6 +57,7 @@ struct page_measurement {
     const char *emptied;    /* a call whose answers turned hollow since the first fault; NULL */
     const char *unanswered; /* a call that the page has done without since then; NULL */
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
+    const char *queued;     /* one whose answers took ever longer, up to the end; NULL */
     struct page_shares since_settled;
     nanos starved_max;  /* of a repetition: the error of all waits */
     nanos open_wait;    /* the longest that the end of the run cut before it was overdue */

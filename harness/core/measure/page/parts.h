@@ -33,6 +33,8 @@ struct call_names {
 size_t measure_page_find_call(const struct call_names *names, const char *call);
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);
 bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault);
+bool measure_page_has_spared_writes(const struct measure_state *m,
+                                    const struct fault_record *fault);
 bool measure_page_ends_in_failure(const struct measure_state *m);
 void measure_page_find_sources(struct measure_state *m);
 
@@ -44,5 +46,8 @@ void measure_page_find_lag(struct measure_state *m);
 
 /* missed.c */
 void measure_page_find_missed(struct measure_state *m);
+
+/* queues.c */
+void measure_page_find_queue(struct measure_state *m);
 
 #endif

@@ -1,0 +1,93 @@
+/* A page may keep its bounds only by the moment at which the fault came, or the run ended. */
+#include "unit/page/page_builder.h"
+#include "unit/test.h"
+
+static void begin_with_a_kill(nanos until)
+{
+    begin();
+    builder.scenario.traffic.slow = 2 * S;
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 2 * S, until);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+}
+
+static void read_seats(nanos from, nanos time, uint16_t node)
+{
+    sign(from, PAGE_BEGAN);
+    answer(from, from + time, node, "GET /seats", 200);
+    tell(from + time, node, (struct page_facts){.sign = PAGE_DONE});
+}
+
+TEST(reads_do_not_vouch_for_a_write)
+{
+    begin_with_a_kill(5 * S);
+    read_seats(1500 * MS, 100 * MS, PRIMARY);
+    read_seats(3 * S, 100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    repetition(4 * S, 4100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_page_that_stays_open_need_not_log_in_again)
+{
+    begin_with_a_kill(5 * S);
+    builder.scenario.client.page.changes = "#seats";
+    read_seats(1500 * MS, 100 * MS, PRIMARY);
+    read_seats(3 * S, 100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_quick_first_try_does_not_vouch_for_later_ones)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    repetition(3 * S, 4500 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    assert_verdict(METRIC_SWITCHOVER, 1600 * MS, VERDICT_PASS, REASONS);
+}
+
+TEST(answers_that_get_ever_slower_prove_no_bound)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    for (nanos i = 1; i <= 6; i++) {
+        read_seats((2 + i) * S, i * 80 * MS, BACKUP_1);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    read_seats(9 * S, 80 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_do_they_if_they_scatter)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    for (nanos i = 1; i <= 15; i++) {
+        read_seats(2 * S + i * 490 * MS, (i * 25 + i % 2 * 40) * MS, BACKUP_1);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}
+
+static void try_in_second_tab(nanos at, bool shows_error)
+{
+    const enum page_sign signs[] = {PAGE_BEGAN, shows_error ? PAGE_BROKEN : PAGE_WAITING,
+                                    PAGE_DONE};
+
+    for (nanos i = 0; i < 3; i++) {
+        builder_event((struct event){
+            .at = at + i * 50 * MS,
+            .node = BACKUP_1,
+            .kind = EVENT_CLIENT,
+            .program = {.client = 1, .page = {.sign = (uint8_t)signs[i], .text = "so it was"}}});
+    }
+}
+
+TEST(a_tab_that_is_well_does_not_end_the_harm_of_another)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    builder.scenario.client.page.tabs = 2;
+    try_in_second_tab(4 * S, true);
+    repetition(6 * S, 6100 * MS, BACKUP_1);
+    assert_verdict(METRIC_FAILED_REQUESTS, 5, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    try_in_second_tab(8 * S, false);
+    assert_verdict(METRIC_FAILED_REQUESTS, 5, VERDICT_PASS, REASONS);
+}
