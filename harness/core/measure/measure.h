@@ -193,6 +193,7 @@ struct disturbance {
     struct hurt_callers unjudged; /* They were too few, or too late, to make its faults active. */
     /* Of the metrics of disturbances, and of failed_requests. */
     struct figure figures[METRICS];
+    nanos event_delay;  /* the most by which an event came late without being overdue */
     nanos untried_for;  /* of a page: from the onset until somebody did the task */
     nanos held_for;     /* ... and until that was done, if it took unusually long; else 0 */
     nanos lateness_max; /* the largest delay of the harness in it: the error of its figures */
@@ -465,6 +466,10 @@ size_t measure_requests_first_due(const struct measurement *ret, nanos from);
 
 /* Returns the last fault that changed anything. The first always counts as such. */
 const struct fault_record *measure_last_fault(const struct measurement *measurement);
+/* Who writes one kind of fault for the same node again and again has written a flap. Returns the
+   first fault of that series. */
+uint32_t measure_series_of(const struct scenario *scenario, const struct measurement *measurement,
+                           const struct fault_record *record);
 
 /* Returns when a fault first weighed on that node, or NANOS_NEVER. */
 static inline nanos measure_well_until(const struct measurement *measurement, uint16_t node)

@@ -53,6 +53,23 @@ const struct fault_record *measure_last_fault(const struct measurement *measurem
     return record;
 }
 
+uint32_t measure_series_of(const struct scenario *scenario, const struct measurement *measurement,
+                           const struct fault_record *record)
+{
+    const struct fault *fault = &scenario->faults[record->fault];
+
+    for (const struct fault_record *before = measurement->faults;
+         !fault->by_chance && before < record; before++) {
+        for (size_t i = 0;
+             scenario->faults[before->fault].kind == fault->kind && i < record->target_count; i++) {
+            if (measure_is_among(before->targets, before->target_count, record->targets[i])) {
+                return before->fault;
+            }
+        }
+    }
+    return record->fault;
+}
+
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
 {
     recurrence->is_usual |= at < m->ret->first_fault;
@@ -86,11 +103,13 @@ void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_
 }
 
 /* A page may be tried too rarely for a recurrence to show. So harm is not over either if it met the
-   last try of a tab. */
+   last try of a tab, and twice is enough if the tab was well in between. */
 static bool does_page_harm_go_on(const struct measure_state *m, enum metric metric)
 {
     struct recurrence harms = {.count = 0};
     uint32_t harmed_last = 0; /* a bit for each tab */
+    uint32_t harmed_ever = 0; /* since all settled */
+    bool has_relapsed = false;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
@@ -100,17 +119,21 @@ static bool does_page_harm_go_on(const struct measure_state *m, enum metric metr
         uint32_t tab = 1U << record->client;
         if (is_harmed) {
             measure_recurrence_add(m, &harms, record->ended);
+            has_relapsed |= (harmed_ever & ~harmed_last & tab) != 0;
+            harmed_ever |= record->ended >= m->ret->settled ? tab : 0;
         }
         if (record->outcome != OUTCOME_UNFINISHED) {
             harmed_last = is_harmed ? harmed_last | tab : harmed_last & ~tab;
         }
     }
+    harms.count += has_relapsed;
     return (harmed_last != 0 && !harms.is_usual) || measure_recurrence_goes_on(m, &harms);
 }
 
 void measure_recurrence_of_repetitions(const struct measure_state *m)
 {
     m->ret->goes_on[METRIC_FAILED_REQUESTS] = does_page_harm_go_on(m, METRIC_FAILED_REQUESTS);
+    m->ret->goes_on[METRIC_PAGE_RELOADS] = m->ret->goes_on[METRIC_FAILED_REQUESTS];
     m->ret->goes_on[METRIC_SLOW_REQUESTS] = does_page_harm_go_on(m, METRIC_SLOW_REQUESTS);
     m->ret->goes_on[METRIC_PAGE_WELL] = does_page_harm_go_on(m, METRIC_PAGE_WELL);
 }

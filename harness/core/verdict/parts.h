@@ -335,6 +335,7 @@ const char *verdict_kept_by_bystanders(const struct review *review);
 const char *verdict_kept_by_drain(const struct review *review);
 /* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */
 bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit);
+const char *verdict_minutes_by_mistake(const struct review *review);
 const char *verdict_unearned_figure(const struct review *review);
 /* Tells by expectation why the run's figures for that pool prove nothing, or NULL. */
 const char *const *verdict_find_unearned_in_pools(const struct review *review,

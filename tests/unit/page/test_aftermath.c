@@ -11,7 +11,8 @@ static bool is_missed(enum metric metric, int64_t at_most, nanos count, nanos wa
                                 .limit = at_most,
                                 .node = NODE_NONE,
                                 .fault = metric == METRIC_FAILED_REQUESTS ? 0 : FAULT_NONE,
-                                .name = metric_word(metric)};
+                                .name = metric_word(metric),
+                                .limit_text = "less"};
     struct expectation both[] = {bound, bound};
 
     both[1].metric = metric == METRIC_FAILED_REQUESTS ? metric : METRIC_PAGE_WAIT;
@@ -72,7 +73,8 @@ static bool is_budget_proved(enum metric metric, bool is_second_harmed)
                                      .limit = 50,
                                      .node = NODE_NONE,
                                      .fault = FAULT_NONE,
-                                     .name = metric_word(metric)}};
+                                     .name = metric_word(metric),
+                                     .limit_text = "less"}};
 
     bounds[1] = bounds[0];
     bounds[1].metric = METRIC_PAGE_WAIT;

@@ -27,8 +27,9 @@ TEST(lists_that_are_empty_since_the_fault_are_no_pass)
     check_lists(400, 2, 0, VERDICT_PASS);
     check_lists(400, 40, 20, VERDICT_PASS);
     check_lists(400, 2, 3, VERDICT_INCONCLUSIVE);
-    check_lists(400, 2, 2, VERDICT_PASS); /* chance may bring so few */
-    check_lists(2, 2, 3, VERDICT_PASS);   /* it was empty before, too */
+    check_lists(400, 2, 2, VERDICT_INCONCLUSIVE); /* that node gave nothing else */
+    check_lists(400, 2, 1, VERDICT_PASS);         /* chance may bring so few */
+    check_lists(2, 2, 3, VERDICT_PASS);           /* it was empty before, too */
     check_lists(2, 2, 20, VERDICT_INCONCLUSIVE);
 }
 

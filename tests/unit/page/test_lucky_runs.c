@@ -91,3 +91,62 @@ TEST(a_tab_that_is_well_does_not_end_the_harm_of_another)
     try_in_second_tab(8 * S, false);
     assert_verdict(METRIC_FAILED_REQUESTS, 5, VERDICT_PASS, REASONS);
 }
+
+TEST(a_bound_in_minutes_is_taken_for_a_slip)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(3 * S, 4 * S, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, 30000 * S, VERDICT_PASS, REASONS);
+    struct expectation *bound = ARENA_NEW(&builder.arena, struct expectation);
+    *bound = builder.scenario.expectations[0];
+    bound->limit_text = "500m";
+    builder.scenario.expectations = bound;
+    struct run_result run = {.measurement = *builder_measure()};
+
+    verdict_run(&builder.arena, &builder.scenario, &builder.journal, &run);
+    assert_int_equal(run.verdict, VERDICT_INCONCLUSIVE);
+}
+
+TEST(a_moment_of_dark_time_does_not_excuse_the_missing_write)
+{
+    begin_with_a_kill(6 * S);
+    builder_fault(FAULT_PAUSE, 1U << BACKUP_1 | 1U << BACKUP_2, 5 * S, 5200 * MS);
+    read_seats(3 * S, 100 * MS, BACKUP_1);
+    assert_true(builder_measure()->faults[0].spared_writes);
+}
+
+TEST(the_whole_task_may_get_slower_while_its_calls_do_not)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    for (nanos i = 1; i <= 4; i++) {
+        repetition((2 + i) * S, (2 + i) * S + i * 200 * MS, BACKUP_1);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    repetition(8 * S, 8810 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(a_node_that_gave_nothing_but_an_empty_list_is_doubted)
+{
+    begin_with_a_kill(5 * S);
+    read_seats(1500 * MS, 100 * MS, PRIMARY);
+    repetition(3 * S, 3100 * MS, BACKUP_1);
+    answer(3200 * MS, 3300 * MS, BACKUP_1, "GET /seats", 2);
+    read_seats(6 * S, 100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    read_seats(7 * S, 100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(harm_that_came_back_once_may_come_again)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    for (nanos at = 4 * S; at <= 7 * S; at += 3 * S) {
+        repetition(at, at + 200 * MS, BACKUP_1);
+        sign(at + 100 * MS, PAGE_BROKEN);
+    }
+    repetition(8 * S, 8100 * MS, BACKUP_1);
+    assert_verdict(METRIC_FAILED_REQUESTS, 5, VERDICT_PASS, REASONS);
+    repetition(5 * S, 5100 * MS, BACKUP_1);
+    assert_verdict(METRIC_FAILED_REQUESTS, 5, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}

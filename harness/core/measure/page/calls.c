@@ -106,11 +106,12 @@ bool measure_page_has_spared_writes(const struct measure_state *m, const struct 
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     const struct page_settings *page = &m->scenario->client.page;
-    size_t dark = measure_dark_after(&m->dark_all, fault->onset);
+    const struct interval held = {nanos_min(fault->onset, m->ret->traffic_end),
+                                  nanos_min(fault->cleared, m->ret->traffic_end)};
     size_t writes = 0;
 
     if (m->scenario->faults[fault->fault].parameters.path != NULL ||
-        (dark < m->dark_all.count && m->dark_all.items[dark].from < fault->cleared)) {
+        2 * measure_page_light_time(m, held) < held.to - held.from) {
         return false;
     }
     for (size_t i = 0; i < list->count; i++) {

@@ -20,13 +20,16 @@ enum { KIND_FULL, KIND_HOLLOW };
 struct call_history {
     const char *name;
     uint32_t question; /* 0: all of them together */
-    int32_t *sizes;
+    struct call_answer {
+        int32_t bytes;
+        uint16_t node;
+    } * answers;
     size_t count, capacity;
     size_t before;    /* so many came before the first fault */
     int32_t shortest; /* of the full ones among them */
 };
 
-static void add_answer(struct arena *arena, struct call_history *call, int32_t bytes,
+static void add_answer(struct arena *arena, struct call_history *call, int32_t bytes, uint16_t node,
                        bool is_before)
 {
     bool is_full = bytes > HOLLOW_BYTES_MAX;
@@ -37,8 +40,8 @@ static void add_answer(struct arena *arena, struct call_history *call, int32_t b
     if (is_full && is_before && (call->count == 0 || bytes < call->shortest)) {
         call->shortest = bytes;
     }
-    ARENA_GROW(arena, call->sizes, call->count, call->capacity);
-    call->sizes[call->count++] = bytes;
+    ARENA_GROW(arena, call->answers, call->count, call->capacity);
+    call->answers[call->count++] = (struct call_answer){bytes, node};
     call->before += is_before;
 }
 
@@ -65,6 +68,25 @@ static bool has_first_row(const struct series *series, size_t tabs)
            (longest > 0 && chance < FALSE_DOUBT_LEVEL);
 }
 
+/* Faults may be too short for a row. Did one node give all the hollow bodies, and no other body?
+   One is enough if a full one follows, since then the list has not just run empty. Heads are of no
+   node here: a follower may rightly refuse all. */
+static bool has_empty_node(const struct call_history *call, const uint8_t *kinds)
+{
+    const uint8_t *first = memchr(kinds, KIND_HOLLOW, call->count);
+
+    if (first == NULL || first < kinds + call->before || first == kinds + call->count - 1) {
+        return false;
+    }
+    uint16_t node = call->answers[first - kinds].node;
+    for (size_t i = 0; i < call->count; i++) {
+        if ((call->answers[i].node == node) != (kinds[i] == KIND_HOLLOW)) {
+            return false;
+        }
+    }
+    return node != NODE_NONE;
+}
+
 static bool has_emptied(const struct measure_state *m, const struct call_history *call,
                         double level)
 {
@@ -73,12 +95,12 @@ static bool has_emptied(const struct measure_state *m, const struct call_history
 
     for (size_t i = 0; i < call->count; i++) {
         bool is_hollow =
-            call->sizes[i] <=
+            call->answers[i].bytes <=
                 (call->shortest > 2 * HOLLOW_LINE_MAX ? HOLLOW_LINE_MAX : HOLLOW_BYTES_MAX) ||
-            call->sizes[i] < call->shortest / HOLLOW_PART;
+            call->answers[i].bytes < call->shortest / HOLLOW_PART;
         kinds[i] = is_hollow ? KIND_HOLLOW : KIND_FULL;
     }
-    return has_first_row(&series, m->scenario->client.page.tabs) ||
+    return has_empty_node(call, kinds) || has_first_row(&series, m->scenario->client.page.tabs) ||
            measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
 }
 
@@ -119,7 +141,8 @@ static size_t find_histories(const struct measure_state *m, struct call_view vie
             calls[count++] = (struct call_history){.name = told->text, .question = question};
         }
         if (k < count) {
-            add_answer(m->scratch, &calls[k], size_in(view, told), is_before);
+            add_answer(m->scratch, &calls[k], size_in(view, told),
+                       view.of_heads ? NODE_NONE : list->events[i]->node, is_before);
         }
     }
     return count;

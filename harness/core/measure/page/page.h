@@ -57,7 +57,7 @@ struct page_measurement {
     const char *emptied;    /* a call whose answers turned hollow since the first fault; NULL */
     const char *unanswered; /* a call that the page has done without since then; NULL */
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
-    const char *queued;     /* one whose answers took ever longer, up to the end; NULL */
+    const char *queued;     /* one, or "the page", that took ever longer up to the end; NULL */
     struct page_shares since_settled;
     nanos starved_max;  /* of a repetition: the error of all waits */
     nanos open_wait;    /* the longest that the end of the run cut before it was overdue */

@@ -16,6 +16,9 @@ void measure_page_repetitions(struct measure_state *m);
 void measure_page_disturbances(struct measure_state *m);
 void measure_page_figures(struct measure_state *m);
 
+/* Returns how much of that time was not dark. */
+nanos measure_page_light_time(const struct measure_state *m, struct interval time);
+
 static inline nanos measure_page_allowed_wait(const struct measure_state *m)
 {
     return scenario_page_allowed_wait(&m->scenario->client.page, m->scenario->traffic.slow);

@@ -1,5 +1,5 @@
-/* Were the answers to a call still getting slower when the run ended? Then any bound on waits holds
-   only in a run that is short enough.
+/* Was a call, or the whole task, still getting slower when the run ended? Then any bound on waits
+   holds only in a run that is short enough.
 
      GET /seats   ├┤  ├┤  ┤ fault ├  ├─┤  ├──┤  ├───┤  ├────┤  ├─────┤  ├──────┤  ┤ end */
 #include "base/text.h"
@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-/* Chance puts so many answers in order once in 720 runs. */
-enum { ROW_MIN = 6 };
+/* Chance puts so many answers in order once in 720 runs. Fewer do if each step is steep. */
+enum { ROW_MIN = 6, STEEP_ROW_MIN = 4 };
 
 /* A lesser rise may be that of a busy browser. */
 #define RISE_MIN (250 * NANOS_PER_MS)
@@ -47,29 +47,56 @@ static size_t collect_times(const struct measure_state *m, const char *call,
     return count;
 }
 
-static bool is_growing(const struct measure_state *m, const char *call)
+/* Gives the last waits of a tab since the first fault. */
+static size_t collect_waits(const struct measurement *ret, uint32_t tab, struct trend_point *points)
 {
-    struct trend_point points[TREND_POINTS_MAX];
-    size_t count = collect_times(m, call, points);
+    size_t count = 0;
 
-    if (count < ROW_MIN) {
+    for (size_t i = 0; i < ret->request_count; i++) {
+        const struct request_record *record = &ret->requests[i];
+        if (record->client != tab || !record->success || record->due < ret->first_fault) {
+            continue;
+        }
+        if (count == TREND_POINTS_MAX) {
+            memmove(points, points + 1, --count * sizeof *points);
+        }
+        points[count++] = (struct trend_point){.at = record->ended,
+                                               .value = ret->page.repetitions[i].wait -
+                                                        ret->page.repetitions[i].starved};
+    }
+    return count;
+}
+
+/* Returns how many of the last points form a row in which each rises by the step at least. */
+static size_t last_row(const struct trend_point *points, size_t count, nanos step)
+{
+    size_t row = 1;
+
+    while (row < count && points[count - row].value - points[count - row - 1].value >= step) {
+        row++;
+    }
+    return row;
+}
+
+static bool is_growing(const struct trend_point *points, size_t count)
+{
+    if (count < STEEP_ROW_MIN) {
         return false;
     }
-    const struct trend_point *last = &points[count - 1];
-    const struct trend_point *from = last;
-    while (from > points && from[-1].value < from->value) {
-        from--;
-    }
+    size_t row = last_row(points, count, 1);
+    double seconds = (double)(points[count - 1].at - points[0].at) / NANOS_PER_S;
+
     /* One slow answer behind quick ones is no queue, so the last does not count for the rise. */
-    return (last - from + 1 >= ROW_MIN && last[-1].value - from->value >= RISE_MIN) ||
-           (double)trend_growth(points, count) * (double)(last->at - points->at) / NANOS_PER_S >=
-               (double)RISE_MIN;
+    return (row >= ROW_MIN && points[count - 2].value - points[count - row].value >= RISE_MIN) ||
+           last_row(points, count, RISE_MIN / 2) >= STEEP_ROW_MIN ||
+           (double)trend_growth(points, count) * seconds >= (double)RISE_MIN;
 }
 
 void measure_page_find_queue(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct call_names names = {.count = 0};
+    struct trend_point points[TREND_POINTS_MAX];
 
     if (m->ret->first_fault >= m->ret->traffic_end) {
         return;
@@ -81,9 +108,14 @@ void measure_page_find_queue(struct measure_state *m)
             continue;
         }
         names.items[names.count++] = call;
-        if (is_growing(m, call)) {
+        if (is_growing(points, collect_times(m, call, points))) {
             m->ret->page.queued = arena_copy(m->arena, call, strlen(call));
             return;
+        }
+    }
+    for (uint32_t tab = 0; tab < m->scenario->client.page.tabs; tab++) {
+        if (is_growing(points, collect_waits(m->ret, tab, points))) {
+            m->ret->page.queued = "the page";
         }
     }
 }

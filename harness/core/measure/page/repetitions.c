@@ -16,7 +16,7 @@ static nanos overlap_of(struct interval a, struct interval b)
     return nanos_max(nanos_min(a.to, b.to) - nanos_max(a.from, b.from), 0);
 }
 
-static nanos light_time(const struct measure_state *m, struct interval time)
+nanos measure_page_light_time(const struct measure_state *m, struct interval time)
 {
     nanos light = time.to - time.from;
 
@@ -83,7 +83,7 @@ static void pass_time(struct measure_state *m, struct sign_walk *walk, nanos to)
     }
     if (walk->flaw != NULL) {
         nanos *held = &walk->held[walk->flaw->reason];
-        *held += light_time(m, (struct interval){walk->now, to});
+        *held += measure_page_light_time(m, (struct interval){walk->now, to});
         if (walk->main_flaw == NULL || *held > walk->held[walk->main_flaw->reason]) {
             walk->main_flaw = walk->flaw;
         }
@@ -163,10 +163,11 @@ static void add_repetition(struct measure_state *m, size_t began)
     bool is_done = record->outcome == OUTCOME_ANSWER;
     if (walk.now == due || (!is_done && !is_harmed)) {
         const struct interval time = {due, walk.now};
-        ret->page.open_wait = nanos_max(ret->page.open_wait, light_time(m, time));
+        ret->page.open_wait = nanos_max(ret->page.open_wait, measure_page_light_time(m, time));
         if (!is_ever_done(m, began)) {
-            ret->page.unended_wait = nanos_max(ret->page.unended_wait,
-                                               light_time(m, time) - starved_time(m, began, time));
+            ret->page.unended_wait =
+                nanos_max(ret->page.unended_wait,
+                          measure_page_light_time(m, time) - starved_time(m, began, time));
         }
         return; /* it was over in the warm-up, or had hardly begun at the end */
     }
@@ -174,7 +175,7 @@ static void add_repetition(struct measure_state *m, size_t began)
     record->failed |= !is_done;
     record->success = !record->failed;
     record->outcome = is_done && record->failed ? OUTCOME_CLIENT_ERROR : record->outcome;
-    repetition->wait = light_time(m, (struct interval){due, record->ended});
+    repetition->wait = measure_page_light_time(m, (struct interval){due, record->ended});
     repetition->starved = starved_time(m, began, (struct interval){due, record->ended});
     if (repetition->error_at != NANOS_NEVER) {
         repetition->starved_before_error =

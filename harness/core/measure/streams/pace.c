@@ -48,6 +48,29 @@ static void find_lag(struct measure_state *m, uint32_t index)
     m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, lag);
 }
 
+/* A silence that is not too long is in no `switchover`, whose bound may yet be shorter. */
+static void find_delays(struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].events;
+    nanos usual = m->scenario->traffic.streams[m->callers[index].entry].interval;
+
+    for (size_t i = 1; i < all->count; i++) {
+        nanos from = all->events[i - 1]->at;
+        nanos to = all->events[i]->at;
+        usual = to < m->ret->first_fault ? nanos_max(usual, to - from) : usual;
+        if (to - from <= usual || measure_streams_is_too_long(m, index, to - from)) {
+            continue;
+        }
+        for (size_t k = 0; k < m->ret->disturbance_count; k++) {
+            struct disturbance *disturbance = &m->ret->disturbances[k];
+            if (from < disturbance->end) {
+                disturbance->event_delay = nanos_max(
+                    disturbance->event_delay, to - nanos_max(from + usual, disturbance->onset));
+            }
+        }
+    }
+}
+
 /* A server may greet whoever opens a stream, and say nothing more. Each time that the client gives
    up and comes again, that ends a silence. */
 static bool is_only_greeted(const struct measure_state *m, uint32_t index)
@@ -106,7 +129,8 @@ static void add_up_phases(struct measure_state *m, uint32_t flap)
             continue;
         }
         const struct disturbance *phase = &m->ret->disturbances[silence->disturbance];
-        if (phase->fault_count > 0 && m->ret->faults[phase->faults[0]].fault == flap) {
+        if (phase->fault_count > 0 &&
+            measure_series_of(m->scenario, m->ret, &m->ret->faults[phase->faults[0]]) == flap) {
             sums[silence->caller] += silence->ended - silence->due;
             m->ret->streams.flapped = nanos_max(m->ret->streams.flapped, sums[silence->caller]);
         }
@@ -116,12 +140,13 @@ static void add_up_phases(struct measure_state *m, uint32_t flap)
 void measure_stream_pace_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; m->silence_count > 0 && i < m->scenario->fault_count; i++) {
-        if (m->scenario->faults[i].kind == FAULT_FLAP) {
+        if (m->scenario->faults[i].kind == FAULT_FLAP || !m->scenario->faults[i].by_chance) {
             add_up_phases(m, i);
         }
     }
     for (uint32_t i = 0; i < m->caller_count; i++) {
         find_lag(m, i);
+        find_delays(m, i);
         m->ret->streams.is_only_greeted |= is_only_greeted(m, i) || is_greeted_and_dropped(m, i);
     }
 }

@@ -42,12 +42,24 @@ static bool is_left_to_downtime(const struct review *review, const struct reques
                                judged_in);
 }
 
-/* If no write under a fault was taken, however few came, they stand for all of its time. */
-static struct row writes_under(const struct review *review, size_t group,
-                               const struct fault_record *fault, bool is_4xx_new)
+/* Then it may get a 4xx whatever happens. */
+static bool was_refused_before_faults(const struct review *review, size_t group)
+{
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (record->answered_4xx && record->ended < review->measurement->first_fault &&
+            verdict_is_in_group(&review->scenario->traffic, record, group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool were_all_unserved(const struct review *review, size_t group,
+                              const struct fault_record *fault, bool is_4xx_new)
 {
     const struct measurement *measurement = review->measurement;
-    struct row row = {.has_failures = true};
+    bool any = false;
 
     for (size_t i = measure_requests_first_due(measurement, fault->onset);
          i < measurement->request_count && measurement->requests[i].due < fault->cleared; i++) {
@@ -57,22 +69,46 @@ static struct row writes_under(const struct review *review, size_t group,
         }
         bool is_unserved = record->failed || (record->answered_4xx && is_4xx_new);
         if (!is_unserved && record->ended < fault->cleared) {
-            return (struct row){.count = 0};
+            return false;
         }
-        if (is_unserved && is_left_to_downtime(review, record)) {
-            row.from = fault->onset;
-            row.to = nanos_min(fault->cleared, measurement->traffic_end);
-        }
+        any |= is_unserved && is_left_to_downtime(review, record);
     }
-    return row;
+    return any;
 }
 
-static struct row longest_row(const struct review *review, size_t group)
+/* If no write under a fault was taken, however few came, they stand for all of its time. */
+static const char *untaken_writes_text(const struct review *review, const struct expectation *bound,
+                                       size_t group)
 {
-    struct row longest = {.count = 0};
+    const struct measurement *measurement = review->measurement;
+    bool is_4xx_new = !was_refused_before_faults(review, group);
+    nanos counted_until = 0;
+    nanos time = 0;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *fault = &measurement->faults[i];
+        nanos until = nanos_min(fault->cleared, measurement->traffic_end);
+        if (until > counted_until && were_all_unserved(review, group, fault, is_4xx_new)) {
+            time += until - nanos_max(fault->onset, counted_until);
+            counted_until = until;
+        }
+    }
+    if (time <= bound->limit) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "none of the few writes was taken that came in %s of faults, so '%s' is "
+                        "not proved for them; raise their 'weight', or the rate",
+                        verdict_nanos_text(review->arena, time), bound->name);
+}
+
+/* Returns all rows of the group laid end to end, from time 0 on. */
+static struct row all_rows(const struct review *review, size_t group)
+{
+    struct row all = {.count = 0};
     struct row row = {.count = 0};
     bool was_served = false;
-    bool was_refused = false; /* before the first fault: it may get a 4xx whatever happens */
+    bool was_refused = was_refused_before_faults(review, group);
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
@@ -80,25 +116,20 @@ static struct row longest_row(const struct review *review, size_t group)
             continue;
         }
         was_served |= record->success;
-        was_refused |= record->answered_4xx && record->ended < review->measurement->first_fault;
         if (!is_left_to_downtime(review, record) ||
             (record->answered_4xx && was_refused && !was_served && !record->disturbed)) {
             row = (struct row){.count = 0};
             continue;
         }
         row.from = row.count++ == 0 ? record->due : row.from;
-        row.to = record->due;
         row.has_failures |= record->failed || !record->disturbed; /* A slow 4xx is told as slow. */
-        if (row.count >= ROW_MIN && row.to - row.from > longest.to - longest.from) {
-            longest = row;
+        if (row.count >= ROW_MIN) {
+            all.to += record->due - row.from;
+            all.has_failures |= row.has_failures;
+            row.from = record->due;
         }
     }
-    bool are_writes = verdict_is_group_of_writes(&review->scenario->traffic, group);
-    for (size_t i = 0; are_writes && i < review->measurement->fault_count; i++) {
-        row = writes_under(review, group, &review->measurement->faults[i], !was_refused);
-        longest = row.to - row.from > longest.to - longest.from ? row : longest;
-    }
-    return longest;
+    return all;
 }
 
 /* Returns the downtime that failures since the first fault make for the group alone, in a row or
@@ -135,7 +166,7 @@ static const char *entry_text(const struct review *review, const struct expectat
     const struct traffic *traffic = &review->scenario->traffic;
 
     for (size_t group = 0; group < verdict_group_count(traffic); group++) {
-        struct row row = longest_row(review, group);
+        struct row row = all_rows(review, group);
         if (row.to - row.from > bound->limit && !row.has_failures) {
             const char *who = arena_printf(
                 review->arena,
@@ -157,6 +188,12 @@ static const char *entry_text(const struct review *review, const struct expectat
                 is_row ? "" : " in all", bound->name,
                 (long long)(measurement->metrics[METRIC_SUCCESSES].value * 100 /
                             (int64_t)measurement->request_count));
+        }
+        const char *text = verdict_is_group_of_writes(traffic, group)
+                               ? untaken_writes_text(review, bound, group)
+                               : NULL;
+        if (text != NULL) {
+            return text;
         }
     }
     return NULL;

@@ -61,7 +61,8 @@ void verdict_page_doubt_calls(const struct review *review, bool has_failed)
             unasked = arena_printf(
                 review->arena,
                 "the page only read while fault '%s' held, so nobody knows what becomes of its "
-                "write; hold it for longer than the whole task and its pause take",
+                "write; hold it for longer than the whole task and its pause take, within "
+                "'duration'",
                 scenario->faults[i].id);
         }
     }

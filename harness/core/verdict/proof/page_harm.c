@@ -200,6 +200,19 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
+static const char *queue_text(const struct review *review)
+{
+    const char *what = review->measurement->page.queued;
+
+    if (what == NULL || review->scenario->expectation_count == 0) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "%s was still getting slower when the run ended; a longer 'duration' tells where that ends",
+        what);
+}
+
 bool verdict_page_find_hollow(const struct review *review, bool has_failed)
 {
     const struct measurement *measurement = review->measurement;
@@ -262,14 +275,8 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     }
     verdict_page_doubt_calls(review, has_failed);
     verdict_page_doubt_answers(review);
-    if (!has_failed && review->scenario->expectation_count > 0 &&
-        measurement->page.queued != NULL) {
-        verdict_page_add_once(review, REASON_NOT_MEASURED,
-                              arena_printf(review->arena,
-                                           "the answers to %s were still getting slower when the "
-                                           "run ended; a longer 'duration' tells where that ends",
-                                           measurement->page.queued));
-    }
+    verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? NULL : queue_text(review));
+    verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review));
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
     return review->reasons->count > before;
 }

@@ -255,7 +255,7 @@ static const char *unmissable_text(const struct review *review)
 
 /* "500m" is minutes. Was a bound kept that is far longer than the run, and that would have been
    missed with the "s" that it may lack? */
-static const char *minutes_text(const struct review *review)
+const char *verdict_minutes_by_mistake(const struct review *review)
 {
     enum { FAR_LONGER = 100, MS_PER_MINUTE = 60000 };
     nanos slow = review->scenario->traffic.slow;
@@ -351,7 +351,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_kept_by_drain(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_sparse_traffic(review)) ||
-        add_if_any(review, REASON_NOT_MEASURED, minutes_text(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unmissable_text(review))) {
         return true;
     }

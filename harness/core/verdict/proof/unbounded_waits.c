@@ -137,23 +137,6 @@ static struct slowness find_slowness(const struct measurement *measurement, uint
     return found;
 }
 
-/* Who writes one kind of fault for the same node again and again has written a flap. Returns the
-   first fault of that series. */
-static uint32_t series_of(const struct review *review, const struct fault_record *record)
-{
-    const struct fault *faults = review->scenario->faults;
-
-    for (const struct fault_record *before = review->measurement->faults;
-         !faults[record->fault].by_chance && before < record; before++) {
-        if (faults[before->fault].kind == faults[record->fault].kind &&
-            verdict_share_a_node(before->targets, before->target_count, record->targets,
-                                 record->target_count)) {
-            return before->fault;
-        }
-    }
-    return record->fault;
-}
-
 static const char *slowness_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -170,7 +153,8 @@ static const char *slowness_text(const struct review *review)
         }
         if (i != DISTURBANCE_NONE && measurement->disturbances[i].fault_count > 0) {
             uint32_t fault =
-                series_of(review, &measurement->faults[measurement->disturbances[i].faults[0]]);
+                measure_series_of(review->scenario, measurement,
+                                  &measurement->faults[measurement->disturbances[i].faults[0]]);
             by_fault[fault] += found.time;
             found.time = by_fault[fault];
         }
@@ -301,7 +285,8 @@ static bool is_each_phase_bounded(const struct review *review)
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *phase = &measurement->faults[i];
-        if (review->scenario->faults[phase->fault].kind == FAULT_FLAP &&
+        if ((review->scenario->faults[phase->fault].kind == FAULT_FLAP ||
+             measure_series_of(review->scenario, measurement, phase) != phase->fault) &&
             phase->disturbance != DISTURBANCE_NONE &&
             !verdict_is_bounded(review, METRIC_SWITCHOVER, phase->disturbance) &&
             !verdict_is_bounded(review, METRIC_STREAM_SWITCHOVER, phase->disturbance)) {
@@ -327,7 +312,7 @@ static const char *silence_text(const struct review *review)
     }
     if (measurement->streams.flapped > VERDICT_PATIENCE_NS && !is_each_phase_bounded(review)) {
         const char *who =
-            arena_printf(review->arena, "a stream was silent for %s of a flap, and at a stretch",
+            arena_printf(review->arena, "a stream was silent for %s in all, and at a stretch",
                          verdict_nanos_text(review->arena, measurement->streams.flapped));
         return verdict_wait_text(review, who, gap.value, METRIC_STREAM_GAP);
     }

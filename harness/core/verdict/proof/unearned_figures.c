@@ -152,6 +152,26 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
                         verdict_nanos_text(review->arena, bound->limit));
 }
 
+/* The same holds for the silence of a stream. */
+static const char *late_event_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+
+    if (bound == NULL || bound->limit == 0 ||
+        disturbance->event_delay - disturbance->lateness_max <=
+            nanos_max(bound->limit, VERDICT_BLINK_NS) ||
+        verdict_is_bounded(review, METRIC_STREAM_GAP, index) ||
+        verdict_is_bounded(review, METRIC_STREAM_SWITCHOVER, index)) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "'%s' leaves out an event that came %s late, as that is below "
+                        "'traffic.slow'; lower that to %s, or bound 'stream_gap' too",
+                        bound->name, verdict_nanos_text(review->arena, disturbance->event_delay),
+                        verdict_nanos_text(review->arena, bound->limit));
+}
+
 /* The waits under a slight fault are in no figure once another fault has restarted the clock. */
 static const char *early_wait_text(const struct review *review, uint32_t index)
 {
@@ -204,6 +224,7 @@ const char *verdict_unearned_figure(const struct review *review)
         }
         if (text == NULL && is_judged(review, METRIC_SWITCHOVER, i)) {
             text = unresolved_switchover_text(review, i);
+            text = text != NULL ? text : late_event_text(review, i);
         }
         if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
             text = detection_text(review, disturbance);
