@@ -137,7 +137,7 @@ async function request(order) {
     } finally {
         caller.hasReturned = true;
     }
-    if (fetches.leftFor !== undefined) { // Somebody has to bear it.
+    if (fetches.leftFor !== undefined) { // The caller who caused that has returned, so this one fails.
         const to = fetches.leftFor;
         fetches.leftFor = undefined;
         throw new Failure(`the module sent the page to ${to} after a failover`, attempts.length);
@@ -194,9 +194,8 @@ function stream({ id, path, kind }) {
     }
     const source = service[options.stream](path);
     streams.set(id, source);
-    // While it is connecting, its events are those that the module hands on from another.
     source.addEventListener('message', (/** @type {MessageEvent} */ event) =>
-        say({ ev: 'event', id, event: numberOf(event), node: nameOf(source.readyState === 0 ? event.origin : source.url) }));
+        say({ ev: 'event', id, event: numberOf(event), node: nameOf(source.url) }));
     source.addEventListener('error', () => {
         if (source.readyState === 2 && streams.delete(id)) {
             say({ ev: 'closed', id, why: 'EventSource gave up' });

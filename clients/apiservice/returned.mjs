@@ -56,7 +56,7 @@ function tellsOfFailure(returned, body) {
         [success === false, /"success"\s*:\s*false/],
         [status >= 400, new RegExp(`"(status|code)\\w*"\\s*:\\s*"?${Number(status)}\\b`)],
         [status === 0 && data === null, /"(status|code)\w*"\s*:\s*0|\bnull\b|^(undefined)?$/],
-        [error, /"err\w*"\s*:(?!\s*(null|false|""))/],
+        [error, /"err(or\w*)?"\s*:(?!\s*(null|false|""))/],
     ];
     const members = Array.isArray(returned) ? returned.slice(0, 2) : [error];
     return members.some((member) => member instanceof Error) ||

@@ -101,7 +101,7 @@ export async function read(locator, words) {
                 return !list || isSeen(list);
             }
             const inner = [...element.childNodes, ...element.shadowRoot?.childNodes ?? []];
-            return overflow === 'visible' && clip === 'auto' && (hasPlacedContent(element) ||
+            return overflow === 'visible' && clip === 'auto' && ((wanted !== undefined && hasPlacedContent(element)) ||
                 inner.some((node) => (node instanceof Element ? isSeen(node) : isSeenText(node))));
         };
         /** A box that has collapsed hides what is in it, but for what is placed by a box further out.

@@ -282,12 +282,10 @@ bool scenario_fault_deposes(const struct scenario *scenario, const struct fault 
         ((fault->kind == FAULT_BLACKHOLE ||
           (fault->kind == FAULT_LOSS && fault->parameters.between == BETWEEN_CLIENTS)) &&
          !scenario_has_node(scenario, NODE_CONTAINER));
-    bool are_all_stubs = true; /* None of them misses another. */
 
-    for (size_t i = 0; i < scenario->node_count; i++) {
-        are_all_stubs &= scenario->nodes[i].kind == NODE_STUB;
-    }
-    return fault->target == TARGET_LEADER && !is_before_callers && !are_all_stubs;
+    /* No stub misses another. */
+    return fault->target == TARGET_LEADER && !is_before_callers &&
+           !scenario_has_only_stubs(scenario);
 }
 
 bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault)

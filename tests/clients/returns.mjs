@@ -13,6 +13,7 @@ for (const [returned, body] of [
     [{ status: 503 }, '{"seats":503}'],
     [{ status: 0, data: null }, '{"seats":0}'],
     [[new Error('refused'), { seats: 0 }], '{"seats":0}'],
+    [{ error: 'no node is left' }, '{"errno": 0}'],
     [{ data: [], err: new Error('refused') }, '[]'],
     [{ error: 'no node is left' }, '{"error": null}'],
 ]) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { readError, saysError } from '../../clients/browser/errors.mjs';
+import { read } from '../../clients/browser/screen.mjs';
 
 const [folder, executablePath] = process.argv.slice(2);
 const { chromium } = createRequire(`${folder}/`)('playwright-core');
@@ -79,6 +80,13 @@ const others = ['div.other', 'time', 'time, re-try', 're-try (now!', '/fail|sorr
 for (const name of [...meant, ...others]) {
     if ((await readError(page, name) !== undefined) !== meant.includes(name)) {
         mistaken.push(name);
+    }
+}
+// Either is enough for an error, and neither is what people came for.
+for (const name of ['as a style that is placed apart', 'as a transparent backdrop that takes all clicks']) {
+    await page.setContent(seen[name]);
+    if ((await read(page.locator('[role=alert]'))).content !== undefined) {
+        mistaken.push(`a success ${name}`);
     }
 }
 await browser.close();

@@ -130,7 +130,8 @@ static void add_up_phases(struct measure_state *m, uint32_t flap)
         }
         const struct disturbance *phase = &m->ret->disturbances[silence->disturbance];
         if (phase->fault_count > 0 &&
-            measure_series_of(m->scenario, m->ret, &m->ret->faults[phase->faults[0]]) == flap) {
+            (m->ret->faults[phase->faults[0]].fault == flap ||
+             measure_series_of(m->scenario, m->ret, &m->ret->faults[phase->faults[0]]) == flap)) {
             sums[silence->caller] += silence->ended - silence->due;
             m->ret->streams.flapped = nanos_max(m->ret->streams.flapped, sums[silence->caller]);
         }

@@ -4,14 +4,9 @@
 #include "core/measure/parts.h"
 
 static bool was_pausing(const struct measure_state *m, const struct caller *caller,
-                        const struct fault_record *fault)
+                        const struct fault_record *fault, size_t next)
 {
     const struct event_list *all = &caller->messages;
-    size_t next = measure_events_before(all, (struct moment){.at = fault->applied});
-
-    if (next == 0 || next == all->count) {
-        return false;
-    }
     nanos last = all->events[next - 1]->at;
     nanos pace = m->scenario->traffic.streams[caller->entry].interval;
     if (next > 1) {
@@ -27,14 +22,9 @@ static bool was_pausing(const struct measure_state *m, const struct caller *call
 
 /* The events on both sides of the fault's beginning came from one node, which it did not hit. */
 static bool was_elsewhere(const struct measure_state *m, const struct caller *caller,
-                          const struct fault_record *fault)
+                          const struct fault_record *fault, size_t next)
 {
     const struct event_list *all = &caller->messages;
-    size_t next = measure_events_before(all, (struct moment){.at = fault->applied});
-
-    if (next == 0 || next == all->count) {
-        return false;
-    }
     uint16_t node = all->events[next]->node;
     return node < m->scenario->node_count && node == all->events[next - 1]->node &&
            !measure_is_among(fault->targets, fault->target_count, node);
@@ -48,9 +38,14 @@ static bool fell_between_events(const struct measure_state *m, const struct faul
     bool was_any_pausing = false;
 
     for (uint32_t i = 0; i < m->caller_count; i++) {
-        if (was_pausing(m, &m->callers[i], fault)) {
+        const struct event_list *all = &m->callers[i].messages;
+        size_t next = measure_events_before(all, (struct moment){.at = fault->applied});
+        if (next == 0 || next == all->count) {
+            return false;
+        }
+        if (was_pausing(m, &m->callers[i], fault, next)) {
             was_any_pausing = true;
-        } else if (may_reach_all || !was_elsewhere(m, &m->callers[i], fault)) {
+        } else if (may_reach_all || !was_elsewhere(m, &m->callers[i], fault, next)) {
             return false;
         }
     }
