@@ -183,6 +183,19 @@ are_daemons() { # are_daemons NAME COUNT
     done
 }
 
+@test "isolation: what left its session does not live on into the next run in the same namespace" {
+    scenario twice <<YAML
+duration: 1s
+repeat: 2
+nodes:
+  - {name: a, port: 8080, command: [setsid, -w, $BATS_TEST_DIRNAME/../situations/server, "\$(address)", "\$(port)"]}
+traffic: {rate: 10/s, slow: 2s, requests: [{path: /items}]}
+expect: {failed_requests: 0}
+YAML
+    start twice twice.yaml
+    finish twice 0
+}
+
 @test "isolation: a port of the host that is taken does not matter" {
     local first taker
     first=$(free_ports 3)

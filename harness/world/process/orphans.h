@@ -1,5 +1,6 @@
 /* Orphans: processes that left the group and the session of their program, and become children of
-   the harness once their parents are gone. Where no namespace ends them with the run, this does.
+   the harness once their parents are gone. A namespace lasts for all runs of its scenario, so they
+   are ended after each run there, too.
    Linux only: by PR_SET_CHILD_SUBREAPER and /proc. One thread. */
 #ifndef BASCULE_WORLD_PROCESS_ORPHANS_H
 #define BASCULE_WORLD_PROCESS_ORPHANS_H

@@ -198,10 +198,10 @@ static int open_guarded(struct real *real, struct error *reterr)
         }
         folder = real->folder.path;
     }
+    /* What an operation or Compose leaves behind may be the new servers. */
+    real->ends_orphans =
+        !scenario_has_fault(scenario, FAULT_RUN) && scenario->compose == NULL && orphans_begin();
     if (guardian_is_needed()) {
-        /* What an operation or Compose leaves behind may be the new servers. */
-        real->ends_orphans = !scenario_has_fault(scenario, FAULT_RUN) &&
-                             scenario->compose == NULL && orphans_begin();
         size_t groups = scenario->process_count + scenario->client.instances + 1;
         real->guardian = guardian_new(
             groups, folder, scenario_has_node(scenario, NODE_CONTAINER) ? ledger_heal_after : NULL,
