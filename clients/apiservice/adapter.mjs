@@ -1,7 +1,7 @@
 // Drives an API service module of a web application as it is (README.md).
 import { Failure, reasonOf, say, serve, tellAnswer } from '../common/bascule.mjs';
 import { Beliefs } from './beliefs.mjs';
-import { prepareGlobals } from './browser.mjs';
+import { justHeard, prepareGlobals } from './browser.mjs';
 import { bundle, environment } from './bundle.mjs';
 import { Fetches } from './fetches.mjs';
 import { rehearse } from './rehearsal.mjs';
@@ -194,8 +194,11 @@ function stream({ id, path, kind }) {
     }
     const source = service[options.stream](path);
     streams.set(id, source);
-    source.addEventListener('message', (/** @type {MessageEvent} */ event) =>
-        say({ ev: 'event', id, event: numberOf(event), node: nameOf(source.url) }));
+    // A module may hand on the events of another source, whose `onmessage` is called before any listener.
+    source.addEventListener('message', (/** @type {MessageEvent} */ event) => queueMicrotask(() => {
+        const node = nameOf(justHeard.get(event.data) ?? source.url);
+        say({ ev: 'event', id, event: numberOf(event), node });
+    }));
     source.addEventListener('error', () => {
         if (source.readyState === 2 && streams.delete(id)) {
             say({ ev: 'closed', id, why: 'EventSource gave up' });

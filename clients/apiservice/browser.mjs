@@ -2,6 +2,25 @@
 // memory, EventSource, and the fetch that is given.
 import { EventSource } from 'eventsource';
 
+/**
+ * The address from which the data of each event came in this turn of the event loop.
+ * @type {Map<string, string>}
+ */
+export const justHeard = new Map();
+
+class WatchedEventSource extends EventSource {
+    /** @param {ConstructorParameters<typeof EventSource>} words */
+    constructor(...words) {
+        super(...words);
+        this.addEventListener('message', ({ data, origin }) => {
+            if (origin && this.url.startsWith(origin)) { // Otherwise the module has made this event.
+                justHeard.set(data, this.url);
+                setImmediate(() => justHeard.delete(data));
+            }
+        });
+    }
+}
+
 class MemoryStorage {
     /** @type {Map<string, string>} */
     #items = new Map();
@@ -53,7 +72,7 @@ export function prepareGlobals(fetches) {
     const events = new EventTarget();
     const page = {
         fetch: fetches.fetch,
-        EventSource,
+        EventSource: WatchedEventSource,
         localStorage: new MemoryStorage(),
         sessionStorage: new MemoryStorage(),
         addEventListener: events.addEventListener.bind(events),

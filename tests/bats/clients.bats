@@ -399,6 +399,35 @@ YAML
     report out/skips.json 'is_busy or .runs[-1].metrics.stream_lost != null'
 }
 
+@test "clients: apiservice tells the events that a module hands on from those that it makes up" {
+    needs apiservice
+    cat >relay.js <<'JS'
+const { VITE_API_BASE_URL: primary, VITE_API_BACKUP_URLS: backup, VITE_INVENTS: invents } = import.meta.env;
+export const fetchWithFailover = (path, options) => fetch(primary + path, options);
+export function openEventStream(path) {
+    const source = new EventSource(primary + path);
+    const handOn = ({ data }) => source.dispatchEvent(new MessageEvent('message', {
+        data: invents === 'yes' ? JSON.stringify({ ...JSON.parse(data), seats: 7 }) : data,
+    }));
+    source.addEventListener('error', () => (new EventSource(backup + path).onmessage = handOn), { once: true });
+    return source;
+}
+JS
+    for invents in no yes; do
+        scenario "invents-$invents" <<YAML
+duration: 4s
+nodes: 2
+client: {exec: [node, $clients/apiservice/adapter.mjs], options: {module: relay.js, env: {VITE_INVENTS: "$invents"}}}
+traffic: {rate: 0/s, slow: 2s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+faults: [{at: 1s, kill: primary}]
+expect: {stream_gap: < 2s, stream_lost: at most 20, stream_duplicated: at most 20}
+YAML
+    done
+    run bascule run -j 2 -o out invents-*.yaml
+    report out/invents-no.json 'is_busy or .verdict == "pass"'
+    report out/invents-yes.json 'is_busy or any(.reasons[]; .text | contains("killed"))'
+}
+
 @test "clients: apiservice never tries its sample in place of the module that was meant" {
     echo 'export async function fetchWithFailover() { throw new Error("mine"); }' >mine.js
     drive apiservice "{\"nodes\": [\"ok\"], \"options\": {\"module\": \"sample/apiService.ts\"}, \"orders\": [[$get]]}" \
