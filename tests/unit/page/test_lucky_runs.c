@@ -150,3 +150,24 @@ TEST(harm_that_came_back_once_may_come_again)
     repetition(5 * S, 5100 * MS, BACKUP_1);
     assert_verdict(METRIC_FAILED_REQUESTS, 5, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
+
+static void head_of_seats(nanos at, enum page_sign head)
+{
+    tell(at, BACKUP_1, (struct page_facts){.sign = (uint8_t)head, .text = "GET /seats"});
+}
+
+TEST(refusals_under_short_faults_add_up)
+{
+    begin();
+    head_of_seats(1 * S, PAGE_ACCEPTED);
+    for (nanos at = 2 * S; at <= 6 * S; at += 2 * S) {
+        builder_fault(FAULT_KILL, 1U << PRIMARY, at, at + S);
+        assert_null(builder_measure()->page.emptied);
+        head_of_seats(at + 500 * MS, PAGE_REFUSED);
+        head_of_seats(at + 1500 * MS, PAGE_ACCEPTED);
+    }
+    assert_non_null(builder_measure()->page.emptied);
+    /* A page that renews its session gets in while the fault holds. */
+    head_of_seats(4600 * MS, PAGE_ACCEPTED);
+    assert_null(builder_measure()->page.emptied);
+}

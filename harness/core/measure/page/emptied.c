@@ -21,6 +21,7 @@ struct call_history {
     const char *name;
     uint32_t question; /* 0: all of them together */
     struct call_answer {
+        nanos at;
         int32_t bytes;
         uint16_t node;
     } * answers;
@@ -29,9 +30,10 @@ struct call_history {
     int32_t shortest; /* of the full ones among them */
 };
 
-static void add_answer(struct arena *arena, struct call_history *call, int32_t bytes, uint16_t node,
+static void add_answer(struct arena *arena, struct call_history *call, struct call_answer answer,
                        bool is_before)
 {
+    int32_t bytes = answer.bytes;
     bool is_full = bytes > HOLLOW_BYTES_MAX;
 
     if (call->count == 0 && !(is_full && is_before)) {
@@ -41,7 +43,7 @@ static void add_answer(struct arena *arena, struct call_history *call, int32_t b
         call->shortest = bytes;
     }
     ARENA_GROW(arena, call->answers, call->count, call->capacity);
-    call->answers[call->count++] = (struct call_answer){bytes, node};
+    call->answers[call->count++] = answer;
     call->before += is_before;
 }
 
@@ -87,6 +89,36 @@ static bool has_empty_node(const struct call_history *call, const uint8_t *kinds
     return node != NODE_NONE;
 }
 
+static bool is_under_fault(const struct measurement *ret, nanos at)
+{
+    for (size_t i = 0; i < ret->fault_count; i++) {
+        if (ret->faults[i].opens && ret->faults[i].applied <= at && at < ret->faults[i].cleared) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Or the row goes on under the next fault, and all is well between the two. */
+static bool has_row_across_faults(const struct measure_state *m, const struct call_history *call,
+                                  const uint8_t *kinds)
+{
+    size_t row = 0;
+
+    if (memchr(kinds, KIND_HOLLOW, call->before) != NULL) {
+        return false;
+    }
+    for (size_t i = call->before; i < call->count; i++) {
+        if (is_under_fault(m->ret, call->answers[i].at)) {
+            row = kinds[i] == KIND_HOLLOW ? row + 1 : 0;
+        }
+        if (row > (size_t)TRIES_OF_A_TAB * m->scenario->client.page.tabs) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_emptied(const struct measure_state *m, const struct call_history *call,
                         double level)
 {
@@ -100,7 +132,8 @@ static bool has_emptied(const struct measure_state *m, const struct call_history
             call->answers[i].bytes < call->shortest / HOLLOW_PART;
         kinds[i] = is_hollow ? KIND_HOLLOW : KIND_FULL;
     }
-    return has_empty_node(call, kinds) || has_first_row(&series, m->scenario->client.page.tabs) ||
+    return has_empty_node(call, kinds) || has_row_across_faults(m, call, kinds) ||
+           has_first_row(&series, m->scenario->client.page.tabs) ||
            measure_answers_have_grown(&series, 1U << KIND_HOLLOW, level);
 }
 
@@ -141,8 +174,12 @@ static size_t find_histories(const struct measure_state *m, struct call_view vie
             calls[count++] = (struct call_history){.name = told->text, .question = question};
         }
         if (k < count) {
-            add_answer(m->scratch, &calls[k], size_in(view, told),
-                       view.of_heads ? NODE_NONE : list->events[i]->node, is_before);
+            const struct call_answer answer = {
+                .at = list->events[i]->at,
+                .bytes = size_in(view, told),
+                .node = view.of_heads ? NODE_NONE : list->events[i]->node,
+            };
+            add_answer(m->scratch, &calls[k], answer, is_before);
         }
     }
     return count;

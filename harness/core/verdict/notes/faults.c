@@ -18,11 +18,10 @@ static bool is_swallowed_unasked(const struct run_result *run, const struct faul
 
 static const char *swallowed_text(struct arena *arena, const struct scenario *scenario)
 {
-    return arena_printf(
-        arena,
-        "left no node that had answered right, so its switchover is not judged; if a "
-        "standby was there to take over, bound '%s'",
-        verdict_dark_metric(scenario));
+    return arena_printf(arena,
+                        "was soon followed by a time in which no node answered right, so its "
+                        "switchover is not judged; if a standby was there to take over, bound '%s'",
+                        verdict_dark_metric(scenario));
 }
 
 /* Of two faults of one kind on a node only the later one acts. */

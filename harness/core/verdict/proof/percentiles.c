@@ -6,9 +6,26 @@
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
 
-/* The last two seconds are looked at in so many parts, since one burst is no habit. At a low rate
-   it is the time of so many requests. */
+/* The last two seconds are looked at in so many parts, since one burst is no habit. */
 enum { PARTS = 4 };
+
+/* Was every caller of the last two seconds slower? Fewer do if no other came since all settled. */
+static bool ends_in_slow_row(const struct measurement *measurement, const struct expectation *bound)
+{
+    size_t row = 0;
+
+    for (size_t i = measurement->request_count; i-- > 0;) {
+        const struct request_record *record = &measurement->requests[i];
+        nanos time = measure_ranked_time(bound->metric, record);
+        if (time >= 0 && time <= bound->limit) {
+            return record->due < measurement->traffic_end - 2 * QUIET_NS &&
+                   (row >= PARTS ||
+                    (row >= VERDICT_CALLERS_MIN && record->due < measurement->settled));
+        }
+        row += time >= 0;
+    }
+    return false;
+}
 
 bool verdict_ends_beyond_percentile(const struct measurement *measurement,
                                     const struct expectation *bound)
@@ -16,15 +33,16 @@ bool verdict_ends_beyond_percentile(const struct measurement *measurement,
     size_t all[PARTS] = {0};
     size_t beyond[PARTS] = {0};
     size_t sum = 0;
-    bool were_all_beyond = true;
 
     if (bound->metric < METRIC_LATENCY_P50 || bound->metric > METRIC_SERVICE_MAX ||
-        !verdict_is_upper_bound(bound) || measurement->request_count < PARTS ||
+        !verdict_is_upper_bound(bound) ||
         measurement->metrics[bound->metric].value > bound->limit) {
         return false;
     }
-    nanos from = nanos_min(measurement->traffic_end - 2 * QUIET_NS,
-                           measurement->requests[measurement->request_count - PARTS].due);
+    if (ends_in_slow_row(measurement, bound)) {
+        return true;
+    }
+    nanos from = measurement->traffic_end - 2 * QUIET_NS;
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (record->due >= from && record->due < measurement->traffic_end) {
@@ -40,7 +58,6 @@ bool verdict_ends_beyond_percentile(const struct measurement *measurement,
             return false;
         }
         sum += beyond[part];
-        were_all_beyond &= beyond[part] == all[part];
     }
-    return sum >= (were_all_beyond ? (size_t)PARTS : (size_t)QUIET_REQUESTS);
+    return sum >= QUIET_REQUESTS;
 }
