@@ -292,6 +292,35 @@ YAML
     says 'judged by the failures that it leaves room for'
 }
 
+@test "survey: a floor of successes counts all who were not served, and bears the usual 404s of a longer row" {
+    scenario impatient <<<$'seed: 1\ntraffic: {rate: 20/s, cancel: {ratio: 100%, after: 1s}}\nexpect: {cancelled: at most 99}'
+    run -1 bascule survey --simulate --only pause --set 'expect.successes=at least 198' impatient.yaml
+    report surveys/impatient/survey-pause-serving-simulated.json \
+        '[.expectations[] | select(.verdict == "fail").metric] == ["successes"]'
+    scenario missing <<'YAML'
+seed: 1
+duration: 5s
+nodes: [{name: a, stub: &some {missing: 10%}}, {name: b, stub: *some}]
+traffic: {requests: [{path: /api/providers, weight: 3}, {method: POST, path: /api/reservations, body: {a: 1}}]}
+YAML
+    run -0 bascule survey --simulate --only kill --set 'expect={successes: at least 440}' missing.yaml
+    run -0 bascule survey --simulate --only kill --set 'expect={success_ratio: 88%}' missing.yaml
+    report surveys/missing/survey-kill-serving-simulated.json \
+        'any(.expectations[]; .metric == "success_ratio" and .limit > 0.89 and .limit < 0.9)'
+}
+
+@test "survey: a row lasts until a slow start has brought the load back" {
+    scenario cold <<'YAML'
+seed: 1
+duration: 25s
+nodes: [{name: a, stub: {capacity: 150/s, warm: 30s}}, {name: b}]
+client: {slow_start: 10s}
+expect: {downtime: < 100ms}
+YAML
+    run -1 bascule survey --simulate --quick --only kill cold.yaml
+    run -0 bascule survey --simulate --quick --only kill --set nodes=2 cold.yaml
+}
+
 @test "survey: mistakes start nothing" {
     documented
     run -2 bascule survey

@@ -55,22 +55,10 @@ static double writes_in(const struct survey_command *survey, nanos time)
     return traffic->rate_micro > 0 ? ceil(share * fmax(1, fmin((double)due, round(unrisen)))) : 0;
 }
 
-/* A row has another duration, so of `successes` there remains how many requests it lets fail. */
-static double room_of_successes(const struct scenario *given)
-{
-    const struct expectation *bound = survey_bound(given, METRIC_SUCCESSES);
-
-    if (bound == NULL || bound->comparison <= COMPARISON_AT_MOST) {
-        return INFINITY;
-    }
-    return fmax(0, (double)(rate_first_from(&given->traffic, given->duration) - bound->limit -
-                            (bound->comparison == COMPARISON_GREATER)));
-}
-
 static const char *budget_text(const struct survey_command *survey, double failures)
 {
     return arena_printf(survey->arena, "at most %.0f",
-                        fmin(failures, room_of_successes(survey->given)));
+                        fmin(failures, survey_room_of_successes(survey->given)));
 }
 
 static void add_bound(struct scenario *scenario, struct expectation bound)
@@ -143,7 +131,7 @@ void survey_take_bounds(struct survey_command *survey, const struct scenario *gi
         const struct expectation *bound = &given->expectations[i];
         const char *text = arena_printf(survey->arena, "%s %s", bound->name, bound->limit_text);
         const struct expectation *common = bound_for(given, bound->name, FAULT_KINDS);
-        if (bound->metric == METRIC_SUCCESSES && isfinite(room_of_successes(given))) {
+        if (bound->metric == METRIC_SUCCESSES && isfinite(survey_room_of_successes(given))) {
             survey_note(&survey->table, "judged by the failures that it leaves room for", text);
         } else if (!limits_harm(bound)) {
             survey_note(&survey->table, "not judged, as it describes the scenario's own faults",
@@ -242,30 +230,16 @@ const struct scenario *survey_frame_of(const struct survey_command *survey, enum
     return frame;
 }
 
-/* A longer row would dilute the failures of one switchover in its ratio. */
-double survey_room_for_failures(const struct survey_command *survey)
-{
-    const struct scenario *given = survey->given;
-    const struct expectation *ratio = survey_bound(&survey->frame, METRIC_SUCCESS_RATIO);
-
-    if (ratio == NULL || survey->frame.duration <= given->duration) {
-        return room_of_successes(given);
-    }
-    int64_t room =
-        rate_first_from(&given->traffic, given->duration) * (RATIO_ONE - ratio->limit) / RATIO_ONE;
-    return fmin((double)room, room_of_successes(given));
-}
-
 void survey_bound_row(struct survey_command *survey, const struct survey_way *way,
                       const char *fault, struct scenario *draft)
 {
     const struct scenario *frame = survey_frame_of(survey, way->kind);
     const struct expectation *wait = is_left(way) ? NULL : longest_wait(survey, frame, way);
-    double room = survey_comes_and_goes(way->kind) ? room_of_successes(survey->given)
+    double room = survey_comes_and_goes(way->kind) ? survey_room_of_successes(survey->given)
                                                    : survey_room_for_failures(survey);
 
     draft->expectations =
-        ARENA_ARRAY(survey->arena, struct expectation, frame->expectation_count + 2);
+        ARENA_ARRAY(survey->arena, struct expectation, frame->expectation_count + 3);
     for (size_t i = 0; i < frame->expectation_count; i++) {
         struct expectation bound = frame->expectations[i];
         /* The node is down for a third of the time. Who fails all writes then has no failover. */
@@ -275,6 +249,9 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
         }
         if (bound.metric == METRIC_FAILED_REQUESTS && room < (double)bound.limit) {
             bound.limit_text = budget_text(survey, room);
+        }
+        if (bound.metric == METRIC_SUCCESS_RATIO && !survey_comes_and_goes(way->kind)) {
+            bound.limit_text = survey_ratio_text(survey, &bound);
         }
         if (bound.metric == METRIC_STREAM_GAP && !is_left(way)) {
             bound.limit_text =
@@ -291,6 +268,11 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
         (void)try_bound(survey, draft, fault,
                         (struct expectation){.metric = METRIC_FAILED_REQUESTS,
                                              .limit_text = budget_text(survey, room)});
+    }
+    const struct expectation successes = {METRIC_SUCCESSES,
+                                          .limit_text = survey_successes_text(survey)};
+    if (successes.limit_text != NULL) {
+        (void)try_bound(survey, draft, fault, successes);
     }
     if (wait != NULL) {
         (void)try_bound(

@@ -48,14 +48,15 @@ struct scenario *survey_read_with(const struct survey_command *survey, const str
     return survey_read(survey, text, survey->command.overrides.client, ret_why);
 }
 
-/* `verify` asks the node that serves last, so it waits for callers to be back. Ejections double
-   while a fault holds, and the last one may last as long as all before it. */
+/* `verify` asks the node that serves last, so it waits for callers to be back, and only then does
+   a `slow_start` begin. Ejections double while a fault holds, and the last one may last as long as
+   all before it. */
 static nanos last_ejection(const struct scenario *given, nanos hold)
 {
     const struct client_settings *client = &given->client;
     bool returns = client->profile == PROFILE_RESILIENT && client->failback != FAILBACK_STICKY;
 
-    return given->verify.enabled && returns
+    return (given->verify.enabled || client->slow_start > 0) && returns
                ? nanos_min(hold + client->eject_for, client->eject_for_max)
                : 0;
 }
@@ -99,7 +100,8 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
         }
     }
     survey->hold = longest + nanos_max(MARGIN, survey->quick ? 0 : longest);
-    failback += last_ejection(given, survey->hold);
+    failback +=
+        last_ejection(given, survey->hold) + nanos_min(given->client.slow_start, given->duration);
     nanos start = 0;
     for (size_t i = 0; i < frame->node_count; i++) {
         start = nanos_max(start, frame->nodes[i].stub.start_delay);

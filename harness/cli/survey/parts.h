@@ -1,10 +1,11 @@
 /* What the files of `bascule survey` share:
 
-     survey.c   the command: simulates all rows, and runs for real those that matter
-     ways.c     which faults are tried, and on whom
-     draft.c    the scenario of one row, and its times
-     bounds.c   what is expected of it
-     files.c    what is written beside the reports
+     survey.c      the command: simulates all rows, and runs for real those that matter
+     ways.c        which faults are tried, and on whom
+     draft.c       the scenario of one row, and its times
+     bounds.c      what is expected of it
+     successes.c   ... where the scenario has a floor of successes
+     files.c       what is written beside the reports
 
    The table itself is in report/survey/. */
 #ifndef BASCULE_CLI_SURVEY_PARTS_H
@@ -53,6 +54,11 @@ void survey_take_bounds(struct survey_command *survey, const struct scenario *gi
 void survey_add_usual_bounds(struct survey_command *survey, nanos target);
 /* Returns how many requests the bounds on successes let fail in the scenario, or INFINITY. */
 double survey_room_for_failures(const struct survey_command *survey);
+/* Likewise, by `successes` alone. */
+double survey_room_of_successes(const struct scenario *given);
+/* These return the limit of that bound in a row; the first NULL if the row has none. */
+const char *survey_successes_text(const struct survey_command *survey);
+const char *survey_ratio_text(const struct survey_command *survey, const struct expectation *ratio);
 /* Gives a draft that has none the bounds that can be judged beside its fault. */
 void survey_bound_row(struct survey_command *survey, const struct survey_way *way,
                       const char *fault, struct scenario *draft);
