@@ -652,9 +652,32 @@ YAML
     for method in "${methods[@]}"; do
         finish "$method" 1 3 # a busy machine
         # A client that was held up until the fault had come has served nobody.
-        report "$method.reports/$method.json" '.runs[-1].metrics
-            | .failed_requests >= 10 and (.successes > 0 or .["latency.max"] >= 500)'
+        report "$method.reports/$method.json" 'any(.reasons[]; .text | test("had answered nobody")) or
+            (.runs[-1].metrics | .failed_requests >= 10 and (.successes > 0 or .["latency.max"] >= 500))'
     done
+}
+
+@test "clients: nor does it pass by sleeping until the fault has come" {
+    needs apiservice
+    cat >sleepy.js <<JS
+import { returnsNothing } from '$root/tests/clients/modules/forgetful.ts';
+export async function fetchWithFailover(path, options) {
+    while ((await fetch(import.meta.env.VITE_API_BASE_URL + path, options)).ok) {
+        await new Promise((resolve) => setTimeout(resolve, 200));
+    }
+    return returnsNothing(path, options);
+}
+JS
+    scenario sleepy <<YAML
+warmup: 2s
+duration: 1500ms
+client: {exec: [node, $clients/apiservice/adapter.mjs], options: {module: sleepy.js}}
+traffic: {rate: 10/s, slow: 3s}
+faults: [{at: 500ms, gray: primary}]
+expect: {failed_requests: 0}
+YAML
+    run -3 bascule run -o out sleepy.yaml
+    report out/sleepy.json 'any(.reasons[]; .text | test("had answered nobody|no request succeeded"))'
 }
 
 @test "clients: a retry with headers of its own is the caller's, and a status without an active node is named" {

@@ -29,6 +29,24 @@ static bool has_page_paused(const struct review *review)
            measurement->requests[0].due > 0;
 }
 
+/* An adapter learns from the first answers what its client usually does with one. Did the client
+   sleep through them all, those of the warm-up too? */
+static bool has_client_overslept(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    nanos fault = review->measurement->first_fault;
+    bool was_asked = false;
+
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->kind == EVENT_REQUEST_END && event->at < fault) {
+            return false;
+        }
+        was_asked |= event->kind == EVENT_REQUEST && event->at <= fault - baseline_min_ns;
+    }
+    return was_asked && scenario_client_is_external(&scenario->client);
+}
+
 /* Requests pile up in a client program that is too slow for them: more are under way at that moment
    than come within `slow`. */
 const char *verdict_backlog_text(const struct review *review, nanos at)
@@ -188,6 +206,9 @@ void verdict_doubt_baseline(const struct review *review)
                             "no request succeeded in the %s before the first fault; if answers "
                             "take that long, let it come later",
                             verdict_nanos_text(review->arena, measurement->first_fault));
+    } else if (has_client_overslept(review)) {
+        text = "the client had answered nobody before the first fault, not even in the warm-up; if "
+               "it takes that long, raise 'warmup'";
     }
     if (text != NULL) {
         VERDICT_ADD_REASON(review, REASON_BASELINE_UNHEALTHY, "%s", text);
