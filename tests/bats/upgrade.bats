@@ -171,6 +171,6 @@ on_free_ports() {
 }
 
 @test "a run says what to write for a restarted node that speaks TLS" {
-    on_free_ports direct-balancer-that-speaks-tls --set duration=6s
+    on_free_ports direct-balancer-that-speaks-tls --set duration=9s
     report out/direct-balancer-that-speaks-tls.json 'is_busy or (.notes | tostring | contains("begin with https://"))'
 }
