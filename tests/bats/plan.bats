@@ -169,3 +169,9 @@ YAML
     run -2 --separate-stderr bascule plan bad.yaml
     [[ -z $output && $stderr == "bad.yaml:1:7: error: "* ]]
 }
+
+@test "plan: an operation may keep the traffic going" {
+    scenario deploy <<<$'duration: 2s\nwarmup: 0s\nfaults: [{at: 1s, run: ["true"], within: 8s}]'
+    run -0 bascule plan deploy.yaml
+    [[ $output == *"up to 900 requests"*"traffic ends, or goes on until"* ]]
+}

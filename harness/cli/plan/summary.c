@@ -125,7 +125,8 @@ static void print_traffic(struct arena *arena, const struct scenario *scenario)
         return;
     }
     (void)printf(
-        "traffic  %s, %s requests, disturbed from %s\n", rate_text(arena, traffic->rate_micro),
+        "traffic  %s, %s%s requests, disturbed from %s\n", rate_text(arena, traffic->rate_micro),
+        scenario_longest(scenario) > scenario->duration ? "up to " : "",
         human_count(scenario_request_count(scenario), count), plan_time(arena, traffic->slow));
     for (size_t i = 0; i < traffic->change_count; i++) {
         const struct rate_change *change = &traffic->changes[i];

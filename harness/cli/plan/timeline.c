@@ -173,9 +173,12 @@ void plan_timeline_print(struct arena *arena, const struct scenario *scenario, u
                      step->undo ? what : arena_printf(arena, "%-*s  %s", (int)width, what, note));
     }
     print_waiting(arena, scenario, width);
-    print_moment(arena, scenario->duration, "traffic ends");
+    print_moment(arena, scenario->duration,
+                 scenario_longest(scenario) > scenario->duration
+                     ? "traffic ends, or goes on until each operation is over"
+                     : "traffic ends");
     if (scenario_request_count(scenario) > 0) {
-        print_moment(arena, nanos_add(scenario->duration, plan_drain(scenario)),
+        print_moment(arena, nanos_add(scenario_longest(scenario), plan_drain(scenario)),
                      "the last request is over, at the latest");
     }
 }

@@ -7,6 +7,7 @@
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
+#include "scenario/rate.h"
 
 static const char *first_success_text(const struct review *review,
                                       const struct disturbance *disturbance)
@@ -210,10 +211,44 @@ static const char *share_text(const struct review *review)
                : NULL;
 }
 
+/* Traffic goes on until an operation has settled, so the longer it harms callers, the more requests
+   come to fill a floor of successes. One above all that `duration` brings only asks for traffic. */
+static const char *refilled_floor_text(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct figure *metrics = review->measurement->metrics;
+    int64_t requests = metrics[METRIC_REQUESTS].value;
+    int64_t lacking = requests - metrics[METRIC_SUCCESSES].value;
+
+    if (!scenario_has_fault(scenario, FAULT_RUN) || lacking == 0 ||
+        verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    int64_t planned = rate_first_from(&scenario->traffic, scenario->duration);
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *bound = &scenario->expectations[i];
+        if (bound->metric == METRIC_SUCCESSES && !verdict_is_upper_bound(bound) &&
+            planned - lacking < bound->limit &&
+            verdict_judge_in_run(review, bound).verdict == VERDICT_PASS &&
+            (bound->limit <= planned ||
+             !verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE))) {
+            return arena_printf(review->arena,
+                                "%lld callers were not served, and '%s' only holds because the "
+                                "operation made %lld requests of %lld; if that is allowed, add to "
+                                "expect: 'success_ratio: at least %lld%%'",
+                                (long long)lacking, bound->name, (long long)requests,
+                                (long long)planned,
+                                (long long)(metrics[METRIC_SUCCESS_RATIO].value * 95 / RATIO_ONE));
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_unearned_figure(const struct review *review)
 {
     const char *text = share_text(review);
 
+    text = text != NULL ? text : refilled_floor_text(review);
     for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
         const struct disturbance *disturbance = &review->measurement->disturbances[i];
         if (disturbance->fault_count > 1 && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
