@@ -19,6 +19,7 @@
          growing_queue.c       was a queue still growing then?
          queue_steps.c         ... from second to second?
          queue_trend.c         ... or over a long stretch?
+         early_failover.c      had callers left the node before its fault came?
          untried_faults.c      did a fault leave untried what it is there to try?
          untried_kinds.c       ... in a way of its own kind?
          untried_upgrades.c    ... or an upgrade?
@@ -245,6 +246,8 @@ void verdict_find_what_figures_hide(const struct review *review);
 const char *verdict_why_finds_prove_nothing(const struct measurement *measurement);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
+/* Returns which fault met nobody because its node had been given up before, or NULL. */
+const char *verdict_early_failover(const struct review *review);
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record);
 const char *verdict_why_upgrade_is_unfelt(const struct review *review,

@@ -331,6 +331,8 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         unhealthy = "not one request succeeded; that no bound was missed proves nothing";
     } else if (review->measurement->first_fault == NANOS_NEVER) {
         unhealthy = undisturbed_text(review);
+    } else {
+        unhealthy = verdict_early_failover(review);
     }
     if (add_if_any(review, REASON_BASELINE_UNHEALTHY, unhealthy) ||
         add_if_any(review, REASON_FAULT_UNCONFIRMED, refusal_text(review)) ||
