@@ -59,7 +59,8 @@ static nanos confounded_until(const struct measure_state *m, uint16_t node, stru
         if (effect->node == node && effect->fault != FAULT_NONE && effect->from < time.to &&
             effect->to > time.from &&
             (effect->unable ||
-             measure_harm_least_wait(measure_effect_fault(m, effect)) > QUIET_NS / 2)) {
+             (measure_effect_fault(m, effect)->kind != FAULT_SLOW &&
+              measure_harm_least_wait(measure_effect_fault(m, effect)) > QUIET_NS / 2))) {
             until = nanos_max(until, nanos_add(effect->to, QUIET_NS / 2));
         }
     }

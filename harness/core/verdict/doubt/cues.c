@@ -20,7 +20,7 @@ static const char *what_lacked(const struct scenario *scenario, const struct fau
         return scenario->leader.enabled ? "no other node said that it leads"
                                         : "no other node served callers";
     case CUE_RECOVERED:
-        return "callers had no quiet second";
+        return "callers had no quiet second since it took effect";
     case CUE_BACK:
         break;
     }

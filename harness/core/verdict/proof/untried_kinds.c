@@ -184,8 +184,9 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     }
     if (fault->kind == FAULT_NAME && record->was_shunned &&
         (record->was_met || (record->was_active && !verdict_met_by(review, record).disturbed))) {
-        return "the name was looked up, but callers stayed with the old node, or none came to the "
-               "new one; if the old one lives, stop it too, to see whether they can follow";
+        return "the name was looked up, but some or all callers stayed with the old node, or none "
+               "came to the new one; if the old one lives, stop it too, to see whether they can "
+               "follow";
     }
     if (fault->kind == FAULT_UPGRADE) {
         return verdict_why_upgrade_is_unfelt(review, record);
