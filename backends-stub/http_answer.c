@@ -60,6 +60,9 @@ static ssize_t on_content(void *arg, uint64_t position, char *buffer, size_t spa
         length = trickle(request, position, length);
         request->exchange.is_trickling = position + length < limit;
     }
+    if (position + length == exchange->answer.body_length) {
+        exchange_note_end(&request->exchange);
+    }
     memcpy(buffer, exchange->answer.body + position, (size_t)length);
     return (ssize_t)length;
 }
@@ -74,7 +77,11 @@ static struct MHD_Response *response_new(struct request *request)
         return answer->stream->form == API_WEBSOCKET ? http_websocket_response(request)
                                                      : http_events_response(request);
     }
-    if (decision->cut != CUT_NONE || decision->rate_bytes > 0) {
+    bool is_in_pieces = decision->cut != CUT_NONE || decision->rate_bytes > 0;
+    if (!is_in_pieces || answer->body_length == 0 || request->exchange.method == METHOD_HEAD) {
+        exchange_note_end(&request->exchange);
+    }
+    if (is_in_pieces) {
         return MHD_create_response_from_callback(answer->body_length, CONTENT_BLOCK, on_content,
                                                  request, NULL);
     }

@@ -244,14 +244,20 @@ size_t node_event(struct node *node, const struct api_route *route, uint64_t eve
     return length;
 }
 
-void exchange_done(struct exchange *exchange)
+void exchange_note_end(struct exchange *exchange)
 {
     if (exchange->record != NULL) {
         if (exchange->is_trickling) {
             exchange->record->flags |= EXECUTION_CUT;
         }
         atomic_store_explicit(&exchange->record->end, clock_now(), memory_order_release);
+        exchange->record = NULL;
     }
+}
+
+void exchange_done(struct exchange *exchange)
+{
+    exchange_note_end(exchange);
     free(exchange->answer.body);
     *exchange = (struct exchange){0};
 }

@@ -53,7 +53,7 @@ struct exchange {
     enum http_method method;
     struct decision decision;
     struct api_answer answer;
-    struct execution_record *record; /* NULL: not logged */
+    struct execution_record *record; /* NULL: not logged, or ended */
     bool is_trickling;               /* the last byte of the body has not been let out yet */
 };
 
@@ -63,6 +63,9 @@ struct decision node_decide(struct node *node, const char *path);
 /* Writes the JSON of that event of a stream, with a NUL, and returns its length. */
 size_t node_event(struct node *node, const struct api_route *route, uint64_t event,
                   char json[static STREAM_BYTES_MAX]);
+/* The last byte is about to leave. The log hears of it first, so that no caller can have an answer
+   that has no end there, whenever the stub is killed or frozen. */
+void exchange_note_end(struct exchange *exchange);
 /* The answer is out, or given up. */
 void exchange_done(struct exchange *exchange);
 

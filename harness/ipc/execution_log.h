@@ -16,9 +16,9 @@
 #define EXECUTION_PATH_MAX    46
 
 /* One record; committed last, with release order, so that a reader never sees half of one.
-   Written twice: when the request has executed, all but `end`; `end` when the answer is out or
-   given up. The stub executes a request as soon as it is read: latency and lateness come after,
-   before the first byte of the answer. */
+   Written twice: when the request has executed, all but `end`; `end` just before the last byte of
+   the answer leaves, or when it is given up. The stub executes a request as soon as it is read:
+   latency and lateness come after, before the first byte of the answer. */
 struct execution_record {
     _Atomic uint32_t committed; /* 0, or 1 once the fields below hold */
     uint32_t run;               /* from X-Request-Id "RUN-NUMBER"; UINT32_MAX without, of the

@@ -48,7 +48,8 @@ static double usually_unserved(const struct scenario *given)
 
     for (size_t i = 0; i < given->node_count; i++) {
         const struct scenario_node *node = &given->nodes[i];
-        missing = fmax(missing, node->kind == NODE_STUB ? node->stub.missing_ppm : RATIO_ONE);
+        missing =
+            fmax(missing, node->kind == NODE_STUB ? node->stub.missing_ppm : (double)RATIO_ONE);
     }
     return (missing + given->traffic.cancel_ppm) / RATIO_ONE;
 }

@@ -217,6 +217,24 @@ static struct counts count_all(const struct measure_state *m)
     return counts;
 }
 
+/* A client program may tell the hash of a body only on its usual way. */
+static uint64_t count_unhashed(const struct measure_state *m)
+{
+    size_t mixes = m->scenario->traffic.request_count;
+    bool *is_usual = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+    uint64_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->success && record->status < 300 && !record->encoded && record->mix < mixes) {
+            bool has_hash = m->replies[record->request].has_body_hash;
+            is_usual[record->mix] |= has_hash;
+            count += !has_hash && is_usual[record->mix] && record->ended >= m->ret->first_fault;
+        }
+    }
+    return count;
+}
+
 static bool is_read_back(const struct scenario *scenario, const struct traffic_request *write)
 {
     return write->role != REGISTER_NO_ROLE ||
@@ -273,5 +291,7 @@ void measure_executions_fill(struct measure_state *m)
     }
     if (counts.comparable > 0) {
         metrics[METRIC_CORRUPTED] = figure_of(counts.corrupted);
+        m->ret->unhashed =
+            scenario_client_is_external(&m->scenario->client) ? count_unhashed(m) : 0;
     }
 }

@@ -362,6 +362,7 @@ struct measurement {
     struct answer_change suspected_change; /* the largest that chance can explain, or of count 0 */
     uint64_t cut_answers;       /* looked like successes, and have failed as they were cut off */
     uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
+    uint64_t unhashed;          /* successes since the first fault that newly lack a hash */
     uint64_t damaged_at_stubs;  /* writes lost or doubled there, where no figure tells */
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
     /* Since the first fault its JSON is such as a strict reader refuses; NULL: there is none. */

@@ -36,7 +36,7 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
 }
 
 /* By request: is it certain that no node gave its answer? It came to a program that was seen to
-   answer others, or to none at all. Only a stub may die before it has logged a request. */
+   answer others, to a stub that never sent its answer, or to no program where all are seen. */
 static const bool *find_unanswered(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
@@ -55,6 +55,12 @@ static const bool *find_unanswered(const struct measure_state *m)
     for (size_t i = 0; i < arrived->count; i++) {
         if (arrived->events[i]->arrived.request < m->request_ids) {
             unanswered[arrived->events[i]->arrived.request] = is_heard[arrived->events[i]->node];
+        }
+    }
+    for (size_t i = 0; i < m->events[EVENT_EXECUTED].count; i++) {
+        const struct event *logged = m->events[EVENT_EXECUTED].events[i];
+        if (logged->executed.request < m->request_ids) {
+            unanswered[logged->executed.request] = logged->executed.end == NANOS_NEVER;
         }
     }
     for (size_t i = 0; i < replied->count; i++) {

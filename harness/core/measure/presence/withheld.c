@@ -1,14 +1,14 @@
-/* Was a fault still holding the answer back when its caller was told of a success?
+/* Was the answer still held back when its caller was told of a success?
 
      node      request ├─────────── held for 2 s ───────────┤ answer
      client            ├─ 300 ms ─┤ gives up, and tells an old answer
 
-   A fault that holds all answers tells that by its times. Of one that holds a share, a stub's log
+   A fault that holds all answers tells that by its times. Of all else a stub's log
    tells, or the relay that saw the client hang up. */
 #include "core/measure/presence/presence.h"
 
-/* A stub notes the end of an answer a little after its caller may have it. */
-static const nanos noted_within_ns = 100 * NANOS_PER_MS;
+/* An answer may bear the time of the turn in which it was read, which began a little before. */
+static const nanos stamped_within_ns = 100 * NANOS_PER_MS;
 
 /* Did the caller have its answer sooner than a fault let any through from that node? What is held
    back goes out at once when the fault is undone, a little before that is confirmed. */
@@ -35,30 +35,23 @@ static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t 
     return is_too_soon[FAULT_DELAY] || is_too_soon[FAULT_SLOW] || is_too_soon[FAULT_THROTTLE];
 }
 
-static bool was_slowed(const struct measure_state *m, const struct event *executed)
+/* Had the stub not let out all of the answer? Who tells of another body may have taken a part for
+   the whole, which `corrupted` counts. */
+static bool was_unsent(const struct measure_state *m, const struct event *logged)
 {
-    nanos end = executed->executed.end;
+    const struct reply *reply = &m->replies[logged->executed.request];
+    uint64_t whole = logged->executed.answer_hash;
 
-    if (end == NANOS_NEVER ||
-        end - noted_within_ns <= m->replies[executed->executed.request].ended) {
-        return false;
+    if (logged->executed.cut && whole != HASH_OF_NOTHING) {
+        return !reply->has_body_hash || reply->body_hash == whole;
     }
-    for (size_t i = 0; i < m->ret->fault_count; i++) {
-        const struct fault_record *held = &m->ret->faults[i];
-        const struct fault *fault = &m->scenario->faults[held->fault];
-        if (fault->kind == FAULT_SLOW && measure_presence_targets(held, executed->node) &&
-            held->applied <= executed->at && executed->at < held->cleared &&
-            end - executed->at >= fault->parameters.by - fault->parameters.jitter) {
-            return true;
-        }
-    }
-    return false;
+    return logged->executed.end - stamped_within_ns > reply->ended;
 }
 
 bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival)
 {
     return was_too_soon(m, arrival->node, measure_arrived_request(arrival)) ||
-           (arrival->kind == EVENT_EXECUTED && was_slowed(m, arrival));
+           (arrival->kind == EVENT_EXECUTED && was_unsent(m, arrival));
 }
 
 static size_t request_of(const struct measure_state *m, const struct event *event)

@@ -165,7 +165,10 @@ static const char *entry_text(const struct review *review, const struct expectat
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
 
-    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
+    /* The only entry of a mix, or the only instance of a client, is diluted by no other. */
+    size_t instances = review->scenario->client.instances;
+    size_t groups = verdict_group_count(traffic) + (instances > 1 ? instances : 0);
+    for (size_t group = traffic->request_count == 1; group < groups; group++) {
         struct row row = all_rows(review, group);
         if (row.to - row.from > bound->limit && !row.has_failures) {
             const char *who = arena_printf(
@@ -255,15 +258,13 @@ const char *verdict_diluted_downtime(const struct review *review)
 {
     const char *text = NULL;
 
-    if (review->scenario->traffic.request_count < 2) {
-        return NULL;
-    }
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
             text = entry_text(review, bound);
         } else if (bound->metric == METRIC_OUTAGE && verdict_is_upper_bound(bound) &&
+                   review->scenario->traffic.request_count > 1 &&
                    (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX) &&
                    !verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
             text = standstill_text(review, bound);

@@ -313,6 +313,22 @@ static const char *untold_status_text(const struct review *review)
     return NULL;
 }
 
+/* Nor is a body whose hash is not told. */
+static const char *untold_hash_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct expectation *bound =
+        verdict_tightest_bound(review, METRIC_CORRUPTED, DISTURBANCE_NONE);
+
+    return bound == NULL || measurement->unhashed == 0
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "the client told no 'body_sha256' of %llu successes since the first fault, so "
+                     "'%s' says nothing of them; let it tell that after a failover too",
+                     (unsigned long long)measurement->unhashed, bound->name);
+}
+
 void verdict_find_what_figures_hide(const struct review *review)
 {
     if (!verdict_find_wrong_answers(review) &&
@@ -343,6 +359,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_FAULT_UNCONFIRMED, needless_reset_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_unended_wait(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, untold_status_text(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, untold_hash_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unverified_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_nothing_to_lose(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||
