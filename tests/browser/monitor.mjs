@@ -41,7 +41,7 @@ async function killAndSave(page, monitor) {
     await shows(card(page, 'primary'), 'Down');
     await card(page, 'primary').getByText('failed').waitFor();
     await card(page, 'backup-1').getByText('serves').waitFor();
-    await page.getByText('The client gave up primary').waitFor();
+    await page.getByText('The client gave up primary').first().waitFor();
     await shows(page, 'target kept');
     await page.getByLabel('Name').fill('Primary dies.yaml');
     await page.keyboard.press('Enter');

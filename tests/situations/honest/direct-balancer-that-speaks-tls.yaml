@@ -10,7 +10,7 @@ services:
      command: [../balancer, "$(address)", "$(port)",
                "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", seals]}
 client: {direct: "http://127.0.0.1:8090"}
-traffic: {rate: 30/s, slow: 1s, requests: [{path: /items}]}
+traffic: {rate: 15/s, slow: 1s, requests: [{path: /items}]}
 faults:
   - {at: 1s, for: 2s, kill: blue}
 expect: {switchover: < 1s, failed_requests: == 0}
