@@ -309,6 +309,15 @@ YAML
         'any(.expectations[]; .metric == "success_ratio" and .limit > 0.89 and .limit < 0.9)'
 }
 
+@test "survey: a floor that is low, or of the median run, excuses no harm in a row" {
+    local floor
+    scenario alone <<<$'seed: 1\nnodes: 1\nrepeat: 3\nduration: 20s\ntraffic: {rate: 20/s}'
+    for floor in 'successes: at least 1' 'successes.p50: at least 390'; do
+        run ! bascule survey --simulate --only kill --set "expect={$floor}" alone.yaml
+        report surveys/alone/survey-kill-serving-simulated.json 'all(.expectations[]; .metric != "successes")'
+    done
+}
+
 @test "survey: a row lasts until a slow start has brought the load back" {
     scenario cold <<'YAML'
 seed: 1

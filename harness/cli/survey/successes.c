@@ -67,8 +67,12 @@ const char *survey_successes_text(const struct survey_command *survey)
 {
     double room = survey_room_of_successes(survey->given);
 
-    /* A low floor only asks whether there was traffic, and must not excuse any harm in a row. */
-    return 2 * room < fmin(requests_of(survey->given), requests_of(&survey->frame))
+    /* A floor excuses the harm that it bounds. One that is low, or lets some runs off, must not. */
+    if (2 * room >= fmin(requests_of(survey->given), requests_of(&survey->frame))) {
+        return NULL;
+    }
+    const struct expectation *bound = survey_bound(survey->given, METRIC_SUCCESSES);
+    return bound->pooled == POOLED_NONE || bound->pooled == POOLED_MIN
                ? arena_printf(survey->arena, "at least %.0f", floor_of_row(survey, room))
                : NULL;
 }

@@ -1,14 +1,8 @@
-# A deploy freezes the only server, and the requests that come past the duration make up for those that failed.
+# A reload cuts answers, and the requests that come past the duration make up for those that failed.
 # Right: inconclusive.
 name: floor-refilled-by-an-operation
 duration: 2s
-nodes:
-  - name: blue
-    port: 8080
-    command: [sh, -c, "cut -d' ' -f4 /proc/self/stat >$(dir)/pid; exec ../server $(address) $(port)"]
-client: {profile: none, attempt_timeout: 700ms}
-traffic: {rate: 20/s, slow: 1s, requests: [{path: /items}]}
-faults:
-  - {at: 1s, inside: true, settle: 3s,
-     run: [sh, -c, 'read pid <"$BASCULE_DIR/pid"; kill -STOP $pid; sleep 1.2; kill -CONT $pid']}
-expect: {successes: at least 39}
+nodes: [{name: blue, port: 8080, command: [../server, "$(address)", "$(port)", whole=no]}]
+traffic: {rate: 20/s, slow: 2s, requests: [{path: /items}]}
+faults: [{at: 1s, run: [curl, -s, "http://127.0.0.1:8080/reload"], inside: true, settle: 3s}]
+expect: {successes: at least 40}

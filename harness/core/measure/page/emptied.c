@@ -99,7 +99,7 @@ static bool is_under_fault(const struct measurement *ret, nanos at)
     return false;
 }
 
-/* Or the row goes on under the next fault, and all is well between the two. */
+/* Do hollow answers form a row once those between the faults are left out? */
 static bool has_row_across_faults(const struct measure_state *m, const struct call_history *call,
                                   const uint8_t *kinds)
 {

@@ -60,7 +60,7 @@ static const bool *find_unanswered(const struct measure_state *m)
     for (size_t i = 0; i < m->events[EVENT_EXECUTED].count; i++) {
         const struct event *logged = m->events[EVENT_EXECUTED].events[i];
         if (logged->executed.request < m->request_ids) {
-            unanswered[logged->executed.request] = logged->executed.end == NANOS_NEVER;
+            unanswered[logged->executed.request] |= logged->executed.end == NANOS_NEVER;
         }
     }
     for (size_t i = 0; i < replied->count; i++) {

@@ -42,10 +42,11 @@ static bool was_unsent(const struct measure_state *m, const struct event *logged
     const struct reply *reply = &m->replies[logged->executed.request];
     uint64_t whole = logged->executed.answer_hash;
 
-    if (logged->executed.cut && whole != HASH_OF_NOTHING) {
-        return !reply->has_body_hash || reply->body_hash == whole;
+    if (logged->executed.end - stamped_within_ns > reply->ended) {
+        return true;
     }
-    return logged->executed.end - stamped_within_ns > reply->ended;
+    return logged->executed.cut && whole != HASH_OF_NOTHING &&
+           (!reply->has_body_hash || reply->body_hash == whole);
 }
 
 bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival)

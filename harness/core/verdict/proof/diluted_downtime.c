@@ -168,7 +168,7 @@ static const char *entry_text(const struct review *review, const struct expectat
     /* The only entry of a mix, or the only instance of a client, is diluted by no other. */
     size_t instances = review->scenario->client.instances;
     size_t groups = verdict_group_count(traffic) + (instances > 1 ? instances : 0);
-    for (size_t group = traffic->request_count == 1; group < groups; group++) {
+    for (size_t group = traffic->request_count == 1 ? 1 : 0; group < groups; group++) {
         struct row row = all_rows(review, group);
         if (row.to - row.from > bound->limit && !row.has_failures) {
             const char *who = arena_printf(

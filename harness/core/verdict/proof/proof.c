@@ -313,7 +313,7 @@ static const char *untold_status_text(const struct review *review)
     return NULL;
 }
 
-/* Nor is a body whose hash is not told. */
+/* A body whose hash is not told is never counted as corrupted. */
 static const char *untold_hash_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
