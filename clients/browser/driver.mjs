@@ -8,10 +8,12 @@
 //   stand-ins.mjs  knows a proxy's answers  starving.mjs  notices when the browser does not get to run
 //   pictures.mjs   sees broken pictures     dropped.mjs   misses what is asked for once
 //   contents.mjs   knows useless data       errors.mjs    finds what `not` names
+//   early-visitor.mjs  has the page open before each fault
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { say } from '../common/bascule.mjs';
+import { EarlyVisitor } from './early-visitor.mjs';
 import { Person } from './person.mjs';
 import { watchStarving } from './starving.mjs';
 import { Tab } from './tab.mjs';
@@ -32,6 +34,8 @@ const { chromium } = createRequire(import.meta.url)(playwright);
 
 /** @type {Person[]} */
 const people = [];
+/** @type {EarlyVisitor | undefined} */
+let visitor;
 let tellStarving = () => {};
 
 /** bascule ends the run when it hears this. @param {import('./tell.mjs').Flaw} flaw */
@@ -88,6 +92,18 @@ async function start(options) {
         }
         people.push(person);
     }
+    if (options.faulty && options.click !== undefined && !task) {
+        const person = new Person(await Tab.open(browser, 0, options, die), options);
+        person.tab.tellsCalls = false;
+        const flaw = await person.rehearse(limit, starving);
+        if (flaw) {
+            await person.tab.photograph('worst');
+            return giveUp(flaw);
+        }
+        visitor = new EarlyVisitor(person);
+        await visitor.arrive();
+        people[0].afterTask = visitor.clickIfDue.bind(visitor);
+    }
     say({ ev: 'ready' });
     await Promise.all(people.map((person) => person.repeat()));
 }
@@ -96,8 +112,11 @@ for await (const line of createInterface({ input: process.stdin })) {
     const order = JSON.parse(line);
     if (order.op === 'start') {
         start({ ...order.options, nodes: order.nodes }).catch(die);
+    } else if (order.op === 'fault') {
+        visitor?.hearOfFault();
     } else if (order.op === 'stop' && people.length > 0) {
         tellStarving();
+        void visitor?.person.stop();
         await within(2000, Promise.all(people.map((person) => person.stop())));
         await people[0].tab.photograph('after');
     }

@@ -37,6 +37,8 @@ export class Person {
     #stoppedAt = Infinity;
     #hasToldLoop = false;
     #alertsWhenWell = false;
+    /** @type {(began: number) => Promise<void>} What happens after each repetition, before its pause. */
+    afterTask = async () => {};
 
     /** @param {import('./tab.mjs').Tab} tab @param {import('./tell.mjs').Options} options
      * @param {(page: import('playwright-core').Page) => Promise<unknown>} [task] */
@@ -304,23 +306,30 @@ export class Person {
     }
 
     /** @param {Promise<boolean>} [opening] */
-    #doTask(opening, began = now()) {
+    async doTask(opening, began = now()) {
         this.#load(opening);
         this.#tell('began', began);
-        return this.#persist(began);
+        if (await this.#persist(began) && !this.#isStopped) {
+            await this.afterTask(began);
+        }
+    }
+
+    /** Begins to load the page, for a click that comes later. */
+    async openPage() {
+        await this.tab.reset(this.#triedAt === Infinity);
+        const opened = now();
+        const loading = this.tab.page.goto(this.options.open ?? '/', { waitUntil: 'domcontentloaded' });
+        return { opened, loaded: loading.then(() => true, () => false) };
     }
 
     /** People do not click the moment that a page has loaded: it may have chosen its node before the fault.
      * If it still loads after the pause, they have waited all that time. */
     async #actOnOpenPage() {
-        const { open, every } = this.options;
-        await this.tab.reset(this.#triedAt === Infinity);
-        const opened = now();
-        const loaded = this.tab.page.goto(open ?? '/', { waitUntil: 'domcontentloaded' }).then(() => true, () => false);
-        await sleep(every);
+        const { opened, loaded } = await this.openPage();
+        await sleep(this.options.every);
         const isLoading = await within(GLANCE, loaded) === undefined;
         if (!this.#isStopped) {
-            await this.#doTask(loaded, isLoading ? opened : now());
+            await this.doTask(loaded, isLoading ? opened : now());
         }
     }
 
@@ -330,7 +339,7 @@ export class Person {
         await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
         // The first pause is on a page whose task is done, and every second one on a page that waits for its click.
         for (let isFirst = true; !this.#isStopped; isFirst = false) {
-            this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.#doTask());
+            this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.doTask());
             await this.#repetition;
             if (alternates && !isFirst) {
                 await this.#linger();

@@ -27,6 +27,8 @@ export class Tab {
     /** @type {{ text: string, isAlert: boolean, at: number }[]} */ dialogs = [];
     /** @type {Map<string, { second: number, count: number }>} by sign, so that none crowds out another */
     #notes = new Map();
+    /** The calls of a tab that shares its number would seem to make up for those that the other one misses. */
+    tellsCalls = true;
 
     /** @param {import('playwright-core').Browser} browser @param {number} number
      * @param {import('./tell.mjs').Options} options @param {(why: string) => void} die */
@@ -64,7 +66,7 @@ export class Tab {
         const before = this.#notes.get(sign);
         const count = second === before?.second ? before.count + 1 : 1;
         this.#notes.set(sign, { second, count });
-        if (count <= NOTES_A_SECOND) {
+        if (this.tellsCalls && count <= NOTES_A_SECOND) {
             tell(this.number, sign, facts);
         }
     }

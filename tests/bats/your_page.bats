@@ -178,13 +178,12 @@ YAML
 
 @test "page: one that chose its node when it was loaded is clicked after that node has died" {
     page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s, every: 5s" <<'YAML'
-duration: 17s
-faults: [{at: 9500ms, kill: primary}]
+duration: 15s
+faults: [{at: 2500ms, kill: primary}]
 expect: {page_well: 100%}
 YAML
-    judge it.yaml
-    skip_if_busy
-    report "$result" '.verdict == "fail"'
+    # The kill comes in the first pause, which the tab spends on a page whose task is done.
+    fails_for page_one_address
 }
 
 @test "page: a toast is seen although its frame has no size" {

@@ -12,6 +12,8 @@
 
 #define EXEC_PAGE_READY_WITHIN (60 * NANOS_PER_S)
 #define EXEC_PAGE_STOP_WITHIN  (20 * NANOS_PER_S)
+/* The driver hears this whenever a fault has taken effect. The page does not. */
+#define EXEC_PAGE_FAULT_LINE   "{\"op\":\"fault\"}\n"
 
 /* Returns the options of `start` as a JSON object in one line. */
 const char *exec_page_options(struct arena *arena, const struct scenario *scenario);

@@ -2,6 +2,7 @@
 #include "world/real/containers.h"
 #include "world/real/parts.h"
 
+#include "world/exec/page.h"
 #include "world/network/isolation.h"
 #include "world/process/orphans.h"
 #include "world/tls/authority.h"
@@ -232,6 +233,9 @@ void real_tell_watchers(void *context, const struct world_event *told)
     struct real *real = context;
     ability_see(real->ability, told);
     hide_in_blackhole(real, told);
+    if (told->kind == WORLD_EVENT_FAULT_EFFECTIVE && real->settings.scenario->client.page.given) {
+        exec_client_say(real->client, EXEC_PAGE_FAULT_LINE);
+    }
     real_tell(real, told);
 }
 
