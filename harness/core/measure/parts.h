@@ -43,6 +43,11 @@
 
 #define RECORD_NONE UINT32_MAX
 
+struct interval {
+    nanos from;
+    nanos to;
+};
+
 /* ---- Events ---- */
 
 struct event_list {
@@ -135,6 +140,7 @@ struct caller {
     struct event_list events;   /* those, but for needless heartbeats */
     struct opening *openings;   /* by time */
     size_t opening_count;
+    struct interval hiccup;
     uint16_t entry; /* index into traffic.streams */
 };
 
@@ -154,11 +160,6 @@ struct edge {
     nanos at;
     uint32_t effect;
     bool begins;
-};
-
-struct interval {
-    nanos from;
-    nanos to;
 };
 
 struct intervals {
@@ -384,6 +385,12 @@ enum { REGULAR_EVENTS = 3 };
 
 /* Up to when do these events say what is usual? Up to the first fault, if too few came sooner. */
 nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events);
+
+/* Returns by how much one silence of the past outlasted all others, if it did so by far. */
+struct interval measure_streams_find_hiccup(const struct measure_state *m,
+                                            const struct caller *caller);
+/* Returns the length of that time of the past, without the hiccup. */
+nanos measure_streams_usual_gap(const struct caller *caller, nanos from, nanos to);
 
 void measure_streams_read(struct measure_state *m);
 /* Finds the silences that lasted too long. The requests have to be classified. */

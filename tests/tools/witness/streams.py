@@ -68,11 +68,23 @@ def usual_events(run: Run, caller: Caller) -> tuple[list[int], int]:
     return [time for time in times if time < until], until
 
 
+def hiccup(run: Run, caller: Caller, until: int) -> tuple[int, int]:
+    """When the longest silence of the past began, and how much of it does not count."""
+    times = [event["at"] for event in run.events["stream_event"]
+             if event["stream"] == caller.number and not event["dropped"] and event["at"] < until]
+    *others, (length, began) = sorted((later - earlier, earlier) for earlier, later in zip(times, times[1:]))
+    usual = max([caller.interval] + [gap for gap, _ in others])
+    return began, length - usual if length > 2 * usual else 0
+
+
 def needs_no_heartbeats(run: Run, caller: Caller) -> bool:
     """Had three or more other events come while all was as usual, none of them late?"""
     times, until = usual_events(run, caller)
-    return len(times) >= 3 and all(later - earlier <= run.slow + caller.interval
-                                   for earlier, later in zip(times, times[1:] + [until]))
+    if len(times) < 3:
+        return False
+    began, excess = hiccup(run, caller, until)
+    return all(later - earlier - excess * (earlier <= began < later) <= run.slow + caller.interval
+               for earlier, later in zip(times, times[1:] + [until]))
 
 
 def read_callers(run: Run) -> list[Caller]:

@@ -11,6 +11,8 @@
 
 /* So long may a cache take to give out what it has fetched in the background. */
 #define STORING_NS (QUIET_NS / 10)
+/* Who waits so much longer than twice the median of what nodes answer has had no hit. */
+#define WAITING_NS (QUIET_NS / 10)
 
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached)
 {
@@ -29,6 +31,36 @@ const bool *measure_presence_find_errorless(const struct measure_state *m, const
         }
     }
     return had_no_error;
+}
+
+const bool *measure_presence_without_hiccups(const struct measure_state *m, const bool *reached)
+{
+    bool *is_no_hit = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    int64_t *waits = ARENA_ARRAY(m->scratch, int64_t, m->ret->request_count + 1);
+    size_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (reached[record->request] && record->ended < m->ret->usual_until) {
+            waits[count++] = record->ended - record->started;
+        }
+    }
+    if (count == 0) {
+        return reached;
+    }
+    stats_sort(waits, count);
+    nanos limit = 2 * stats_rank(waits, count, 500) + WAITING_NS;
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        is_no_hit[record->request] = reached[record->request];
+        if (record->success && !reached[record->request] && record->ended < m->ret->usual_until) {
+            if (record->ended - record->started <= limit) {
+                return reached; /* There is a cache, and the others may have waited for its lock. */
+            }
+            is_no_hit[record->request] = true;
+        }
+    }
+    return is_no_hit;
 }
 
 /* By entry: the first one with its path. A HEAD fills the cache for a GET. */

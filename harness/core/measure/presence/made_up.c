@@ -200,6 +200,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     /* What cannot be the hit of a cache is also looked at by itself (cached.c). */
     mark_suspects(m, measure_presence_find_errorless(m, reached), true);
     mark_suspects(m, measure_presence_find_repeated(m, reached), false);
+    mark_suspects(m, measure_presence_without_hiccups(m, reached), true);
     measure_presence_mark_bypassed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];

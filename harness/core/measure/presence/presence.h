@@ -71,6 +71,9 @@ void measure_presence_drop_abandoned(const struct measure_state *m, bool *reache
 void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached);
 /* By request: did it get more from the nodes than an error, or nothing at all? */
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached);
+/* Returns `reached`, and with them the successes of the past that reached no node, if each of these
+   came after a long wait: they covered a hiccup, and do not show that there is a cache. */
+const bool *measure_presence_without_hiccups(const struct measure_state *m, const bool *reached);
 /* By request: may its body be one that a node has given, to whomever? */
 const bool *measure_presence_find_repeated(const struct measure_state *m, const bool *reached);
 /* By event `replied`: did the caller get another body? */

@@ -58,13 +58,16 @@ static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
         if (event->at >= until || event->stream.is_heartbeat) {
             continue;
         }
-        if (count++ > 0 && measure_streams_is_too_long(m, caller, event->at - last)) {
+        if (count++ > 0 &&
+            measure_streams_is_too_long(
+                m, caller, measure_streams_usual_gap(&m->callers[caller], last, event->at))) {
             return false;
         }
         last = event->at;
     }
     return count >= REGULAR_EVENTS && until != NANOS_NEVER &&
-           !measure_streams_is_too_long(m, caller, until - last);
+           !measure_streams_is_too_long(
+               m, caller, measure_streams_usual_gap(&m->callers[caller], last, until));
 }
 
 /* A standby that has lost its source goes on sending heartbeats. They count as events only where
@@ -100,6 +103,7 @@ void measure_streams_read(struct measure_state *m)
         for (uint32_t i = 0; i < traffic->streams[entry].count; i++, caller++) {
             m->callers[caller].entry = entry;
             m->callers[caller].messages = m->callers[caller].events = events[caller];
+            m->callers[caller].hiccup = measure_streams_find_hiccup(m, &m->callers[caller]);
             drop_heartbeats(m, caller);
         }
     }

@@ -143,8 +143,11 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
         nanos lull = 0;
         for (size_t i = 0; i < all->count; i++) {
             if (is_of_kind(usual, k, all->events[i]) && !all->events[i]->stream.is_heartbeat) {
-                bool follows = i < past && before++ > 0;
-                lull = nanos_max(lull, follows ? all->events[i]->at - all->events[last]->at : 0);
+                if (i < past && before++ > 0) {
+                    lull = nanos_max(lull, measure_streams_usual_gap(&m->callers[index],
+                                                                     all->events[last]->at,
+                                                                     all->events[i]->at));
+                }
                 last = i;
             }
         }
@@ -222,7 +225,7 @@ static void find_strange(struct measure_state *m, uint32_t index, bool minds_fam
     m->ret->streams.has_lost_a_kind |= has_lost_a_kind(m, index, &usual, past.count);
     nanos last = all->events[0]->at; /* of a usual kind */
     for (size_t i = 0, row = 0; i < all->count; i++) {
-        nanos since = all->events[i]->at - last;
+        nanos since = measure_streams_usual_gap(&m->callers[index], last, all->events[i]->at);
         if (is_usual(&usual, all->events[i])) {
             lull = i < past.count ? nanos_max(lull, since) : lull;
             last = all->events[i]->at;

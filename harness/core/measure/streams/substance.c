@@ -70,14 +70,16 @@ static bool is_all(struct stream_part part)
     return !part.is_numbered && part.example == NULL;
 }
 
-static struct part_pace pace_of(const struct event_list *all, struct stream_part part, nanos until)
+static struct part_pace pace_of(const struct caller *caller, struct stream_part part, nanos until)
 {
+    const struct event_list *all = &caller->events;
     struct part_pace pace = {.gaps = -1};
     nanos first = NANOS_NEVER;
 
     for (size_t i = 0; i < all->count && all->events[i]->at < until; i++) {
         if (is_in(part, all->events[i])) {
-            pace.lull = ++pace.gaps > 0 ? nanos_max(pace.lull, all->events[i]->at - pace.last) : 0;
+            nanos gap = measure_streams_usual_gap(caller, pace.last, all->events[i]->at);
+            pace.lull = ++pace.gaps > 0 ? nanos_max(pace.lull, gap) : 0;
             pace.last = all->events[i]->at;
             first = nanos_min(first, pace.last);
         }
@@ -87,7 +89,7 @@ static struct part_pace pace_of(const struct event_list *all, struct stream_part
         pace.lull = nanos_max(pace.lull, until - pace.last);
         /* A snapshot that comes at once has no pace. */
         pace.is_steady =
-            pace.last - first >=
+            measure_streams_usual_gap(caller, first, pace.last) >=
             (pace.gaps >= QUIET_REQUESTS ? 2 * pace.lull : pace.gaps * pace.lull * 3 / 4);
     }
     return pace;
@@ -97,7 +99,7 @@ static void find_absence(struct measure_state *m, uint32_t index, const struct s
                          struct stream_part part, nanos until)
 {
     const struct event_list *all = &m->callers[index].events;
-    const struct part_pace pace = pace_of(all, part, until);
+    const struct part_pace pace = pace_of(&m->callers[index], part, until);
     struct stream_oddities *ret = &m->ret->streams;
     nanos last = pace.last;
     size_t others = 0;
