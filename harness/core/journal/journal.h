@@ -238,7 +238,7 @@ enum event_kind {
                     */
     EVENT_REPLIED, /* such a node was seen to begin its answer; as `arrived` */
     EVENT_UNNUMBERED, /* a write reached a node without the number of a request; as `arrived` */
-    EVENT_ABANDONED,  /* a client hung up before its answer had passed the relay; as `arrived` */
+    EVENT_ABANDONED,  /* a client hung up before it had its answer; as `arrived` */
     EVENT_CALLED,     /* bytes without a number that could be read came to a node; as `arrived` */
     EVENT_ASKED,    /* the harness itself asked a node that was told to end, or started again; at =
                            start */

@@ -13,7 +13,7 @@
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
 
-enum { PORT_STEPS = 4, OTHER_STEPS = 40 }; /* of the filter: for each port, and besides */
+enum { PORT_STEPS = 4, OTHER_STEPS = 44 }; /* of the filter: for each port, and besides */
 
 /* The longest headers of IP and TCP, and the start of an answer. */
 #define ANSWER_BYTES_MAX (60 + 60 + ANSWER_START_MAX)
@@ -53,8 +53,8 @@ static void add_kind_of_packet(struct filter *filter)
     add(filter, (struct sock_filter)BPF_STMT(BPF_STX, 0));
 }
 
-/* Its length less that of both headers, which is left in M[1]. */
-static void add_is_full(struct filter *filter)
+/* It has to have bytes behind both headers, whose length is left in M[1], or one of these flags. */
+static void add_is_full(struct filter *filter, uint8_t flags)
 {
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, 12)); /* data offset */
     add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_RSH | BPF_K, 2));
@@ -62,6 +62,11 @@ static void add_is_full(struct filter *filter)
     add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_ADD | BPF_X, 0));
     add(filter, (struct sock_filter)BPF_STMT(BPF_MISC | BPF_TAX, 0));
     add(filter, (struct sock_filter)BPF_STMT(BPF_STX, 1));
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 0));
+    add(filter,
+        (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, offsetof(struct tcphdr, th_flags)));
+    add(filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, flags, 4, 0));
+    add(filter, (struct sock_filter)BPF_STMT(BPF_LDX | BPF_W | BPF_MEM, 1));
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_LEN, 0));
     add(filter, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JGT | BPF_X, 0, 1, 0));
     add(filter, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, 0));
@@ -89,13 +94,14 @@ static void add_is_answer(struct filter *filter)
     demand(filter, 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P');
 }
 
-int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena *arena)
+int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, bool with_ends,
+                       struct arena *arena)
 {
     struct filter filter = {
         .steps = ARENA_ARRAY(arena, struct sock_filter, OTHER_STEPS + PORT_STEPS * count)};
 
     add_kind_of_packet(&filter);
-    add_is_full(&filter);
+    add_is_full(&filter, with_ends ? TH_FIN | TH_RST : 0);
     /* On loopback each packet comes twice. Where a node has a network of its own, requests only
        go out and answers only come in. */
     add(&filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,

@@ -5,13 +5,16 @@
 
 #include "base/arena.h"
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #define PACKET_BYTES_MAX 65536
 
-/* Lets the socket get each such packet once. Port 0 stands for any. Returns as setsockopt does. */
-int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena *arena);
+/* Lets the socket get each such packet once, and with_ends those by which a client hangs up.
+   Port 0 stands for any. Returns as setsockopt does. */
+int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, bool with_ends,
+                       struct arena *arena);
 
 /* What matters of the header of IP. Of IPv6 only ::1 is known, as in base/socket_place.h. */
 struct ip_head {

@@ -10,9 +10,28 @@
 /* Fewer resets may all have met health checks. */
 enum { RESETS_MIN = 3 };
 
+/* Was a caller told of a success although its client had hung up without the answer? */
+static bool is_any_abandoned(const struct measure_state *m, const bool *reached,
+                             const bool *is_meant)
+{
+    const struct event_list *left = &m->events[EVENT_ABANDONED];
+
+    for (size_t i = 0; i < left->count; i++) {
+        uint32_t request = left->events[i]->arrived.request;
+        if (request < m->request_ids && m->record_of[request] != RECORD_NONE && !reached[request]) {
+            const struct request_record *record = &m->ret->requests[m->record_of[request]];
+            if (record->success && is_meant[record->mix]) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* A few successes may never reach a node, as where something before the nodes keeps answers. If
    that became more with the fault, somebody answered in place of the nodes that were gone. Where
-   there were none before, chance is no excuse for more than one in a hundred. */
+   there were none before, chance is no excuse for more than one in a hundred, nor for any whose
+   client was seen to give up. */
 static bool have_grown(const struct measure_state *m, const bool *reached, const bool *is_meant)
 {
     enum { REACHED, MADE_UP };
@@ -28,8 +47,8 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
             made_up[record->ended >= m->ret->usual_until] += !reached[record->request];
         }
     }
-    if (made_up[0] == 0 && made_up[1] >= MADE_UP_MIN &&
-        made_up[1] * 100 > series.count - series.before) {
+    bool are_many = made_up[1] >= MADE_UP_MIN && made_up[1] * 100 > series.count - series.before;
+    if (made_up[0] == 0 && (are_many || is_any_abandoned(m, reached, is_meant))) {
         return true;
     }
     return measure_answers_have_grown(&series, 1U << MADE_UP, SUSPECTED_RUNS);

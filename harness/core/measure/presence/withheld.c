@@ -4,7 +4,7 @@
      client            ├─ 300 ms ─┤ gives up, and tells an old answer
 
    A fault that holds all answers tells that by its times. Of all else a stub's log
-   tells, or the relay that saw the client hang up. */
+   tells, or whoever saw the client hang up. */
 #include "core/measure/presence/presence.h"
 
 /* An answer may bear the time of the turn in which it was read, which began a little before. */

@@ -36,6 +36,7 @@ struct packet_tap {
     struct loop_watch watch; /* first */
     struct arrivals_settings settings;
     struct arrival_reader *reader;
+    bool tells_abandoned;
     uint32_t *hidden; /* by node: so many faults hide it */
     struct letter letters[PACKETS_A_CALL];
     struct mmsghdr messages[PACKETS_A_CALL];
@@ -100,18 +101,24 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
         return;
     }
     uint16_t node = node_at(tap, ip.destination, ntohs(tcp.dest));
-    if (size <= head || node == NODE_NONE || tap->hidden[node] > 0) {
+    if (node == NODE_NONE) {
         return;
     }
-    if (tap->settings.places->own[node].is_tls) {
-        if (ip.ttl != HTTP_CLIENT_TTL) {
+    const struct packet_flow flow = {.address = ip.source,
+                                     .port = tcp.source,
+                                     .node = node,
+                                     .sequence = ntohl(tcp.seq),
+                                     .acknowledged = ntohl(tcp.ack_seq)};
+    if (size > head && tap->hidden[node] == 0) {
+        if (!tap->settings.places->own[node].is_tls) {
+            arrivals_read_bytes(tap->reader, flow, (const char *)packet + head, size - head, at);
+        } else if (ip.ttl != HTTP_CLIENT_TTL) {
             arrivals_note_call(tap->reader, node, at);
         }
-        return;
     }
-    const struct packet_flow flow = {
-        .address = ip.source, .port = tcp.source, .node = node, .sequence = ntohl(tcp.seq)};
-    arrivals_read_bytes(tap->reader, flow, (const char *)packet + head, size - head, at);
+    if (tap->tells_abandoned && tcp.ack && (tcp.fin || tcp.rst)) {
+        arrivals_read_hangup(tap->reader, &flow, at);
+    }
 }
 
 /* ---- the socket ---- */
@@ -173,7 +180,7 @@ static int set_filter(const struct packet_tap *tap, int fd)
             ports[count++] = place->inner_addresses != NULL ? place->inner_port : place->port;
         }
     }
-    return tcp_packets_filter(fd, ports, count, settings->arena);
+    return tcp_packets_filter(fd, ports, count, tap->tells_abandoned, settings->arena);
 }
 
 /* The filter first, then the packets: before it is bound it gets none. In the machine's own network
@@ -229,6 +236,10 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
     struct packet_tap *tap = ARENA_NEW(settings->arena, struct packet_tap);
     tap->settings = *settings;
     tap->reader = reader;
+    /* Only where packets are lost may an answer be seen that never reaches the client. */
+    tap->tells_abandoned = !arrivals_may_be_held(settings->scenario) &&
+                           (scenario_may_suffer(settings->scenario, FAULT_LOSS) ||
+                            scenario_may_suffer(settings->scenario, FAULT_BLACKHOLE));
     tap->hidden = ARENA_ARRAY(settings->arena, uint32_t, settings->scenario->node_count);
     tap->watch = (struct loop_watch){.fd = open_socket(tap), .ready = packets_ready};
     if (tap->watch.fd < 0 || loop_watch(settings->loop, &tap->watch, LOOP_READ, &error) < 0) {

@@ -42,7 +42,9 @@ struct recent_arrival {
 /* The request that is still to be answered over a connection. */
 struct open_request {
     uint32_t request;
+    uint32_t acknowledged; /* when it was sent */
     bool is_open;
+    bool is_awaited; /* by the client, whom an answer that we have seen may not have reached */
 };
 
 struct arrival_reader {
@@ -169,7 +171,8 @@ static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow 
     }
     flow.sequence += (uint32_t)size;
     *recent = (struct recent_arrival){.flow = flow, .request = request};
-    *open_request_of(arrivals, &flow) = (struct open_request){.request = request, .is_open = true};
+    *open_request_of(arrivals, &flow) = (struct open_request){
+        .request = request, .acknowledged = flow.acknowledged, .is_open = true, .is_awaited = true};
     return false;
 }
 
@@ -232,6 +235,27 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
                                               .status = status,
                                               .body = overheard_read_body(bytes, size)}});
     }
+}
+
+void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_flow *flow, nanos at)
+{
+    struct open_request *open = open_request_of(arrivals, flow);
+
+    if (open->is_awaited && open->acknowledged == flow->acknowledged) {
+        open->is_awaited = false;
+        arrivals->settings.report(
+            arrivals->settings.context,
+            &(struct world_event){.at = at,
+                                  .kind = WORLD_EVENT_ARRIVED,
+                                  .node = flow->node,
+                                  .arrived = {.request = open->request, .is_abandoned = true}});
+    }
+}
+
+bool arrivals_may_be_held(const struct scenario *scenario)
+{
+    return scenario_may_suffer(scenario, FAULT_DELAY) ||
+           scenario_may_suffer(scenario, FAULT_THROTTLE);
 }
 
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at)

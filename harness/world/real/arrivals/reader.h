@@ -33,6 +33,7 @@ struct packet_flow {
     uint16_t port;
     uint16_t node;
     uint32_t sequence;
+    uint32_t acknowledged; /* The caller has received all before this byte of the node. */
 };
 
 struct arrival_reader *arrivals_new(const struct arrivals_settings *settings);
@@ -45,6 +46,11 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
                          const char *bytes, size_t size, nanos at);
 void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_flow *flow,
                           const char *bytes, size_t size, nanos at);
+/* A client that hangs up, and has received no byte since its request, has abandoned that. */
+void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_flow *flow,
+                          nanos at);
+/* May relays hold answers back? Then it is they who tell of abandoned requests. */
+bool arrivals_may_be_held(const struct scenario *scenario);
 /* A caller has sent bytes that TLS hides, or that have no number. */
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at);
 

@@ -75,14 +75,12 @@ const uint16_t *real_tap_relays(struct real *real)
 {
     const struct scenario *scenario = real->settings.scenario;
     uint16_t *tells = ARENA_ARRAY(real->settings.arena, uint16_t, scenario->node_count);
-    bool holds_answers =
-        scenario_may_suffer(scenario, FAULT_DELAY) || scenario_may_suffer(scenario, FAULT_THROTTLE);
 
     for (uint16_t node = 0; real->arrivals != NULL && node < scenario->node_count; node++) {
         if (scenario->nodes[node].url.is_tls) {
             continue;
         }
-        tells[node] = holds_answers ? PROXY_TELLS_ABANDONED : 0;
+        tells[node] = arrivals_may_be_held(scenario) ? PROXY_TELLS_ABANDONED : 0;
         if (scenario->nodes[node].kind != NODE_STUB && !arrivals_tell_of(real->arrivals, node)) {
             tells[node] |= PROXY_TELLS_PASSED;
             arrivals_watch(real->arrivals, node);
