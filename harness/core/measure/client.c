@@ -282,9 +282,7 @@ void measure_client_fill(struct measure_state *m)
     for (size_t i = 0; i < beliefs.clients * m->scenario->node_count; i++) {
         wrong += count_wrong_ejections(m, &beliefs.of_node[i]);
     }
-    if (wrong > 0 || !measure_client_kept_silent(m)) {
-        metrics[METRIC_WRONG_EJECTIONS] = figure_of(wrong);
-    }
+    measure_set_count(m, METRIC_WRONG_EJECTIONS, wrong, !measure_client_kept_silent(m));
     if (scenario_client_is_seen(&m->scenario->client)) {
         metrics[METRIC_KNOWN_BAD] = figure_of(count_known_bad(m, &beliefs));
     }

@@ -282,12 +282,9 @@ void measure_executions_fill(struct measure_state *m)
     bool is_proof =
         !measure_has_writes(&m->scenario->traffic) || (counts.accepted > 0 && is_tested);
 
-    /* A duplicate that was seen needs no proof that it could be seen. */
-    if (is_proof || counts.duplicates > 0) {
-        metrics[METRIC_DUPLICATES] = figure_of(counts.duplicates);
-    }
-    if (!m->scenario->verify.enabled && (counts.lost > 0 || (is_proof && counts.confirmable > 0))) {
-        metrics[METRIC_LOST] = figure_of(counts.lost);
+    measure_set_count(m, METRIC_DUPLICATES, counts.duplicates, is_proof);
+    if (!m->scenario->verify.enabled) {
+        measure_set_count(m, METRIC_LOST, counts.lost, is_proof && counts.confirmable > 0);
     }
     if (counts.comparable > 0) {
         metrics[METRIC_CORRUPTED] = figure_of(counts.corrupted);

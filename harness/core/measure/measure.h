@@ -403,6 +403,7 @@ struct measurement {
     const char *unasked_source;  /* a stub that the client named for an event before it had opened a
                                     stream there */
     bool goes_on[METRICS];       /* what it counts was still happening at the end: recurrence.c */
+    bool is_partial[METRICS];    /* it counts what was seen, and there may be more */
     bool is_closed_at_end;       /* to newcomers */
     bool verify_is_unanswered;   /* of some write no node could tell */
     bool verify_finds_anything;  /* `verify` found even a write that never was */

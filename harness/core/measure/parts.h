@@ -361,6 +361,16 @@ bool measure_answers_have_grown(const struct series *series, uint32_t kinds, dou
 /* Was there none of them before the fault, and are they more since than any sound server has? */
 bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level);
 
+/* Harm that was seen counts, even where not all could be seen. That there was none needs the
+   whole. */
+static inline void measure_set_count(const struct measure_state *m, enum metric metric,
+                                     int64_t count, bool is_whole)
+{
+    m->ret->metrics[metric] =
+        count > 0 || is_whole ? figure_of(count) : (struct figure){.state = FIGURE_ABSENT};
+    m->ret->is_partial[metric] = !is_whole;
+}
+
 /* ---- recurrence.c ---- */
 
 struct recurrence {

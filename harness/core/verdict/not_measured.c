@@ -1,5 +1,6 @@
 /* Why has an expectation no figure, and what would give it one? */
 #include "core/verdict/parts.h"
+#include "core/verdict/register.h"
 
 /* Did a fault meet callers, and is not judged since it left no node that could answer? */
 static bool was_swallowed(const struct measurement *measurement, uint32_t fault)
@@ -40,6 +41,10 @@ static const char *need_text(enum metric metric)
     }
     if (metric == METRIC_DETECTION) {
         return "; it needs a client that gives the node up, and tells so";
+    }
+    if (metric == METRIC_WRONG_EJECTIONS) {
+        return "; it needs a client that tells of each node that it gives up, and no stub with a "
+               "'capacity'";
     }
     if (metric == METRIC_FIRST_SUCCESS) {
         return "; it needs a success at another node while the fault holds";
@@ -142,6 +147,23 @@ const char *verdict_why_not_measured(const struct review *review,
         "does)%s",
         expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no",
         may_hide_stream ? "; a stream counts only if the client's events tell their 'node'" : "");
+}
+
+const char *verdict_partial_count(const struct review *review)
+{
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        int64_t seen = review->measurement->metrics[bound->metric].value;
+        if (verdict_is_upper_bound(bound) && review->measurement->is_partial[bound->metric] &&
+            seen > 0) {
+            const char *why = verdict_register_why_unseen(review, bound->metric);
+            return arena_printf(review->arena,
+                                "'%s' is %lld or more, as not all could be counted%s%s",
+                                bound->name, (long long)seen, why != NULL ? ": " : "",
+                                why != NULL ? why : need_text(bound->metric));
+        }
+    }
+    return NULL;
 }
 
 void verdict_doubt_unlogged_attempts(const struct review *review, struct expectation_result *result)

@@ -191,6 +191,9 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
 
 /* ---- not_measured.c ---- */
 
+/* A count of only a part can miss a budget, and never keep one. NULL: none is bounded. */
+const char *verdict_partial_count(const struct review *review);
+
 const char *verdict_why_not_measured(const struct review *review,
                                      const struct expectation_result *result);
 /* Takes back a pass of `attempts_per_request` that rests on what the logs of the nodes lack. */

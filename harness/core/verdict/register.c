@@ -93,10 +93,19 @@ static const char *why_no_copies(const struct review *review)
                                : "it takes two nodes to differ";
 }
 
-static const char *why_absent(const struct review *review, enum metric metric)
+static bool is_asked(const struct review *review, enum metric metric)
+{
+    return review->scenario->registers.enabled &&
+           (metric == METRIC_LOST || metric_is_of_register(metric));
+}
+
+const char *verdict_register_why_unseen(const struct review *review, enum metric metric)
 {
     const struct register_measurement *seen = &review->measurement->registers;
 
+    if (!is_asked(review, metric)) {
+        return NULL;
+    }
     if (seen->acknowledged == 0) {
         return "no write of 'register' got a 2xx; check its path, body and 'headers'";
     }
@@ -122,7 +131,7 @@ static const char *why_absent(const struct review *review, enum metric metric)
                               (unsigned long long)seen->kept.unknown,
                               (unsigned long long)seen->kept.keys,
                               review->scenario->registers.create.field != NULL
-                                  ? "; see whether each answer to 'create' has its 'id'"
+                                  ? "; their reads failed, or the answer to 'create' had no 'id'"
                                   : "")
                : "no node answered at the end";
 }
@@ -131,13 +140,12 @@ const char *verdict_register_text(const struct review *review, enum metric metri
 {
     const struct register_measurement *seen = &review->measurement->registers;
 
-    if (!review->scenario->registers.enabled ||
-        (metric != METRIC_LOST && !metric_is_of_register(metric))) {
+    if (!is_asked(review, metric)) {
         return NULL;
     }
     if (review->measurement->metrics[metric].state == FIGURE_ABSENT) {
         return arena_printf(review->arena, "'%s' was not measured: %s", metric_word(metric),
-                            why_absent(review, metric));
+                            verdict_register_why_unseen(review, metric));
     }
     if (metric == METRIC_LOST) {
         return seen->any_value && seen->kept.amiss > 0 ? lost_text(review) : NULL;

@@ -189,7 +189,7 @@ void measure_register_fill(struct measure_state *m)
     if (!m->ret->registers.any_value || m->journal->full || (order.read == NULL && !is_proof)) {
         return;
     }
-    m->ret->metrics[METRIC_STALE_READS] = figure_of((int64_t)order.stale_reads);
+    measure_set_count(m, METRIC_STALE_READS, (int64_t)order.stale_reads, is_proof);
     struct recurrence stale = {.count = 0};
     for (size_t i = 0; i < history.count; i++) {
         if (order.is_stale[i]) {

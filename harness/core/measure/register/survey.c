@@ -79,7 +79,7 @@ static size_t take_survey(struct measure_state *m, enum register_step step,
 void measure_register_surveys(struct measure_state *m)
 {
     struct register_measurement *ret = &m->ret->registers;
-    struct figure *lost = &m->ret->metrics[METRIC_LOST];
+    int64_t lost = m->ret->metrics[METRIC_LOST].value; /* as the logs of stubs show it */
     const bool any_told = take_survey(m, REGISTER_STEP_KEPT, &ret->kept) > 0;
     const bool all_told =
         take_survey(m, REGISTER_STEP_COPY, &ret->copies) == m->scenario->node_count;
@@ -87,13 +87,11 @@ void measure_register_surveys(struct measure_state *m)
     ret->any_value |= ret->kept.any_value;
     if (ret->any_value && ret->kept.amiss > 0) {
         ret->lost_at = m->replies[ret->kept.request].ended;
-        *lost = figure_of(nanos_max(lost->value, (int64_t)ret->kept.amiss));
-    } else if (lost->value == 0) { /* What the logs of stubs show to be lost stays so. */
-        lost->state =
-            ret->any_value && any_told && ret->kept.unknown == 0 ? FIGURE_VALUE : FIGURE_ABSENT;
+        lost = nanos_max(lost, (int64_t)ret->kept.amiss);
     }
-    if (ret->copies.any_value && (ret->copies.amiss > 0 || (all_told && ret->copies.unknown == 0 &&
-                                                            m->scenario->node_count > 1))) {
-        m->ret->metrics[METRIC_DIVERGED] = figure_of((int64_t)ret->copies.amiss);
+    measure_set_count(m, METRIC_LOST, lost, ret->any_value && any_told && ret->kept.unknown == 0);
+    if (ret->copies.any_value) {
+        measure_set_count(m, METRIC_DIVERGED, (int64_t)ret->copies.amiss,
+                          all_told && ret->copies.unknown == 0 && m->scenario->node_count > 1);
     }
 }

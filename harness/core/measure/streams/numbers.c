@@ -190,10 +190,9 @@ void measure_stream_numbers_fill(struct measure_state *m)
     for (uint32_t i = 0; i < m->caller_count; i++) {
         tally_numbers(m, i, &tally);
     }
-    if (tally.any && (tally.lost > 0 || (!m->ret->streams.is_blind && !were_numbers_reused(m)))) {
-        m->ret->metrics[METRIC_STREAM_LOST] = figure_of(tally.lost);
-    }
-    if (tally.any && (!m->ret->streams.is_blind || tally.duplicated > 0)) {
-        m->ret->metrics[METRIC_STREAM_DUPLICATED] = figure_of(tally.duplicated);
+    if (tally.any) {
+        bool is_whole = !m->ret->streams.is_blind;
+        measure_set_count(m, METRIC_STREAM_LOST, tally.lost, is_whole && !were_numbers_reused(m));
+        measure_set_count(m, METRIC_STREAM_DUPLICATED, tally.duplicated, is_whole);
     }
 }

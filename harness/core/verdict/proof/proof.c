@@ -361,6 +361,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, untold_status_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, untold_hash_text(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unverified_text(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_partial_count(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_nothing_to_lose(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_register_unmeasured(review)) ||
         add_if_any(review, REASON_UNBOUNDED_HARM, verdict_hidden_harm(review)) ||
