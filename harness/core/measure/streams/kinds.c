@@ -143,11 +143,10 @@ static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
         nanos lull = 0;
         for (size_t i = 0; i < all->count; i++) {
             if (is_of_kind(usual, k, all->events[i]) && !all->events[i]->stream.is_heartbeat) {
-                if (i < past && before++ > 0) {
-                    lull = nanos_max(lull, measure_streams_usual_gap(&m->callers[index],
-                                                                     all->events[last]->at,
-                                                                     all->events[i]->at));
-                }
+                nanos gap = measure_streams_usual_gap(&m->callers[index], all->events[last]->at,
+                                                      all->events[i]->at);
+                bool follows = i < past && before++ > 0;
+                lull = nanos_max(lull, follows ? gap : 0);
                 last = i;
             }
         }

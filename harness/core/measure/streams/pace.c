@@ -20,14 +20,15 @@ static nanos usual_pace(const struct measure_state *m, uint32_t index, size_t be
 }
 
 /* A stream may keep each bound on silence, and yet fall behind. One long silence is an outage,
-   after which a stream may begin anew; of several in a row only what is skipped is no lag. */
+   after which a stream may begin anew; of several in a row only what is skipped is no lag. A batch
+   of events does not end such a row. */
 static void find_lag(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
     size_t before =
         measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)});
     nanos lag = 0;
-    bool was_long = false;
+    nanos batch_until = INT64_MIN;
 
     if (before < 2) {
         return;
@@ -39,11 +40,12 @@ static void find_lag(struct measure_state *m, uint32_t index)
         bool is_long = measure_streams_is_too_long(m, index, event->at - last->at);
         bool is_next = event->stream.opening == last->stream.opening &&
                        event->stream.number <= last->stream.number + 1;
-        if (!is_long || (was_long && is_next)) {
+        if (!is_long || (last->at <= batch_until && is_next)) {
             lag = measure_lag_after(lag, event->at - last->at, pace);
             m->ret->streams.lag = nanos_max(m->ret->streams.lag, lag);
         }
-        was_long = is_long;
+        batch_until =
+            is_long ? event->at + nanos_min(event->at - last->at, QUIET_NS) / 4 : batch_until;
     }
     m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, lag);
 }
@@ -57,7 +59,10 @@ static void find_delays(struct measure_state *m, uint32_t index)
     for (size_t i = 1; i < all->count; i++) {
         nanos from = all->events[i - 1]->at;
         nanos to = all->events[i]->at;
-        usual = to < m->ret->first_fault ? nanos_max(usual, to - from) : usual;
+        if (to < m->ret->first_fault) {
+            usual = nanos_max(usual, measure_streams_usual_gap(&m->callers[index], from, to));
+            continue;
+        }
         if (to - from <= usual || measure_streams_is_too_long(m, index, to - from)) {
             continue;
         }
