@@ -61,11 +61,12 @@ static const bool *backdrop_to_leave_out(struct arena *scratch, const struct run
 static bool is_of_backdrop(const struct measurement *measurement,
                            const struct disturbance *disturbance, const bool *backdrop)
 {
-    bool is_alone = backdrop != NULL && disturbance->kind == DISTURBANCE_FAULT;
+    bool is_alone = disturbance->kind == DISTURBANCE_FAULT && disturbance->fault_count > 0;
 
     for (size_t i = 0; is_alone && i < disturbance->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
-        is_alone = backdrop[record->fault] || !record->was_active;
+        is_alone = (backdrop != NULL && backdrop[record->fault]) || record->is_idle_operation ||
+                   !record->was_active;
     }
     return is_alone;
 }
@@ -81,7 +82,9 @@ static bool pool_disturbances(struct pool *pool, const struct measurement *measu
         const struct disturbance *disturbance = &measurement->disturbances[i];
         struct figure figure = disturbance->figures[filter->metric];
         bool is_fault = disturbance->kind == DISTURBANCE_FAULT;
-        if (disturbance->was_active && !is_of_backdrop(measurement, disturbance, backdrop) &&
+        bool is_left_out =
+            filter->lacks_backdrop && is_of_backdrop(measurement, disturbance, backdrop);
+        if (disturbance->was_active && !is_left_out &&
             (filter->fault == FAULT_NONE || verdict_was_active_in(measurement, i, filter->fault))) {
             pool_add(pool, figure, disturbance->lateness_max);
             any |=

@@ -35,15 +35,18 @@ const char *verdict_failed_leftover(const struct review *review, const struct fa
                         operation->status[OPERATION_LEFTOVER_FAILED]);
 }
 
-static const char *what_went_on(const struct fault *fault, const struct operation_record *record,
-                                nanos end)
+static const char *what_went_on(const struct review *review, const struct fault *fault,
+                                const struct operation_record *record, nanos end)
 {
     if (record->at[OPERATION_EXITED] > end) {
         return "its command was still running";
     }
     if (record->at[OPERATION_DONE] <= end) {
-        return "callers had not been undisturbed for as long as 'settle' asks; a 4xx disturbs, "
-               "unless 'right' names it";
+        return arena_printf(review->arena,
+                            "callers had not been undisturbed for as long as 'settle' asks%s",
+                            review->measurement->metrics[METRIC_ANSWERED_4XX].value > 0
+                                ? "; a 4xx disturbs, unless 'right' names it"
+                                : "");
     }
     return fault->operation.until.count > 0
                ? "'until' was not true, or a process that it left behind was still running"
@@ -97,7 +100,7 @@ bool verdict_doubt_operations(const struct review *review)
             VERDICT_ADD_REASON(review, REASON_OPERATION_UNFINISHED,
                                "'%s' was not over after %s: %s", fault->id,
                                verdict_nanos_text(review->arena, end - record->planned),
-                               what_went_on(fault, record->operation, end));
+                               what_went_on(review, fault, record->operation, end));
         }
     }
     return review->reasons->count > before;
