@@ -10,16 +10,29 @@ struct habit {
     bool body_varies;
 };
 
+/* Was the request before it, to the same address, still under way when it began? */
+static bool has_overtaken(const struct measure_state *m, const struct request_record *record)
+{
+    size_t addresses = scenario_addresses(&m->scenario->traffic);
+
+    for (const struct request_record *after = record; after > m->ret->requests; after--) {
+        if (after[-1].mix % addresses == record->mix % addresses) {
+            return after[-1].ended > record->started;
+        }
+    }
+    return false;
+}
+
 /* A new connection is a sign only where the old one was kept and idle; another body only where they
    had all been alike. */
-static bool breaks_habit(const struct habit *habit, const struct event *end, nanos start)
+static bool breaks_habit(const struct habit *habit, const struct event *end, bool was_idle)
 {
     const struct event *last = habit->last;
 
     return end->attempt_end.outcome != last->attempt_end.outcome ||
            end->attempt_end.status != last->attempt_end.status ||
            (!habit->body_varies && end->attempt_end.body_hash != last->attempt_end.body_hash) ||
-           (last->attempt_end.reused && !end->attempt_end.reused && last->at <= start);
+           (last->attempt_end.reused && !end->attempt_end.reused && was_idle);
 }
 
 /* A question that failed is a sign only if that process had answered one rightly. */
@@ -95,7 +108,8 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
         const struct request_record *record = &m->ret->requests[m->record_of[request]];
         struct habit *habit = &habits[record->mix];
         if (habit->last != NULL && end->at >= fault->onset &&
-            breaks_habit(habit, end, record->started)) {
+            breaks_habit(habit, end,
+                         habit->last->at <= record->started && !has_overtaken(m, record))) {
             return true;
         }
         habit->body_varies |=
