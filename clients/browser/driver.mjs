@@ -81,8 +81,11 @@ async function start(options) {
     browser.on('disconnected', () => die('it has ended'));
     const starving = await watchStarving(browser);
     tellStarving = starving.tell;
-    for (let number = 0; number < options.tabs; number++) {
-        const person = new Person(await Tab.open(browser, number, options, die), options, task);
+    const hasVisitor = options.hasFaults && options.click !== undefined && !task;
+    for (let number = 0; number < options.tabs + Number(hasVisitor); number++) {
+        const isVisitor = number === options.tabs;
+        const person = new Person(await Tab.open(browser, isVisitor ? 0 : number, options, die), options, task);
+        person.tab.tellsCalls = !isVisitor;
         const flaw = await person.rehearse(limit, starving);
         if (flaw || number === 0) {
             await person.tab.photograph(flaw ? 'worst' : 'before');
@@ -90,17 +93,13 @@ async function start(options) {
         if (flaw) {
             return giveUp(flaw);
         }
-        people.push(person);
-    }
-    if (options.faulty && options.click !== undefined && !task) {
-        const person = new Person(await Tab.open(browser, 0, options, die), options);
-        person.tab.tellsCalls = false;
-        const flaw = await person.rehearse(limit, starving);
-        if (flaw) {
-            await person.tab.photograph('worst');
-            return giveUp(flaw);
+        if (isVisitor) {
+            visitor = new EarlyVisitor(person);
+        } else {
+            people.push(person);
         }
-        visitor = new EarlyVisitor(person);
+    }
+    if (visitor) {
         await visitor.arrive();
         people[0].afterTask = visitor.clickIfDue.bind(visitor);
     }

@@ -11,7 +11,7 @@ struct habit {
 };
 
 /* Was the request before it, to the same address, still under way when it began? */
-static bool has_overtaken(const struct measure_state *m, const struct request_record *record)
+static bool overlaps_previous(const struct measure_state *m, const struct request_record *record)
 {
     size_t addresses = scenario_addresses(&m->scenario->traffic);
 
@@ -109,7 +109,7 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
         struct habit *habit = &habits[record->mix];
         if (habit->last != NULL && end->at >= fault->onset &&
             breaks_habit(habit, end,
-                         habit->last->at <= record->started && !has_overtaken(m, record))) {
+                         habit->last->at <= record->started && !overlaps_previous(m, record))) {
             return true;
         }
         habit->body_varies |=

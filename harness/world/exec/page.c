@@ -52,7 +52,7 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
         (int)page->port, "services", services, "every", (json_int_t)(page->every / NANOS_PER_MS),
         "patience", (json_int_t)(page->patience / NANOS_PER_MS), "allowed",
         (json_int_t)(scenario_page_allowed_wait(page, scenario->traffic.slow) / NANOS_PER_MS),
-        "faulty", scenario->fault_count > 0);
+        "hasFaults", scenario->fault_count > 0);
     char *text = json_dumps(options, JSON_COMPACT);
     CHECK(text != NULL); /* every text of a scenario is UTF-8 */
     const char *kept = arena_copy(arena, text, strlen(text));

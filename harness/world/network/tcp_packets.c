@@ -54,7 +54,7 @@ static void add_kind_of_packet(struct filter *filter)
 }
 
 /* It has to have bytes behind both headers, whose length is left in M[1], or one of these flags. */
-static void add_is_full(struct filter *filter, uint8_t flags)
+static void add_has_data_or_flags(struct filter *filter, uint8_t flags)
 {
     add(filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_B | BPF_IND, 12)); /* data offset */
     add(filter, (struct sock_filter)BPF_STMT(BPF_ALU | BPF_RSH | BPF_K, 2));
@@ -101,7 +101,7 @@ int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, bool with_en
         .steps = ARENA_ARRAY(arena, struct sock_filter, OTHER_STEPS + PORT_STEPS * count)};
 
     add_kind_of_packet(&filter);
-    add_is_full(&filter, with_ends ? TH_FIN | TH_RST : 0);
+    add_has_data_or_flags(&filter, with_ends ? TH_FIN | TH_RST : 0);
     /* On loopback each packet comes twice. Where a node has a network of its own, requests only
        go out and answers only come in. */
     add(&filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,

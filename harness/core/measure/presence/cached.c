@@ -10,9 +10,9 @@
 #include "core/stats.h"
 
 /* So long may a cache take to give out what it has fetched in the background. */
-#define STORING_NS (QUIET_NS / 10)
-/* Who waits so much longer than twice the median of what nodes answer has had no hit. */
-#define WAITING_NS (QUIET_NS / 10)
+#define STORING_NS    (QUIET_NS / 10)
+/* A cache hit takes at most twice the nodes' median latency, plus this margin. */
+#define HIT_MARGIN_NS (QUIET_NS / 10)
 
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached)
 {
@@ -49,7 +49,7 @@ const bool *measure_presence_without_hiccups(const struct measure_state *m, cons
         return reached;
     }
     stats_sort(waits, count);
-    nanos limit = 2 * stats_rank(waits, count, 500) + WAITING_NS;
+    nanos limit = 2 * stats_rank(waits, count, 500) + HIT_MARGIN_NS;
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         is_no_hit[record->request] = reached[record->request];

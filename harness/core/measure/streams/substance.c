@@ -89,7 +89,7 @@ static struct part_pace pace_of(const struct caller *caller, struct stream_part 
         pace.lull = nanos_max(pace.lull, until - pace.last);
         /* A snapshot that comes at once has no pace. */
         pace.is_steady =
-            measure_streams_usual_gap(caller, first, pace.last) >=
+            pace.last - first >=
             (pace.gaps >= QUIET_REQUESTS ? 2 * pace.lull : pace.gaps * pace.lull * 3 / 4);
     }
     return pace;

@@ -33,7 +33,7 @@ struct packet_flow {
     uint16_t port;
     uint16_t node;
     uint32_t sequence;
-    uint32_t acknowledged; /* The caller has received all before this byte of the node. */
+    uint32_t acknowledged; /* the ACK number of TCP */
 };
 
 struct arrival_reader *arrivals_new(const struct arrivals_settings *settings);
