@@ -32,7 +32,7 @@ export class EarlyVisitor {
      * @param {number} began when the repetition began that the first tab has just done */
     async clickIfDue(began) {
         if (began > this.#faultAt) {
-            await this.person.doTask(this.#loaded);
+            await this.person.doTask(this.#loaded, { early: true });
             await this.#open();
         }
     }

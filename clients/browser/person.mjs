@@ -306,9 +306,9 @@ export class Person {
     }
 
     /** @param {Promise<boolean>} [opening] */
-    async doTask(opening, began = now()) {
+    async doTask(opening, { began = now(), early = false } = {}) {
         this.#load(opening);
-        this.#tell('began', began);
+        this.#tell('began', began, { early });
         if (await this.#persist(began) && !this.#isStopped) {
             await this.afterTask(began);
         }
@@ -329,7 +329,7 @@ export class Person {
         await sleep(this.options.every);
         const isLoading = await within(GLANCE, loaded) === undefined;
         if (!this.#isStopped) {
-            await this.doTask(loaded, isLoading ? opened : now());
+            await this.doTask(loaded, { began: isLoading ? opened : now() });
         }
     }
 

@@ -186,6 +186,17 @@ YAML
     fails_for page_one_address
 }
 
+@test "page: one whose loads stay slow has not recovered by a click on a page from before the fault" {
+    page "open: '/sly.html?sly=hesitant', click: Load, see: '#result', every: 4s" <<'YAML'
+duration: 10s
+faults: [{at: 2500ms, kill: primary}]
+expect: {switchover: < 6s}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict != "pass" and (.runs[-1].disturbances[0].recovered | not)'
+}
+
 @test "page: a toast is seen although its frame has no size" {
     sly toast kill
 }

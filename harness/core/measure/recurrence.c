@@ -122,7 +122,8 @@ static bool does_page_harm_go_on(const struct measure_state *m, enum metric metr
             has_relapsed |= (harmed_ever & ~harmed_last & tab) != 0;
             harmed_ever |= record->ended >= m->ret->settled ? tab : 0;
         }
-        if (record->outcome != OUTCOME_UNFINISHED) {
+        if (record->outcome != OUTCOME_UNFINISHED &&
+            (is_harmed || !m->ret->page.repetitions[i].is_early)) {
             harmed_last = is_harmed ? harmed_last | tab : harmed_last & ~tab;
         }
     }

@@ -397,6 +397,9 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {
         add_bool(line, "relayed", page->is_relayed);
     }
+    if (page->is_early) {
+        add_bool(line, "early", true);
+    }
     if ((page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED) && page->bytes >= 0) {
         add_number(line, "bytes", (uint64_t)page->bytes);
     }

@@ -117,6 +117,7 @@ int exec_page_hear(struct instance *instance, const struct exec_line *line, stru
                           .question = (uint32_t)json_integer_value(
                               json_object_get(line->document, "question")),
                           .is_relayed = json_is_true(json_object_get(line->document, "relayed")),
+                          .is_early = json_is_true(json_object_get(line->document, "early")),
                           .sign = (uint8_t)sign,
                           .reason = (uint8_t)reason}},
     };

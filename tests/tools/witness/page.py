@@ -19,6 +19,7 @@ class Repetition:
     wait: int
     unwell: list[tuple[int, int, str]]
     failed: bool
+    early: bool
     unavoidable: bool = False
     disturbed: bool = False
 
@@ -53,7 +54,7 @@ class Page:
             return None
         in_dark = sum(max(min(end, ended) - max(start, began), 0) for start, end in self.dark)
         one = Repetition(first["client"], began, ended, self.run.node(done) if done else NOBODY,
-                         ended - began - in_dark, unwell,
+                         ended - began - in_dark, unwell, early=first.get("early", False),
                          failed=not done or reloaded or any(look == "broken" for _, _, look in unwell))
         if one.failed or unwell:
             errors = [start for start, _, look in unwell if look == "broken"]
@@ -90,7 +91,7 @@ class Page:
         hurt = [one for one in inside if one.disturbed and one.unwell and one.unwell[0][0] < end]
         excused = [one for one in inside if one.unavoidable and one.ended <= end]
         well = [one for one in inside if not one.unwell and not one.failed and one.ended <= end
-                and (one.began >= onset or one.node not in targets | {NOBODY})]
+                and not one.early and (one.began >= onset or one.node not in targets | {NOBODY})]
         firsts = [next((one for one in well if one.tab == tab), None) for tab in self.tabs]
         switchover: Figure = None
         if any(not any(one.tab == bad.tab and one.ended > bad.ended for one in well) for bad in hurt):

@@ -171,3 +171,30 @@ TEST(refusals_under_short_faults_add_up)
     head_of_seats(4600 * MS, PAGE_ACCEPTED);
     assert_null(builder_measure()->page.emptied);
 }
+
+static void click_on_early_page(nanos at)
+{
+    tell(at, NODE_NONE, (struct page_facts){.sign = PAGE_BEGAN, .is_early = true});
+    tell(at + 50 * MS, BACKUP_1, (struct page_facts){.sign = PAGE_DONE});
+}
+
+TEST(a_page_that_was_loaded_before_the_fault_does_not_vouch_for_new_loads)
+{
+    begin_with_a_wait();
+    click_on_early_page(5100 * MS);
+    assert_int_equal(builder_measure()->disturbances[0].figures[METRIC_SWITCHOVER].state,
+                     FIGURE_UNRECOVERED);
+    assert_true(builder_measure()->goes_on[METRIC_SLOW_REQUESTS]);
+    repetition(6 * S, 6100 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, 4 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_does_it_end_a_row_of_ever_slower_tasks)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    for (nanos i = 1; i <= 4; i++) {
+        repetition((2 + i) * S, (2 + i) * S + i * 200 * MS, BACKUP_1);
+    }
+    click_on_early_page(4500 * MS);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+}

@@ -82,7 +82,8 @@ static void add_tab(const struct measure_state *m, const struct disturbance *dis
             all->slow += !record->failed;
         } else if (record->unavoidable && record->ended <= disturbance->end) {
             all->switchover = nanos_max(all->switchover, since_onset);
-        } else if (shows_recovery(m, record, disturbance)) {
+        } else if (shows_recovery(m, record, disturbance) &&
+                   !m->ret->page.repetitions[i].is_early) {
             nanos first = is_shown ? 0 : nanos_min(since_onset, record->ended - record->due);
             all->switchover = nanos_max(all->switchover, first);
             if (!is_shown && !is_stuck && m->ret->page.repetitions[i].stands_out) {

@@ -54,7 +54,8 @@ static size_t collect_waits(const struct measurement *ret, uint32_t tab, struct 
 
     for (size_t i = 0; i < ret->request_count; i++) {
         const struct request_record *record = &ret->requests[i];
-        if (record->client != tab || !record->success || record->due < ret->first_fault) {
+        if (record->client != tab || !record->success || record->due < ret->first_fault ||
+            ret->page.repetitions[i].is_early) {
             continue;
         }
         if (count == TREND_POINTS_MAX) {

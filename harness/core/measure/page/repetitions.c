@@ -151,7 +151,8 @@ static void add_repetition(struct measure_state *m, size_t began)
                    .maybe_cached = true}, /* no log of a node knows it by a number */
         .repetition = {.error_at = NANOS_NEVER,
                        .reloaded_at = NANOS_NEVER,
-                       .unwell_from = NANOS_NEVER},
+                       .unwell_from = NANOS_NEVER,
+                       .is_early = event->program.page.is_early},
         .now = due,
         .look = PAGE_WAITING,
     };
