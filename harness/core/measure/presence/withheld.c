@@ -10,6 +10,9 @@
 /* An answer may bear the time of the turn in which it was read, which began a little before. */
 static const nanos stamped_within_ns = 100 * NANOS_PER_MS;
 
+/* A client that hangs up so soon after its request has not waited for any time limit. */
+static const nanos at_once_ns = 100 * NANOS_PER_MS;
+
 /* Did the caller have its answer sooner than a fault let any through from that node? What is held
    back goes out at once when the fault is undone, a little before that is confirmed. */
 static bool was_too_soon(const struct measure_state *m, uint16_t node, uint32_t request)
@@ -71,6 +74,15 @@ static size_t count_at(const struct event_list *list, uint16_t node)
     return count;
 }
 
+/* A client may end its half of a connection behind each request, and still wait for the answer. */
+static bool has_only_ended_its_half(const struct measure_state *m, size_t request,
+                                    const struct event_list *came, const struct event_list *left)
+{
+    return m->replies[request].ended < m->ret->first_fault &&
+           m->replies[request].service == SERVICE_RIGHT &&
+           (came->count == 0 || left->events[0]->at - came->events[0]->at < at_once_ns);
+}
+
 void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached)
 {
     const struct event_list *all = &m->events[EVENT_ABANDONED];
@@ -87,9 +99,8 @@ void measure_presence_drop_abandoned(const struct measure_state *m, bool *reache
             uint16_t node = came[request].events[i]->node;
             was_awaited = count_at(&came[request], node) > count_at(&left[request], node);
         }
-        if (!was_awaited && m->replies[request].ended < m->ret->first_fault &&
-            m->replies[request].service == SERVICE_RIGHT) {
-            return; /* This client ends its half of a connection behind each request. */
+        if (!was_awaited && has_only_ended_its_half(m, request, &came[request], &left[request])) {
+            return;
         }
         reached[request] &= was_awaited;
     }
