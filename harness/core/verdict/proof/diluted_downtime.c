@@ -254,6 +254,49 @@ static const char *standstill_text(const struct review *review, const struct exp
     return NULL;
 }
 
+/* Returns the longest time for which each caller of that address failed. */
+static nanos outage_at(const struct review *review, const struct expectation *bound, size_t address)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos since = NANOS_NEVER;
+    nanos longest = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->mix != address || record->cancelled) {
+            continue;
+        }
+        bool is_meant = bound->fault == FAULT_NONE ||
+                        (record->disturbance != DISTURBANCE_NONE &&
+                         verdict_is_upper_bound_on(review, bound, record->disturbance));
+        longest = nanos_max(longest, record->due - nanos_min(since, record->due));
+        since = !record->success && is_meant ? nanos_min(since, record->due) : NANOS_NEVER;
+    }
+    return longest;
+}
+
+/* Who asks several addresses means each of them. */
+static const char *address_text(const struct review *review, const struct expectation *bound)
+{
+    const struct scenario *scenario = review->scenario;
+
+    if (!scenario_names_nodes(&scenario->traffic) || verdict_is_known_to_fail(review, bound)) {
+        return NULL;
+    }
+    for (size_t address = 0; address < scenario->traffic.request_count; address++) {
+        nanos time = outage_at(review, bound, address);
+        if (time > bound->limit) {
+            return arena_printf(review->arena,
+                                "an answer from any address ends '%s', but %s at '%s' got no right "
+                                "one for %s; bound 'downtime', which counts for each address",
+                                bound->name, verdict_group_name(review, address),
+                                scenario->traffic.requests[address].node,
+                                verdict_nanos_text(review->arena, time));
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_diluted_downtime(const struct review *review)
 {
     const char *text = NULL;
@@ -268,6 +311,7 @@ const char *verdict_diluted_downtime(const struct review *review)
                    (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX) &&
                    !verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
             text = standstill_text(review, bound);
+            text = text != NULL ? text : address_text(review, bound);
         }
     }
     return text;
