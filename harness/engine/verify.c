@@ -104,7 +104,9 @@ bool engine_verify_is_for_good(const struct engine *engine, uint32_t index)
 {
     const struct fault *fault = &engine->scenario->faults[index];
     const struct fault_slot *slot = &engine->faults[index];
-    bool outlasts_traffic = slot->ends_at > engine->traffic_end && !slot->is_undone;
+    bool outlasts_traffic =
+        scenario_is_to_the_end(engine->scenario, slot->ends_at, engine->traffic_end) &&
+        !slot->is_undone;
 
     return (fault->hold == NANOS_NEVER || outlasts_traffic) &&
            !scenario_fault_is_between_nodes(fault);

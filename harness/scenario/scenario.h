@@ -243,6 +243,14 @@ bool scenario_needs_host(const struct scenario *scenario);
    came between two requests. */
 bool scenario_judges_streams(const struct scenario *scenario);
 
+/* Does a `for` that is over at that time mean "to the end"? Nothing is undone from `duration` on,
+   even if an operation keeps the traffic going. */
+static inline bool scenario_is_to_the_end(const struct scenario *scenario, nanos over,
+                                          nanos traffic_end)
+{
+    return over > traffic_end || (over >= scenario->duration && over < traffic_end);
+}
+
 /* Does each entry of the mix name the node that it asks? They take turns then. */
 static inline bool scenario_names_nodes(const struct traffic *traffic)
 {

@@ -112,6 +112,13 @@ operation() { # operation KEYS [LINE]...
     report reports/op.json 'any(.reasons[]; .text | test("kubctl: not found"))'
 }
 
+@test "operations: nobody waits for a node that is killed to the end, however late that comes" {
+    operation 'run: ["true"], inside: true'
+    passes reports run --set nodes=2 --set 'faults=[{at: 300ms, for: 600ms, kill: primary},
+        {at: 500ms, run: ["true"], inside: true, settle: 2s}]' op.yaml
+    report reports/op.json '[.. | strings | select(test("not ready again"))] == []'
+}
+
 @test "operations: what cannot be is refused" {
     operation 'run: [touch, started]'
     run -2 bascule run --repeat 2 op.yaml

@@ -73,6 +73,18 @@ static void add_failure(const struct measure_state *m, const struct application 
     }
 }
 
+/* The `for` of a flap counts from its first phase. */
+static nanos hold_of(const struct measure_state *m, const struct application *application)
+{
+    nanos hold = m->scenario->faults[application->fault].hold;
+
+    while (application->before != NULL) {
+        application = application->before;
+    }
+    nanos over = nanos_add(application->planned, hold);
+    return scenario_is_to_the_end(m->scenario, over, m->ret->traffic_end) ? NANOS_NEVER : hold;
+}
+
 static struct fault_record make_record(const struct measure_state *m,
                                        const struct application *application)
 {
@@ -84,6 +96,7 @@ static struct fault_record make_record(const struct measure_state *m,
         .targets = targets,
         .target_count = application->count,
         .planned = application->planned,
+        .hold = hold_of(m, application),
         .applied = application->applied,
         .drain = {.served_until = application->applied,
                   .needed_until = application->applied,

@@ -118,6 +118,7 @@ struct fault_record {
     const uint16_t *targets;
     size_t target_count;
     nanos planned;
+    nanos hold;           /* its `for`; NANOS_NEVER: it has none, or one that means "to the end" */
     nanos followed_after; /* of a name's move: until all callers had followed; 0: not seen */
     nanos applied;        /* to the first of its targets; NANOS_NEVER: to none */
     nanos effective;      /* on the last of its targets; NANOS_NEVER: not on all */

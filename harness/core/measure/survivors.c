@@ -21,7 +21,7 @@ static nanos surely_holds_until(const struct measure_state *m, const struct faul
                                 uint16_t node)
 {
     const struct fault *fault = &m->scenario->faults[held->fault];
-    nanos length = fault->kind == FAULT_FLAP ? fault->parameters.down : fault->hold;
+    nanos length = fault->kind == FAULT_FLAP ? fault->parameters.down : held->hold;
     nanos until = nanos_min(nanos_add(held->planned, length), held->cleared);
 
     for (const struct fault_record *later = held + 1; later < m->ret->faults + m->ret->fault_count;

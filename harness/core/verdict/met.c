@@ -77,7 +77,7 @@ bool verdict_met_only_streams(const struct scenario *scenario,
 nanos verdict_started_again(const struct fault *fault, const struct fault_record *record)
 {
     if (fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) {
-        return nanos_add(record->applied, fault->hold);
+        return nanos_add(record->applied, record->hold);
     }
     return scenario_fault_acts_as(fault) == FAULT_RESTART ? record->applied : NANOS_NEVER;
 }

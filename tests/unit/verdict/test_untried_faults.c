@@ -79,6 +79,7 @@ static void open_fault(nanos hold)
     fixture.run.scenario = &fixture.scenario;
     fixture.records[0].opens = true;
     fixture.faults[0].hold = hold;
+    fixture.records[0].hold = hold;
 }
 
 TEST(no_note_of_a_fault_that_met_callers)

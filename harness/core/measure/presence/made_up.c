@@ -110,8 +110,7 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
             const struct fault_record *fault = &m->ret->faults[k];
             if (fault->opens && record->ended >= fault->applied &&
                 record->due < nanos_add(fault->effective, QUIET_NS)) {
-                bool has_lasted = m->scenario->faults[fault->fault].hold == NANOS_NEVER &&
-                                  fault->cleared >= m->ret->drain_end;
+                bool has_lasted = fault->hold == NANOS_NEVER && fault->cleared >= m->ret->drain_end;
                 is_near = true;
                 any |= (record->due >= fault->effective || unanswered[record->request]) &&
                        (has_lasted ||
@@ -185,7 +184,7 @@ static bool was_gone(const struct measure_state *m, uint16_t node,
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[held->fault];
-        nanos over = nanos_min(held->cleared, nanos_add(held->applied, fault->hold));
+        nanos over = nanos_min(held->cleared, nanos_add(held->applied, held->hold));
         if ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE ||
              fault->kind == FAULT_PAUSE) &&
             measure_presence_targets(held, node) && held->effective <= record->started &&

@@ -27,7 +27,7 @@ static uint16_t home_of(const struct measure_state *m, const struct host *host, 
         const struct fault_record *move = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[move->fault];
         if (fault->parameters.host == host && fault->parameters.to != NODE_NONE &&
-            move->applied <= at && (fault->hold == NANOS_NEVER || move->cleared > at)) {
+            move->applied <= at && (move->hold == NANOS_NEVER || move->cleared > at)) {
             home = fault->parameters.to;
         }
     }
@@ -194,12 +194,12 @@ void measure_presence_follow_move(const struct measure_state *m, struct fault_re
     move->was_shunned = measure_presence_came_nobody(m, how->to, move->applied, move->cleared) ||
                         is_anybody_behind(m, how->host, move->applied);
     /* With `for` the name leads back, which is a move, too. */
-    if (fault->hold != NANOS_NEVER) {
+    if (move->hold != NANOS_NEVER) {
         move->was_shunned |= is_anybody_behind(m, how->host, move->cleared);
     }
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
         time_leaving(m, move, node, move->applied);
-        if (fault->hold != NANOS_NEVER) {
+        if (move->hold != NANOS_NEVER) {
             time_leaving(m, move, node, move->cleared);
         }
     }

@@ -313,7 +313,7 @@ void measure_presence_find_shunned(struct measure_state *m)
         } else if (!fault->by_chance &&
                    (fault->kind == FAULT_RESTART ||
                     ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
-                     fault->hold != NANOS_NEVER))) {
+                     record->hold != NANOS_NEVER))) {
             record->was_shunned = is_return_shunned(m, record);
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             measure_presence_follow_move(m, record);

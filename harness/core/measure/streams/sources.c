@@ -79,7 +79,7 @@ static bool is_gone(const struct measure_state *m, uint16_t node, nanos at)
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *record = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[record->fault];
-        nanos over = nanos_min(record->cleared, nanos_add(record->applied, fault->hold));
+        nanos over = nanos_min(record->cleared, nanos_add(record->applied, record->hold));
         if (measure_is_among(record->targets, record->target_count, node) &&
             (fault->kind == FAULT_KILL || fault->kind == FAULT_PAUSE) &&
             at > nanos_add(record->effective, handed_on_within_ns) && at < over - thaws_within_ns) {

@@ -191,19 +191,6 @@ static bool is_of_the_end(const struct measurement *measurement, const struct ex
              bound->fault == measure_last_fault(measurement)->fault));
 }
 
-/* A `for` that outlasts the traffic is as good as none. That of a flap counts from its first
-   phase. */
-static bool is_meant_to_last(const struct review *review, uint32_t fault)
-{
-    const struct fault_record *first = review->measurement->faults;
-
-    while (first->fault != fault) {
-        first++;
-    }
-    return nanos_add(first->planned, review->scenario->faults[fault].hold) >
-           review->measurement->traffic_end;
-}
-
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
    still to be undone. */
 static nanos last_onset(const struct review *review)
@@ -223,7 +210,7 @@ static nanos last_onset(const struct review *review)
             continue;
         }
         nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));
-        bool lasts = is_meant_to_last(review, record->fault);
+        bool lasts = record->hold == NANOS_NEVER;
         if (!lasts && undone > measurement->traffic_end - QUIET_NS &&
             !verdict_isolates_spare(review->scenario, measurement, record)) {
             holding = record;
