@@ -13,7 +13,7 @@ import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { say } from '../common/bascule.mjs';
-import { EarlyVisitor } from './early-visitor.mjs';
+import { EarlyVisitor, countEarlyPages } from './early-visitor.mjs';
 import { Person } from './person.mjs';
 import { watchStarving } from './starving.mjs';
 import { Tab } from './tab.mjs';
@@ -81,9 +81,9 @@ async function start(options) {
     browser.on('disconnected', () => die('it has ended'));
     const starving = await watchStarving(browser);
     tellStarving = starving.tell;
-    const hasVisitor = options.hasFaults && options.click !== undefined && !task;
-    for (let number = 0; number < options.tabs + Number(hasVisitor); number++) {
-        const isVisitor = number === options.tabs;
+    const earlyPages = [];
+    for (let number = 0; number < options.tabs + countEarlyPages(options); number++) {
+        const isVisitor = number >= options.tabs;
         const person = new Person(await Tab.open(browser, isVisitor ? 0 : number, options, die), options, task);
         person.tab.tellsCalls = !isVisitor;
         const flaw = await person.rehearse(limit, starving);
@@ -94,12 +94,13 @@ async function start(options) {
             return giveUp(flaw);
         }
         if (isVisitor) {
-            visitor = new EarlyVisitor(person);
+            earlyPages.push(person);
         } else {
             people.push(person);
         }
     }
-    if (visitor) {
+    if (earlyPages.length > 0) {
+        visitor = new EarlyVisitor(earlyPages);
         await visitor.arrive();
         people[0].afterTask = visitor.clickIfDue.bind(visitor);
     }
@@ -115,7 +116,7 @@ for await (const line of createInterface({ input: process.stdin })) {
         visitor?.hearOfFault();
     } else if (order.op === 'stop' && people.length > 0) {
         tellStarving();
-        void visitor?.person.stop();
+        visitor?.pages.forEach((page) => void page.stop());
         await within(2000, Promise.all(people.map((person) => person.stop())));
         await people[0].tab.photograph('after');
     }

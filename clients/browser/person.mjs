@@ -48,7 +48,7 @@ export class Person {
         this.task = task;
     }
 
-    get #isStopped() {
+    get isStopped() {
         return this.#stoppedAt !== Infinity;
     }
 
@@ -203,7 +203,7 @@ export class Person {
 
     /** Any flaw is worse than a wait that is allowed. @param {number} badness @param {boolean} isFlaw */
     #pictureIfWorst(badness, isFlaw) {
-        if (isFlaw === pictured.isFlaw ? badness > pictured.badness && !this.#isStopped : isFlaw) {
+        if (isFlaw === pictured.isFlaw ? badness > pictured.badness && !this.isStopped : isFlaw) {
             Object.assign(pictured, { badness: badness * 2, isFlaw });
             void this.tab.photograph('worst');
         }
@@ -235,7 +235,7 @@ export class Person {
                 return true;
             }
             this.#tellUnwell(waited);
-            if (this.#isStopped && waited > allowed) {
+            if (this.isStopped && waited > allowed) {
                 return false;
             }
             if (now() > limit || sight.thrown !== undefined) {
@@ -290,7 +290,7 @@ export class Person {
 
     /** With `from` only that path counts. A page that is just being replaced shows no picture. */
     async #lookAtPictures() {
-        if (this.options.from === undefined && !this.#isStopped) {
+        if (this.options.from === undefined && !this.isStopped) {
             await within(RETRY, this.tab.pictures.look(this.tab.page).catch(() => {}));
         }
     }
@@ -299,7 +299,7 @@ export class Person {
     async #linger() {
         const since = now();
         await this.#lookAtPictures();
-        while (!this.#isStopped && this.tab.network.tellMissing(since)) {
+        while (!this.isStopped && this.tab.network.tellMissing(since)) {
             await sleep(GLANCE);
         }
         this.#tellMisconduct();
@@ -309,7 +309,7 @@ export class Person {
     async doTask(opening, { began = now(), early = false } = {}) {
         this.#load(opening);
         this.#tell('began', began, { early });
-        if (await this.#persist(began) && !this.#isStopped) {
+        if (await this.#persist(began) && !this.isStopped) {
             await this.afterTask(began);
         }
     }
@@ -328,7 +328,7 @@ export class Person {
         const { opened, loaded } = await this.openPage();
         await sleep(this.options.every);
         const isLoading = await within(GLANCE, loaded) === undefined;
-        if (!this.#isStopped) {
+        if (!this.isStopped) {
             await this.doTask(loaded, { began: isLoading ? opened : now() });
         }
     }
@@ -338,12 +338,12 @@ export class Person {
         const alternates = click !== undefined && !this.task;
         await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
         // The first pause is on a page whose task is done, and every second one on a page that waits for its click.
-        for (let isFirst = true; !this.#isStopped; isFirst = false) {
+        for (let isFirst = true; !this.isStopped; isFirst = false) {
             this.#repetition = this.tab.reset(this.#triedAt === Infinity).then(() => this.doTask());
             await this.#repetition;
             if (alternates && !isFirst) {
                 await this.#linger();
-                this.#repetition = this.#isStopped ? this.#repetition : this.#actOnOpenPage();
+                this.#repetition = this.isStopped ? this.#repetition : this.#actOnOpenPage();
                 await this.#repetition;
             }
             await sleep(every);

@@ -19,7 +19,7 @@ const TEXT_MAX = 400;
  * @property {string[]} heartbeats the words of messages that say only that their server lives
  * @property {string[]} typeMembers the members of a message that may hold such a word
  * @property {boolean} named every node tells its name in its answers
- * @property {boolean} hasFaults
+ * @property {number} faults how many the scenario has
  * @property {number} tabs
  * @property {number} every
  * @property {number} patience
