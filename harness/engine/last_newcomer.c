@@ -135,7 +135,7 @@ static void follow_caller(struct engine *engine, const struct last_caller *last,
     const struct scenario *scenario = engine->scenario;
 
     if (!last->was_answered || entrance == NODE_NONE ||
-        scenario_gets_newcomers(scenario, entrance) ||
+
         scenario->nodes[entrance].kind == NODE_STUB ||
         scenario->nodes[entrance].kind == NODE_EXTERNAL) {
         return;

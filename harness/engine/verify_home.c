@@ -151,20 +151,23 @@ static void find_stays_of_pool(const struct engine *engine, enum stay *stays)
     }
 }
 
-/* A client that has not asked since the last fault may go anywhere next, unless it is built in and
-   still prefers a node to which nothing has happened. */
-static bool would_come_again(const struct engine *engine, uint16_t client, uint16_t node)
+/* A client that has not asked since the last fault may go anywhere next, unless nothing has
+   happened to its node. A built-in one then tells whom it prefers, and others may well stay. */
+static enum stay stay_of_silent(const struct engine *engine, uint16_t client, uint16_t node)
 {
     const struct scenario *scenario = engine->scenario;
+    enum stay so_far = stay_of(engine, client, node);
 
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].kind != FAULT_SWITCH_TO &&
             engine_fault_has_struck(engine, i, node)) {
-            return false;
+            return STAY_NONE;
         }
     }
-    return scenario_client_is_seen(&scenario->client) &&
-           policy_active(engine->policies[client]) == node;
+    if (scenario_client_is_seen(&scenario->client)) {
+        return policy_active(engine->policies[client]) == node ? so_far : STAY_NONE;
+    }
+    return so_far == STAY_SURE ? STAY_LIKELY : so_far;
 }
 
 const enum stay *engine_verify_find_stays(const struct engine *engine)
@@ -180,8 +183,8 @@ const enum stay *engine_verify_find_stays(const struct engine *engine)
         uint16_t client = engine_client_of(engine, request);
         if (!is_placed[client] && tells_home(engine, request) && taker->was_seen &&
             taker->node < scenario->node_count) {
-            bool is_there = request >= first || would_come_again(engine, client, taker->node);
-            enum stay stay = is_there ? stay_of(engine, client, taker->node) : STAY_NONE;
+            enum stay stay = request >= first ? stay_of(engine, client, taker->node)
+                                              : stay_of_silent(engine, client, taker->node);
             stays[taker->node] = stay > stays[taker->node] ? stay : stays[taker->node];
             is_placed[client] = true;
         }

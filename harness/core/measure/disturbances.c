@@ -84,7 +84,7 @@ static struct opening_event *find_openings(const struct measure_state *m, size_t
     }
     for (uint32_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        bool is_left_out = m->whole != NULL && measure_stands_by(&m->whole->faults[i]);
+        bool is_left_out = m->whole != NULL && m->whole->faults[i].is_bystander;
         if (fault->opens && fault->onset < m->ret->traffic_end && !is_left_out) {
             openings[count++] = (struct opening_event){.at = fault->onset, .fault = i};
         }

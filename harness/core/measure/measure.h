@@ -133,13 +133,12 @@ struct fault_record {
     bool met_stream;  /* a stream was on a target at the onset */
     bool met_request; /* requests were going there then, or came while it held */
     bool was_idle;    /* no target was serving at the onset, though callers may have missed one */
-    bool changed_nothing;   /* it is a bystander, or was idle while callers suffered already */
-    bool is_idle_operation; /* nothing shows that it reached callers, while another fault did */
-    bool is_bystander;      /* it struck where nobody was, and is not what callers suffered from */
-    bool is_way_back;       /* a turn of an upgrade to the old version */
-    bool left_a_name;   /* of a move: callers stayed at the old node, where another name leads */
-    bool was_cut_short; /* of a move: callers still came to the old node when it was over */
-    bool is_unfinished; /* and that was at the end of the run */
+    bool changed_nothing; /* it is a bystander, or was idle while callers suffered already */
+    bool is_bystander;    /* it struck where nobody was, and is not what callers suffered from */
+    bool is_way_back;     /* a turn of an upgrade to the old version */
+    bool left_a_name;     /* of a move: callers stayed at the old node, where another name leads */
+    bool was_cut_short;   /* of a move: callers still came to the old node when it was over */
+    bool is_unfinished;   /* and that was at the end of the run */
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name
                          or order; a page wrote nothing to the disk */
     bool hit_only_spares;     /* all of its hits were at targets to which no caller had come */
@@ -441,11 +440,6 @@ bool measure_newcomer_would_move(const struct scenario *scenario, const struct e
 
 /* Is it a fault of a process that does not leave it alive? */
 bool measure_ends_process(const struct fault *fault);
-
-static inline bool measure_stands_by(const struct fault_record *fault)
-{
-    return fault->is_bystander || fault->is_idle_operation;
-}
 
 /* Measures the disturbances of a run once more, as if its bystanders had opened, joined and ended
    none. Only `faults` and `disturbances` of ret are meant to be read. */

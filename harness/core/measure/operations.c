@@ -139,24 +139,6 @@ static void fill_operation(const struct measure_state *m, struct fault_record *f
     fault->operation = record;
 }
 
-static void mark_idle_ones(const struct measure_state *m)
-{
-    bool has_any_met = false;
-
-    for (size_t i = 0; i < m->ret->fault_count; i++) {
-        const struct fault_record *fault = &m->ret->faults[i];
-        has_any_met |=
-            fault->operation != NULL
-                ? fault->operation->reached
-                : fault->opens && fault->was_active &&
-                      !scenario_fault_is_slight(m->scenario, &m->scenario->faults[fault->fault]);
-    }
-    for (size_t i = 0; has_any_met && i < m->ret->fault_count; i++) {
-        struct fault_record *fault = &m->ret->faults[i];
-        fault->is_idle_operation = fault->operation != NULL && !fault->operation->reached;
-    }
-}
-
 void measure_operations_fill(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
@@ -174,5 +156,4 @@ void measure_operations_fill(struct measure_state *m)
             disturbance->unrecovered_why = disturbance->recovered ? NULL : unrecovered_operation;
         }
     }
-    mark_idle_ones(m);
 }

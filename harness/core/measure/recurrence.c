@@ -18,29 +18,47 @@ static bool were_disturbed_before(const struct measurement *measurement, nanos a
     return false;
 }
 
+/* Returns NANOS_NEVER unless it is an operation whose programs came to their end. */
+static nanos programs_done_at(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *news = &m->events[EVENT_OPERATION];
+
+    for (size_t i = 0; i < news->count; i++) {
+        if (news->events[i]->operation.fault == fault->fault &&
+            news->events[i]->operation.stage == OPERATION_DONE) {
+            return news->events[i]->at;
+        }
+    }
+    return NANOS_NEVER;
+}
+
 /* All has settled a second after a fault last came or went. The late fault of a spare must not make
-   old harm look new, nor must a late `reset_failed`. */
+   old harm look new, nor must a late `reset_failed` or operation. */
 void measure_recurrence_settle(struct measure_state *m)
 {
     struct measurement *ret = m->ret;
     nanos changed = scenario_is_drill(m->scenario) ? ret->usual_until : ret->first_fault;
+    nanos acted = changed;
     bool follows_another = false;
 
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
-        bool is_late_reset = m->scenario->faults[fault->fault].kind == FAULT_RESET_FAILED &&
-                             fault->applied > ret->traffic_end - MEASURE_LATE_FAULT_NS;
+        enum fault_kind kind = m->scenario->faults[fault->fault].kind;
+        bool is_late = (kind == FAULT_RESET_FAILED || kind == FAULT_RUN) &&
+                       fault->applied > ret->traffic_end - MEASURE_LATE_FAULT_NS;
         fault->changed_nothing =
             follows_another && !m->scenario->faults[fault->fault].by_chance &&
             (fault->is_bystander ||
-             ((fault->was_idle || is_late_reset) && were_disturbed_before(ret, fault->applied)));
+             ((fault->was_idle || is_late) && were_disturbed_before(ret, fault->applied)));
         follows_another |= !fault->was_idle;
         if (!fault->changed_nothing) {
-            changed = nanos_max(changed, fault->cleared <= ret->traffic_end ? fault->cleared
-                                                                            : fault->applied);
+            nanos last = fault->cleared <= ret->traffic_end ? fault->cleared : fault->applied;
+            changed = nanos_max(changed, last);
+            acted = nanos_max(acted, nanos_min(last, programs_done_at(m, fault)));
         }
     }
     ret->settled = nanos_add(changed, QUIET_NS);
+    m->losses_settled = nanos_add(acted, QUIET_NS);
 }
 
 const struct fault_record *measure_last_fault(const struct measurement *measurement)
@@ -73,7 +91,7 @@ uint32_t measure_series_of(const struct scenario *scenario, const struct measure
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
 {
     recurrence->is_usual |= at < m->ret->first_fault;
-    if (at < m->ret->settled - recurrence->head_start || at >= m->ret->traffic_end) {
+    if (at < m->losses_settled - recurrence->head_start || at >= m->ret->traffic_end) {
         return;
     }
     if (recurrence->count++ > 0) {

@@ -33,12 +33,19 @@ static bool has_gone_unnoticed(const struct scenario *scenario,
            figures[METRIC_SLOW_REQUESTS].value == 0;
 }
 
+/* A perfect deploy looks so, too. It may pass by itself, but vouches for no other fault. */
+static bool has_left_no_trace(const struct fault_record *record)
+{
+    return record->operation != NULL && !record->operation->reached;
+}
+
 const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
                                   const struct measurement *measurement)
 {
     bool *is_backdrop = ARENA_ARRAY(arena, bool, scenario->fault_count + 1);
     bool any = false;
     bool any_other = false;
+    bool any_plain = false; /* another one that is no operation without a trace */
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -50,7 +57,14 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
                                   scenario_fault_is_slight(scenario, fault) ||
                                   has_gone_unnoticed(scenario, measurement, record));
         any |= is_backdrop[record->fault];
-        any_other |= !is_backdrop[record->fault] && record->applied < measurement->traffic_end;
+        bool is_other = !is_backdrop[record->fault] && record->applied < measurement->traffic_end;
+        any_other |= is_other;
+        any_plain |= is_other && !has_left_no_trace(record);
+    }
+    for (size_t i = 0; any_plain && i < measurement->fault_count; i++) {
+        if (has_left_no_trace(&measurement->faults[i])) {
+            any = is_backdrop[measurement->faults[i].fault] = true;
+        }
     }
     return any && any_other ? is_backdrop : NULL;
 }

@@ -65,8 +65,7 @@ static bool is_of_backdrop(const struct measurement *measurement,
 
     for (size_t i = 0; is_alone && i < disturbance->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
-        is_alone = (backdrop != NULL && backdrop[record->fault]) || record->is_idle_operation ||
-                   !record->was_active;
+        is_alone = (backdrop != NULL && backdrop[record->fault]) || !record->was_active;
     }
     return is_alone;
 }

@@ -19,7 +19,7 @@ static const char *nearest_bystander(const struct review *review, nanos onset)
 
     for (size_t i = 0; i < review->measurement->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[i];
-        if (measure_stands_by(fault) && (nearest == NULL || nearest->onset < onset)) {
+        if (fault->is_bystander && (nearest == NULL || nearest->onset < onset)) {
             nearest = fault;
         }
     }
@@ -33,7 +33,7 @@ static bool may_depend_on_them(const struct review *review, const struct expecta
 
     for (size_t i = 0; i < review->measurement->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[i];
-        is_of_others |= fault->fault == bound->fault && !measure_stands_by(fault);
+        is_of_others |= fault->fault == bound->fault && !fault->is_bystander;
     }
     return is_of_others && verdict_is_per_disturbance(bound->metric, bound->fault) &&
            verdict_is_upper_bound(bound) && bound->pooled != POOLED_MIN &&
