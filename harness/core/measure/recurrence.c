@@ -32,25 +32,37 @@ static nanos programs_done_at(const struct measure_state *m, const struct fault_
     return NANOS_NEVER;
 }
 
+/* Does it come so late that nobody can see whether callers fare any better afterwards? Of other
+   kinds that is asked only if they come and go while an earlier fault lasts. */
+static bool is_postscript(const struct measure_state *m, const struct fault_record *fault,
+                          bool does_one_last)
+{
+    enum fault_kind kind = m->scenario->faults[fault->fault].kind;
+    bool is_passing = does_one_last && fault->hold != NANOS_NEVER && kind != FAULT_FLAP;
+
+    return fault->applied > m->ret->traffic_end - MEASURE_LATE_FAULT_NS &&
+           (kind == FAULT_RESET_FAILED || kind == FAULT_RUN || is_passing);
+}
+
 /* All has settled a second after a fault last came or went. The late fault of a spare must not make
-   old harm look new, nor must a late `reset_failed` or operation. */
+   old harm look new, nor must a postscript. */
 void measure_recurrence_settle(struct measure_state *m)
 {
     struct measurement *ret = m->ret;
     nanos changed = scenario_is_drill(m->scenario) ? ret->usual_until : ret->first_fault;
     nanos acted = changed;
     bool follows_another = false;
+    bool does_one_last = false;
 
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
-        enum fault_kind kind = m->scenario->faults[fault->fault].kind;
-        bool is_late = (kind == FAULT_RESET_FAILED || kind == FAULT_RUN) &&
-                       fault->applied > ret->traffic_end - MEASURE_LATE_FAULT_NS;
+        bool is_late = is_postscript(m, fault, does_one_last);
         fault->changed_nothing =
             follows_another && !m->scenario->faults[fault->fault].by_chance &&
             (fault->is_bystander ||
              ((fault->was_idle || is_late) && were_disturbed_before(ret, fault->applied)));
         follows_another |= !fault->was_idle;
+        does_one_last |= !fault->was_idle && fault->hold == NANOS_NEVER;
         if (!fault->changed_nothing) {
             nanos last = fault->cleared <= ret->traffic_end ? fault->cleared : fault->applied;
             changed = nanos_max(changed, last);
