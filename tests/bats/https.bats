@@ -4,10 +4,10 @@
 # shellcheck source=tests/bats/helpers.bash
 source "$BATS_TEST_DIRNAME/helpers.bash"
 
-# identity NAME HOST: NAME.crt, which signs itself, NAME.key, and both in NAME.pem.
+# identity NAME HOST [KIND]: NAME.crt, which signs itself, NAME.key, and both in NAME.pem.
 identity() {
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$1" \
-        -addext "subjectAltName=DNS:$2" -keyout "$1.key" -out "$1.crt" 2>/dev/null
+        -addext "subjectAltName=${3:-DNS}:$2" -keyout "$1.key" -out "$1.crt" 2>/dev/null
     cat "$1.crt" "$1.key" >"$1.pem"
 }
 
@@ -73,13 +73,15 @@ refusals() {
     identity good localhost
     identity stranger localhost
     identity misnamed elsewhere.invalid
-    cat good.crt misnamed.crt >trusted.crt
+    identity localhost 127.0.0.1 IP # Its common name does not count beside that address.
+    cat good.crt misnamed.crt localhost.crt >trusted.crt
     scenario bad <<YAML
 warmup: 0s
 duration: 1500ms
 nodes:
   - {$(server stranger stranger.pem)}
   - {$(server misnamed misnamed.pem)}
+  - {$(server numbered localhost.pem)}
   - {$(server picky 'good.pem, good.crt')}
   - {name: sound, port: $(free_ports 1), stub: {tls: true}}
 tls: {ca: trusted.crt}
@@ -88,14 +90,15 @@ traffic: $1
 YAML
     bascule run bad.yaml --journal -o out >said || true
     grep -q "note: a TLS handshake with 'stranger' failed" said
-    report out/bad.json '.notes | length == 3 and any(test("stranger.*nobody who is trusted"))
+    report out/bad.json '.notes | length == 4 and any(test("stranger.*nobody who is trusted"))
+        and any(test("numbered.*not for the host"))
         and any(test("misnamed.*not for the host")) and any(test("picky.*wants a client certificate"))'
 }
 
 @test "https: a request whose handshake fails is refused, and the report says why" {
     refusals '{rate: 20/s}'
     journal '[.[] | select(.event == "attempt_end" and .outcome == "refused" and (.sent | not)).node]
-        | unique == ["misnamed", "picky", "stranger"]'
+        | unique == ["misnamed", "numbered", "picky", "stranger"]'
     is_valid report out/bad.json
     grep handshake_failed out/bad.journal.jsonl >told.jsonl
     is_valid journal told.jsonl

@@ -7,6 +7,7 @@
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>
+#include <openssl/x509v3.h>
 #include <string.h>
 
 struct tls_refusal {
@@ -74,6 +75,33 @@ void tls_client_lend(const struct tls_client *client, SSL_CTX *context)
     }
 }
 
+static bool has_alternative_address(const X509 *certificate)
+{
+    GENERAL_NAMES *names = X509_get_ext_d2i(certificate, NID_subject_alt_name, NULL, NULL);
+    bool has_one = false;
+
+    for (int i = 0; i < sk_GENERAL_NAME_num(names); i++) {
+        has_one |= sk_GENERAL_NAME_value(names, i)->type == GEN_IPADD;
+    }
+    GENERAL_NAMES_free(names);
+    return has_one;
+}
+
+/* OpenSSL turns to the common name unless there is an alternative name; curl does not even where
+   there is only an address. */
+static int check_name_as_curl(int is_valid, X509_STORE_CTX *check)
+{
+    X509 *certificate = X509_STORE_CTX_get0_cert(check);
+    const char *host = X509_VERIFY_PARAM_get0_host(X509_STORE_CTX_get0_param(check), 0);
+
+    if (is_valid == 1 && has_alternative_address(certificate) &&
+        X509_check_host(certificate, host, 0, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, NULL) != 1) {
+        X509_STORE_CTX_set_error(check, X509_V_ERR_HOSTNAME_MISMATCH);
+        return 0;
+    }
+    return is_valid;
+}
+
 SSL *tls_client_session(const struct tls_client *client, int fd, const char *host)
 {
     SSL *session = SSL_new(client->context);
@@ -83,6 +111,8 @@ SSL *tls_client_session(const struct tls_client *client, int fd, const char *hos
         char name[TLSEXT_MAXLEN_host_name + 1]; /* OpenSSL takes no constant text */
         (void)snprintf(name, sizeof name, "%s", host);
         CHECK(SSL_set1_host(session, name) == 1 && SSL_set_tlsext_host_name(session, name) == 1);
+        SSL_set_hostflags(session, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
+        SSL_set_verify(session, SSL_get_verify_mode(session), check_name_as_curl);
     }
     SSL_set_connect_state(session);
     return session;
