@@ -84,6 +84,38 @@ static const char *before_dark_text(const struct review *review, uint32_t distur
                      verdict_nanos_text(review->arena, callers.longest));
 }
 
+/* A stretch is not quiet if one of its callers was slow already when it became dark. */
+static const char *false_quiet_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+
+    if (bound == NULL && disturbance->kept_target != NULL) {
+        bound = verdict_tightest_bound(review, METRIC_DETECTION, index);
+    }
+    if (bound == NULL || !disturbance->was_active || !disturbance->recovered ||
+        disturbance->kind != DISTURBANCE_FAULT) {
+        return NULL;
+    }
+    size_t first = measure_requests_first_due(measurement, disturbance->quiet_from);
+    for (size_t i = first; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->due >= disturbance->end ||
+            (i >= first + QUIET_REQUESTS && record->due >= disturbance->quiet_from + QUIET_NS)) {
+            break;
+        }
+        if (!record->disturbed && record->before_dark > review->scenario->traffic.slow) {
+            return arena_printf(review->arena,
+                                "callers seem to have recovered only since dark time excuses those "
+                                "who were slow before it, so '%s' is not proved; let the fault "
+                                "that took the last node come later",
+                                bound->name);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_taken_by_dark(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -102,6 +134,7 @@ const char *verdict_taken_by_dark(const struct review *review)
         text = before_dark_text(review, i, excused[i]);
         text = text != NULL ? text : excused_silence_text(review, i);
         text = text != NULL ? text : swallowed_wait_text(review, i);
+        text = text != NULL ? text : false_quiet_text(review, i);
     }
     return text;
 }
