@@ -151,15 +151,15 @@ static void find_stays_of_pool(const struct engine *engine, enum stay *stays)
     }
 }
 
-/* A client that has not asked since the last fault may go anywhere next, unless nothing has
-   happened to its node. A built-in one then tells whom it prefers, and others may well stay. */
+/* A client that has not asked since the last fault may go anywhere next, unless no fault
+   holds its node. A built-in one then tells whom it prefers, and others may well stay. */
 static enum stay stay_of_silent(const struct engine *engine, uint16_t client, uint16_t node)
 {
     const struct scenario *scenario = engine->scenario;
     enum stay so_far = stay_of(engine, client, node);
 
     for (uint32_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind != FAULT_SWITCH_TO &&
+        if (scenario->faults[i].kind != FAULT_SWITCH_TO && !engine->faults[i].is_undone &&
             engine_fault_has_struck(engine, i, node)) {
             return STAY_NONE;
         }

@@ -134,6 +134,7 @@ struct fault_record {
     bool met_request; /* requests were going there then, or came while it held */
     bool was_idle;    /* no target was serving at the onset, though callers may have missed one */
     bool changed_nothing; /* it is a bystander, or was idle or late while callers suffered */
+    bool is_postscript;   /* it came too late to be what ends the harm of earlier ones */
     bool is_bystander;    /* it struck where nobody was, and is not what callers suffered from */
     bool is_way_back;     /* a turn of an upgrade to the old version */
     bool left_a_name;     /* of a move: callers stayed at the old node, where another name leads */

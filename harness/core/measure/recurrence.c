@@ -56,17 +56,19 @@ void measure_recurrence_settle(struct measure_state *m)
 
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
-        bool is_late = is_postscript(m, fault, does_one_last);
+        fault->is_postscript = follows_another && is_postscript(m, fault, does_one_last);
         fault->changed_nothing =
             follows_another && !m->scenario->faults[fault->fault].by_chance &&
-            (fault->is_bystander ||
-             ((fault->was_idle || is_late) && were_disturbed_before(ret, fault->applied)));
+            (fault->is_bystander || ((fault->was_idle || fault->is_postscript) &&
+                                     were_disturbed_before(ret, fault->applied)));
         follows_another |= !fault->was_idle;
         does_one_last |= !fault->was_idle && fault->hold == NANOS_NEVER;
         if (!fault->changed_nothing) {
             nanos last = fault->cleared <= ret->traffic_end ? fault->cleared : fault->applied;
             changed = nanos_max(changed, last);
-            acted = nanos_max(acted, nanos_min(last, programs_done_at(m, fault)));
+            acted = fault->is_postscript
+                        ? acted
+                        : nanos_max(acted, nanos_min(last, programs_done_at(m, fault)));
         }
     }
     ret->settled = nanos_add(changed, QUIET_NS);

@@ -193,7 +193,7 @@ static bool is_of_the_end(const struct measurement *measurement, const struct ex
 
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
    still to be undone. */
-static nanos last_onset(const struct review *review)
+static nanos last_onset(const struct review *review, bool with_postscripts)
 {
     const struct measurement *measurement = review->measurement;
     nanos last = NANOS_NEVER;
@@ -205,7 +205,7 @@ static nanos last_onset(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (record->changed_nothing ||
+        if (record->changed_nothing || (record->is_postscript && !with_postscripts) ||
             (holding != NULL && scenario_fault_is_slight(review->scenario, fault))) {
             continue;
         }
@@ -323,11 +323,15 @@ const char *verdict_growing_count(const struct review *review)
 
 const char *verdict_open_budget(const struct review *review)
 {
-    nanos onset = last_onset(review);
+    nanos onset = last_onset(review, true);
     bool has_settled = onset <= review->measurement->traffic_end - MEASURE_LATE_FAULT_NS;
 
-    if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
+    if (verdict_allows_lasting_harm(review)) {
         return NULL;
+    }
+    if (onset ==
+        NANOS_NEVER) { /* Losses disturb nobody, so a postscript may have come amid them. */
+        return last_onset(review, false) == NANOS_NEVER ? NULL : verdict_growing_count(review);
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
