@@ -109,6 +109,21 @@ YAML
     journal 'all(.event != "attempt")'
 }
 
+@test "https: a WebSocket names its protocol in the handshake, so that a server without it can refuse" {
+    identity good localhost
+    scenario named <<YAML
+warmup: 0s
+duration: 1s
+nodes: [{$(server a good.pem)}]
+tls: {ca: good.crt}
+client: {profile: none}
+traffic: {requests: [], streams: [{kind: websocket, path: /ws, count: 1}]}
+YAML
+    bascule run named.yaml -o out || true
+    grep -r 'protocol: http/1.1' out/named.logs
+    run ! grep -r 'protocol: None' out/named.logs
+}
+
 @test "https: an unknown certificate is never a pass, but for verify: false, which every report tells" {
     identity stranger elsewhere.invalid
     scenario lax <<YAML

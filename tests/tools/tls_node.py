@@ -26,6 +26,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             while socket.socket.recv(self.request, 4096):
                 pass
             return
+        sys.stderr.write(f"protocol: {self.request.selected_alpn_protocol()}\n")
         super().handle()
 
     def do_GET(self):
@@ -41,6 +42,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
 context.load_cert_chain(sys.argv[2])
+context.set_alpn_protocols(["http/1.1"])
 if len(sys.argv) > 3:
     context.load_verify_locations(sys.argv[3])
     context.verify_mode = ssl.CERT_REQUIRED

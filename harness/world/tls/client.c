@@ -104,6 +104,7 @@ static int check_name_as_curl(int is_valid, X509_STORE_CTX *check)
 
 SSL *tls_client_session(const struct tls_client *client, int fd, const char *host)
 {
+    static const unsigned char protocols[] = "\x08http/1.1"; /* as curl and browsers offer it */
     SSL *session = SSL_new(client->context);
     CHECK_MEMORY(session != NULL && SSL_set_fd(session, fd) == 1);
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), host[0] == '[' ? "::1" : host) !=
@@ -114,6 +115,7 @@ SSL *tls_client_session(const struct tls_client *client, int fd, const char *hos
         SSL_set_hostflags(session, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
         SSL_set_verify(session, SSL_get_verify_mode(session), check_name_as_curl);
     }
+    CHECK_MEMORY(SSL_set_alpn_protos(session, protocols, sizeof protocols - 1) == 0);
     SSL_set_connect_state(session);
     return session;
 }
