@@ -93,6 +93,17 @@ static bool counts_right_answers(enum metric metric)
            (metric >= METRIC_LATENCY_OK_P50 && metric <= METRIC_LATENCY_OK_MAX);
 }
 
+static const char *aim_text(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].target == TARGET_CURRENT &&
+            !scenario_client_is_seen(&scenario->client) && !scenario_has_only_stubs(scenario)) {
+            return "name that one: where requests cannot be read, 'current' is the first node";
+        }
+    }
+    return "'current' is the one that does";
+}
+
 const char *verdict_why_not_measured(const struct review *review,
                                      const struct expectation_result *result)
 {
@@ -142,10 +153,9 @@ const char *verdict_why_not_measured(const struct review *review,
     bool may_hide_stream = expectation->metric == METRIC_STREAM_SWITCHOVER &&
                            review->scenario->client.profile == PROFILE_EXEC;
     return arena_printf(
-        review->arena,
-        "'%s' was not measured: %s disturbed %s node that was serving ('current' is the one that "
-        "does)%s",
+        review->arena, "'%s' was not measured: %s disturbed %s node that was serving (%s)%s",
         expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no",
+        aim_text(review->scenario),
         may_hide_stream ? "; a stream counts only if the client's events tell their 'node'" : "");
 }
 

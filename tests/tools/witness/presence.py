@@ -113,7 +113,8 @@ class Arrivals:
         if self.unwatched() & targets:
             return True
         if not before:
-            return 0 in targets
+            has_any_ended = any(at < moment[0] for at, _ in self.ends.values())
+            return 0 in targets and not (has_any_ended and self.unwatched())
         since = self.last_return(targets, moment[0])
         there = [node in targets and at[0] >= since for at, _, node in self.came if at < moment]
         return before[-1][1] in targets or self.is_among(there[-WINDOW_PER_NODE * len(nodes):])

@@ -90,7 +90,7 @@ static nanos last_return(const struct measure_state *m, const struct fault_recor
 }
 
 bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
-                                    const struct fault_record *fault)
+                                    const struct fault_record *fault, bool may_be_elsewhere)
 {
     size_t window = WINDOW_PER_NODE * arrivals->m->scenario->node_count;
     size_t first = arrivals->next > window ? arrivals->next - window : 0;
@@ -98,7 +98,7 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
     bool was_there = false; /* after that */
 
     if (arrivals->next == 0) {
-        return measure_presence_targets(fault, 0);
+        return !may_be_elsewhere && measure_presence_targets(fault, 0);
     }
     if (measure_presence_targets(fault, arrivals->arrivals.events[arrivals->next - 1]->node)) {
         return true;

@@ -120,6 +120,18 @@ static bool is_any_unwatched(const struct survey *survey, const struct fault_rec
     return false;
 }
 
+/* Had requests ended by then, which may have gone to a node that is not watched? */
+static bool may_have_gone_unseen(const struct survey *survey, nanos at)
+{
+    for (size_t node = 0; survey->first_end < at && node < survey->m->scenario->node_count;
+         node++) {
+        if (!survey->watched[node]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A container behind a load balancer is too often an idle backup. If it cannot be watched, only
    disturbed callers show that it was in use. */
 static bool are_hidden_containers(const struct survey *survey, const struct fault_record *fault)
@@ -181,7 +193,8 @@ static bool serves_requests(const struct survey *survey, const struct presence *
         }
     }
     return survey->arrivals != NULL && !are_hidden_containers(survey, fault) &&
-           (measure_presence_arrivals_hold(survey->arrivals, fault) ||
+           (measure_presence_arrivals_hold(survey->arrivals, fault,
+                                           may_have_gone_unseen(survey, at)) ||
             is_any_unwatched(survey, fault));
 }
 

@@ -50,9 +50,10 @@ struct arrival_presence;
 struct arrival_presence *measure_presence_arrivals_new(struct measure_state *m);
 struct presence *measure_presence_arrivals_at(struct arrival_presence *arrivals,
                                               struct moment moment);
-/* Did the latest requests go to a target, or in turn there and elsewhere? */
+/* Did the latest requests go to a target, or in turn there and elsewhere? Before any has arrived
+   the first node counts, unless callers may be elsewhere. */
 bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
-                                    const struct fault_record *fault);
+                                    const struct fault_record *fault, bool may_be_elsewhere);
 /* Names a node that no fault hits, if all of the latest requests at the targets came there too and
    no target is known to have answered one. Else NULL. */
 const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
