@@ -32,8 +32,9 @@ static nanos programs_done_at(const struct measure_state *m, const struct fault_
     return NANOS_NEVER;
 }
 
-/* Does it come so late that nobody can see whether callers fare any better afterwards? Of other
-   kinds that is asked only if they come and go while an earlier fault lasts. */
+/* Does it come so late that nobody can see whether callers fare any better afterwards? That is
+   asked of `reset_failed`, of operations, and of what comes and goes while an earlier fault lasts.
+ */
 static bool is_postscript(const struct measure_state *m, const struct fault_record *fault,
                           bool does_one_last)
 {

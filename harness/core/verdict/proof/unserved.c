@@ -329,8 +329,8 @@ const char *verdict_open_budget(const struct review *review)
     if (verdict_allows_lasting_harm(review)) {
         return NULL;
     }
-    if (onset ==
-        NANOS_NEVER) { /* Losses disturb nobody, so a postscript may have come amid them. */
+    /* Losses disturb nobody, so a postscript may have come amid them. */
+    if (onset == NANOS_NEVER) {
         return last_onset(review, false) == NANOS_NEVER ? NULL : verdict_growing_count(review);
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
