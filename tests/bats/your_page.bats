@@ -187,13 +187,9 @@ YAML
 }
 
 @test "page: a harmless fault does not use up the page that was open before the real one" {
-    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s" <<YAML
-duration: 11s
-nodes:
-  - {name: primary, port: 8080, command: [$python, $root/tests/situations/server, "\$(address)", "\$(port)",
-     closes=3]}
-  - {name: backup, port: 8081}
-faults: [{at: 2s, delay: backup, by: 10ms}, {at: 2s, terminate: primary}]
+    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 3s" <<'YAML'
+duration: 14s
+faults: [{at: 1s, unhealthy: primary}, {at: 6s, kill: primary}]
 expect: {page_well: 100%}
 YAML
     fails_for page_one_address
