@@ -135,7 +135,6 @@ static void follow_caller(struct engine *engine, const struct last_caller *last,
     const struct scenario *scenario = engine->scenario;
 
     if (!last->was_answered || entrance == NODE_NONE ||
-
         scenario->nodes[entrance].kind == NODE_STUB ||
         scenario->nodes[entrance].kind == NODE_EXTERNAL) {
         return;

@@ -151,8 +151,8 @@ static void find_stays_of_pool(const struct engine *engine, enum stay *stays)
     }
 }
 
-/* A client that has not asked since the last fault may go anywhere next, unless no fault
-   holds its node. A built-in one then tells whom it prefers, and others may well stay. */
+/* A client that has not asked since the last fault may go anywhere next if a fault holds its node.
+   Otherwise a built-in one tells whom it prefers, and others may well stay. */
 static enum stay stay_of_silent(const struct engine *engine, uint16_t client, uint16_t node)
 {
     const struct scenario *scenario = engine->scenario;

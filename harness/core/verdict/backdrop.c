@@ -45,7 +45,7 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
     bool *is_backdrop = ARENA_ARRAY(arena, bool, scenario->fault_count + 1);
     bool any = false;
     bool any_other = false;
-    bool any_plain = false; /* another one that is no operation without a trace */
+    bool any_with_trace = false; /* as any_other, without operations that left no trace */
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -59,9 +59,9 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
         any |= is_backdrop[record->fault];
         bool is_other = !is_backdrop[record->fault] && record->applied < measurement->traffic_end;
         any_other |= is_other;
-        any_plain |= is_other && !has_left_no_trace(record);
+        any_with_trace |= is_other && !has_left_no_trace(record);
     }
-    for (size_t i = 0; any_plain && i < measurement->fault_count; i++) {
+    for (size_t i = 0; any_with_trace && i < measurement->fault_count; i++) {
         if (has_left_no_trace(&measurement->faults[i])) {
             any = is_backdrop[measurement->faults[i].fault] = true;
         }

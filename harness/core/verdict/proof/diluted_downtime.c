@@ -254,7 +254,7 @@ static const char *standstill_text(const struct review *review, const struct exp
     return NULL;
 }
 
-/* Returns the longest time for which each caller of that address failed. */
+/* Returns the longest time in which no caller of that address got a right answer. */
 static nanos outage_at(const struct review *review, const struct expectation *bound, size_t address)
 {
     const struct measurement *measurement = review->measurement;
