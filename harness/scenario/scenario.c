@@ -288,13 +288,18 @@ bool scenario_fault_deposes(const struct scenario *scenario, const struct fault 
            !scenario_has_only_stubs(scenario);
 }
 
-bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault)
+nanos scenario_patience(const struct scenario *scenario)
 {
     bool gives_up =
         scenario_client_is_seen(&scenario->client) && scenario->client.attempt_timeout > 0;
-    nanos patience = nanos_min(scenario->traffic.slow,
-                               gives_up ? scenario->client.attempt_timeout : NANOS_NEVER);
-    nanos at_most = nanos_min(patience / 4, 125 * NANOS_PER_MS);
+
+    return nanos_min(scenario->traffic.slow,
+                     gives_up ? scenario->client.attempt_timeout : NANOS_NEVER);
+}
+
+bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault)
+{
+    nanos at_most = nanos_min(scenario_patience(scenario) / 4, SCENARIO_SLIGHT_NS);
 
     return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW ||
             fault->kind == FAULT_SLOW_CLOSE) &&

@@ -318,6 +318,10 @@ bool scenario_fault_may_hit(const struct scenario *scenario, const struct fault 
    and of an upgrade a restart. */
 enum fault_kind scenario_fault_acts_as(const struct fault *fault);
 
+#define SCENARIO_SLIGHT_NS (125 * NANOS_PER_MS) /* No longer wait is slight. */
+
+/* The wait from which a caller is slow, or a built-in client gives an attempt up. */
+nanos scenario_patience(const struct scenario *scenario);
 /* Does it add so little to a wait that it explains no failure and no silence? */
 bool scenario_fault_is_slight(const struct scenario *scenario, const struct fault *fault);
 

@@ -12,9 +12,14 @@
 
 #include <stdlib.h>
 
-/* Was the process stopped by a fault that pauses it? */
+/* Was the process stopped by a fault that pauses it? One that is ignored has left no effect. */
 static bool pause_explains(const struct measure_state *m, const struct event *event)
 {
+    for (size_t i = 0; m->ignored_faults != NULL && i < m->scenario->fault_count; i++) {
+        if (m->ignored_faults[i] && m->scenario->faults[i].kind == FAULT_PAUSE) {
+            return true;
+        }
+    }
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
         if (effect->fault != FAULT_NONE && effect->node == event->node &&

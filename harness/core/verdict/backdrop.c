@@ -39,6 +39,66 @@ static bool has_left_no_trace(const struct fault_record *record)
     return record->operation != NULL && !record->operation->reached;
 }
 
+static bool is_any_harmed(const struct measurement *measurement, nanos from, nanos to)
+{
+    for (size_t i = measure_requests_first_due(measurement, from);
+         i < measurement->request_count && measurement->requests[i].due < to; i++) {
+        if (measurement->requests[i].disturbed || measurement->requests[i].unavoidable) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* For how long a freeze keeps a caller waiting, or a slowness that is too brief for a quiet
+   stretch. NANOS_NEVER for any other fault. */
+static nanos brief_wait(const struct fault *fault, const struct fault_record *record)
+{
+    if (fault->kind == FAULT_PAUSE) {
+        return record->hold;
+    }
+    return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW) && record->hold <= QUIET_NS
+               ? fault->parameters.by + fault->parameters.jitter
+               : NANOS_NEVER;
+}
+
+/* A stutter, as for a collection of garbage, is too short to make a caller slow. It is more than
+   that if it sets off harm, such as an election, where there was none. */
+static bool is_stutter(const struct scenario *scenario, const struct measurement *measurement,
+                       const struct fault_record *record)
+{
+    const struct fault *fault = &scenario->faults[record->fault];
+    nanos wait = brief_wait(fault, record);
+
+    if (fault->by_chance || wait >= scenario_patience(scenario)) {
+        return false;
+    }
+    nanos from = record->applied - scenario->traffic.slow;
+    return wait <= SCENARIO_SLIGHT_NS || is_any_harmed(measurement, from - 2 * QUIET_NS, from) ||
+           !is_any_harmed(measurement, from, nanos_add(record->cleared, QUIET_NS));
+}
+
+/* Stutters are the question of a run in which no other fault met callers. Returns whether any is
+   the backdrop of such a fault. */
+static bool add_stutters(const struct scenario *scenario, const struct measurement *measurement,
+                         bool *is_backdrop)
+{
+    bool any_other = false;
+    bool any = false;
+
+    for (size_t i = 0; !any_other && i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        any_other = record->was_active && record->opens && !is_backdrop[record->fault] &&
+                    !is_stutter(scenario, measurement, record);
+    }
+    for (size_t i = 0; any_other && i < measurement->fault_count; i++) {
+        if (is_stutter(scenario, measurement, &measurement->faults[i])) {
+            any = is_backdrop[measurement->faults[i].fault] = true;
+        }
+    }
+    return any;
+}
+
 const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
                                   const struct measurement *measurement)
 {
@@ -66,6 +126,7 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
             any = is_backdrop[measurement->faults[i].fault] = true;
         }
     }
+    any |= add_stutters(scenario, measurement, is_backdrop);
     return any && any_other ? is_backdrop : NULL;
 }
 

@@ -116,6 +116,51 @@ static const char *false_quiet_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
+/* Returns a written fault that struck some of the nodes, and callers, during a recovery; or NULL.
+ */
+static const struct fault *fault_amid(const struct review *review,
+                                      const struct disturbance *recovery)
+{
+    const struct scenario *scenario = review->scenario;
+
+    for (size_t i = 0; i < recovery->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[recovery->faults[i]];
+        if (record->was_active && record->onset >= recovery->onset &&
+            !scenario->faults[record->fault].by_chance &&
+            scenario_count_nodes(scenario, record->targets, record->target_count) <
+                scenario->node_count) {
+            return &scenario->faults[record->fault];
+        }
+    }
+    return NULL;
+}
+
+/* A recovery has no target, so a fault that joins one has no figures of its own that need one. */
+static const char *joined_recovery_text(const struct review *review, uint32_t index)
+{
+    static const enum metric need_target[] = {METRIC_DETECTION, METRIC_FIRST_SUCCESS,
+                                              METRIC_STREAM_SWITCHOVER};
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    const struct fault *fault =
+        disturbance->kind == DISTURBANCE_RECOVERY ? fault_amid(review, disturbance) : NULL;
+    const struct expectation *bound = NULL;
+
+    if (fault == NULL) {
+        return NULL;
+    }
+    if (!disturbance->recovered && disturbance->hurt_until > disturbance->onset) {
+        bound = verdict_tightest_bound(review, METRIC_RELAPSES, index);
+    }
+    for (size_t i = 0; bound == NULL && i < sizeof need_target / sizeof *need_target; i++) {
+        bound = verdict_tightest_bound(review, need_target[i], index);
+    }
+    return bound == NULL ? NULL
+                         : arena_printf(review->arena,
+                                        "'%s' says nothing of '%s', which came before callers had "
+                                        "recovered from dark time; let it come later",
+                                        bound->name, fault->id);
+}
+
 const char *verdict_taken_by_dark(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -135,6 +180,7 @@ const char *verdict_taken_by_dark(const struct review *review)
         text = text != NULL ? text : excused_silence_text(review, i);
         text = text != NULL ? text : swallowed_wait_text(review, i);
         text = text != NULL ? text : false_quiet_text(review, i);
+        text = text != NULL ? text : joined_recovery_text(review, i);
     }
     return text;
 }

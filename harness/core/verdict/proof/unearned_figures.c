@@ -55,6 +55,20 @@ static const char *detection_text(const struct review *review,
     return NULL;
 }
 
+/* A moment of dark time ends a disturbance, but not its fault. */
+static bool is_unrecovered_to_the_end(const struct measurement *measurement, uint32_t index)
+{
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+
+    for (size_t i = index; i < measurement->disturbance_count; i++) {
+        if (measurement->disturbances[i].recovered) {
+            return false;
+        }
+    }
+    return nanos_max(disturbance->end, measurement->faults[disturbance->faults[0]].cleared) >=
+           measurement->traffic_end;
+}
+
 static const char *relapses_text(const struct review *review, uint32_t index)
 {
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
@@ -63,8 +77,8 @@ static const char *relapses_text(const struct review *review, uint32_t index)
     size_t count = review->measurement->request_count;
     bool was_last_disturbed = count > 0 && review->measurement->requests[count - 1].disturbed;
 
-    return !disturbance->recovered && (disturbed >= QUIET_REQUESTS || was_last_disturbed) &&
-                   disturbance->end >= review->measurement->traffic_end &&
+    return (disturbed >= QUIET_REQUESTS || was_last_disturbed) &&
+                   is_unrecovered_to_the_end(review->measurement, index) &&
                    !verdict_is_bounded(review, METRIC_SWITCHOVER, index)
                ? "callers never recovered, so that there could be no 'relapses'; add to expect: "
                  "'switchover: < 5s'"

@@ -24,11 +24,16 @@ static bool was_unserved(const struct traffic *traffic, const struct request_rec
                                         record->ended - record->due > traffic->slow;
 }
 
-/* Such a caller was neither served nor let down, and ends no row of those who were. */
-static bool has_left_early(const struct traffic *traffic, const struct request_record *record,
-                           enum unserved how)
+/* Who gave up early, or met the dark time of a postscript, ends no row of the unserved. */
+static bool tells_nothing(const struct review *review, const struct request_record *record,
+                          enum unserved how)
 {
-    return record->cancelled && !was_unserved(traffic, record, how);
+    const struct measurement *measurement = review->measurement;
+    bool met_postscript = record->unavoidable && measurement->fault_count > 0 &&
+                          measurement->faults[measurement->fault_count - 1].is_postscript;
+
+    return (record->cancelled || met_postscript) &&
+           !was_unserved(&review->scenario->traffic, record, how);
 }
 
 /* Callers may be too rare for a row of five. Has none of the group, whose last request went
@@ -51,7 +56,7 @@ static bool is_unserved_since_settled(const struct review *review, size_t group,
             others += is_unserved;
         } else if (is_unserved) {
             own++;
-        } else if (!has_left_early(traffic, record, how)) {
+        } else if (!tells_nothing(review, record, how)) {
             return false;
         }
     }
@@ -77,7 +82,7 @@ static nanos unended_row(const struct review *review, enum unserved how)
         for (size_t i = measurement->request_count; i > 0; i--) {
             const struct request_record *record = &measurement->requests[i - 1];
             if (!verdict_is_in_group(traffic, record, group) ||
-                has_left_early(traffic, record, how)) {
+                tells_nothing(review, record, how)) {
                 continue;
             }
             if (!was_unserved(traffic, record, how)) {
@@ -146,20 +151,23 @@ nanos verdict_unended_downtime(const struct review *review)
     const struct traffic *traffic = &review->scenario->traffic;
     size_t addresses = scenario_addresses(traffic);
 
-    for (size_t first = 1; first <= addresses; first++) {
+    for (size_t address = 0; address < addresses; address++) {
         size_t count = 0;
-        for (size_t back = first; back <= measurement->request_count; back += addresses, count++) {
-            const struct request_record *record =
-                &measurement->requests[measurement->request_count - back];
+        nanos since = 0;
+        bool has_timed_out = false;
+        for (size_t i = measurement->request_count; i > 0; i--) {
+            const struct request_record *record = &measurement->requests[i - 1];
+            if (record->mix % addresses != address) {
+                continue;
+            }
             if (!was_unserved(traffic, record, UNSERVED_DOWN)) {
                 break;
             }
+            has_timed_out |= count++ == 0 && record->outcome == OUTCOME_TIMEOUT;
+            since = record->due;
         }
-        if (count > 2 ||
-            (count > 0 && measurement->requests[measurement->request_count - first].outcome ==
-                              OUTCOME_TIMEOUT)) {
-            size_t since = measurement->request_count - first - (count - 1) * addresses;
-            return rate_span(traffic, measurement->requests[since].due, count * addresses);
+        if (count > 2 || has_timed_out) {
+            return rate_span(traffic, since, count * addresses);
         }
     }
     return nanos_max(unended_row(review, UNSERVED_DOWN),
@@ -321,25 +329,39 @@ const char *verdict_growing_count(const struct review *review)
     return NULL;
 }
 
+/* For how long harm must have gone on at the end to be older than every postscript. */
+static nanos age_of_postscripts(const struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        if (measurement->faults[i].is_postscript) {
+            return measurement->traffic_end - measurement->faults[i].applied;
+        }
+    }
+    return 0;
+}
+
 const char *verdict_open_budget(const struct review *review)
 {
     nanos onset = last_onset(review, true);
-    bool has_settled = onset <= review->measurement->traffic_end - MEASURE_LATE_FAULT_NS;
+    nanos excused = 0;
 
-    if (verdict_allows_lasting_harm(review)) {
+    /* Losses and short waits disturb nobody, so a postscript may have come amid them. */
+    if (onset == NANOS_NEVER) {
+        onset = last_onset(review, false);
+        excused = age_of_postscripts(review->measurement) +
+                  nanos_min(review->scenario->traffic.slow, QUIET_NS / 2);
+    }
+    if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
         return NULL;
     }
-    /* Losses disturb nobody, so a postscript may have come amid them. */
-    if (onset == NANOS_NEVER) {
-        return last_onset(review, false) == NANOS_NEVER ? NULL : verdict_growing_count(review);
-    }
+    bool has_settled = onset <= review->measurement->traffic_end - MEASURE_LATE_FAULT_NS;
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (verdict_is_known_to_fail(review, bound)) {
             continue;
         }
         nanos wait = unended_spending(review, bound, has_settled);
-        if (wait > 0) {
+        if (wait > excused) {
             bool is_of_waits =
                 bound->metric == METRIC_SLOW_REQUESTS || metric_unit(bound->metric) == UNIT_NANOS;
             return arena_printf(
