@@ -31,6 +31,7 @@ struct callers {
     nanos unserved_at[MISHAPS];        /* when the last request was due that fared so */
     nanos closed;                      /* in all */
     nanos closed_while_up;             /* the part of it that is not downtime already */
+    bool is_closed;                    /* at their latest request */
     const struct callers *of_question; /* those who ask what bascule asks; NULL: nobody does */
 };
 
@@ -250,17 +251,19 @@ void measure_newcomers_fill(struct measure_state *m)
                 callers->unserved_at[mishap] = record->due;
             }
         }
-        if (record->success && owes_it_to_its_connection(m, doors, callers, record, is_slow)) {
+        callers->is_closed =
+            record->success && owes_it_to_its_connection(m, doors, callers, record, is_slow);
+        if (callers->is_closed) {
             nanos span = rate_span(traffic, record->due, addresses);
             callers->closed += span;
             callers->closed_while_up += is_slow ? 0 : span;
             ret->closed_to_newcomers = nanos_max(ret->closed_to_newcomers, callers->closed);
-            ret->is_closed_at_end |= i + addresses >= ret->request_count;
         }
     }
     for (size_t i = 0; i < addresses; i++) {
         ret->downtime_of_newcomers = nanos_max(ret->downtime_of_newcomers,
                                                ret->addresses[i].downtime + all[i].closed_while_up);
+        ret->is_closed_at_end |= all[i].is_closed;
     }
     ret->is_closed_at_end |= ret->closed_to_newcomers > 0 && are_unsettled(m);
 }

@@ -7,6 +7,8 @@
 #include "core/plan/plan.h"
 #include "scenario/rate.h"
 
+enum { ROUNDS_PER_ROTATION = 3 }; /* on average */
+
 static void go_to(struct pacer *pacer, int64_t number)
 {
     pacer->number = number;
@@ -17,7 +19,8 @@ void pacer_init(struct pacer *pacer, const struct scenario *scenario, uint64_t s
 {
     const struct traffic *traffic = &scenario->traffic;
 
-    *pacer = (struct pacer){.traffic = traffic, .due = NANOS_NEVER};
+    *pacer = (struct pacer){
+        .traffic = traffic, .due = NANOS_NEVER, .rotates = !scenario_has_only_stubs(scenario)};
     prng_init(&pacer->mix, seed, PRNG_STREAM_MIX);
     prng_init(&pacer->cancel, seed, PRNG_STREAM_CANCEL);
     if (traffic->rate_micro == 0 || traffic->request_count == 0) {
@@ -54,12 +57,23 @@ static uint16_t draw_mix(struct pacer *pacer)
     return (uint16_t)kind;
 }
 
+/* In each round every entry is asked once. If their order never changed, a load balancer that takes
+   turns too would send each of them to one backend for ever. */
+static uint16_t next_in_turn(struct pacer *pacer, uint32_t request)
+{
+    size_t entries = pacer->traffic->request_count;
+
+    if (pacer->rotates && request % entries == 0) {
+        pacer->rotation += prng_below(&pacer->mix, ROUNDS_PER_ROTATION) == 0;
+    }
+    return (uint16_t)((request + pacer->rotation) % entries);
+}
+
 void pacer_take(struct pacer *pacer, uint32_t *ret_request, uint16_t *ret_mix)
 {
     CHECK(pacer->number < pacer->end);
     *ret_request = (uint32_t)(pacer->number - pacer->first);
-    *ret_mix = (uint16_t)(scenario_names_nodes(pacer->traffic)
-                              ? *ret_request % pacer->traffic->request_count
-                              : draw_mix(pacer));
+    *ret_mix =
+        scenario_names_nodes(pacer->traffic) ? next_in_turn(pacer, *ret_request) : draw_mix(pacer);
     go_to(pacer, pacer->number + 1);
 }

@@ -13,10 +13,12 @@ struct pacer {
     const struct traffic *traffic;
     struct prng mix;
     struct prng cancel;
-    int64_t first;  /* number of the first request of the warm-up: negative or 0 */
-    int64_t number; /* of the next request */
-    nanos due;      /* of the next request */
-    int64_t end;    /* one past the last */
+    int64_t first;   /* number of the first request of the warm-up: negative or 0 */
+    int64_t number;  /* of the next request */
+    nanos due;       /* of the next request */
+    int64_t end;     /* one past the last */
+    bool rotates;    /* entries that name their node may ask a load balancer */
+    size_t rotation; /* by so many places their order has moved */
 };
 
 void pacer_init(struct pacer *pacer, const struct scenario *scenario, uint64_t seed);
