@@ -262,8 +262,8 @@
 /* ---- Operations, and `bascule watch` ---- */
 
 #define TEXT_OPERATION_UNREACHED                                                                   \
-    "No connection ended, callers got the same answers and nobody was disturbed: it may not have " \
-    "reached the callers at all. "
+    "No kept connection ended, callers got the same answers and nobody was disturbed: it may "     \
+    "not have reached the callers at all. "
 #define TEXT_OPERATION_TRUE_BEFORE "Its 'until' was true before the start, which proves nothing. "
 #define TEXT_OPERATION_LATER                                                                       \
     "What begins more than %.6g s after its programs are done is not seen; 'until' can wait for "  \

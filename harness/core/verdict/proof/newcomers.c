@@ -31,14 +31,14 @@ static const char *fate_text(struct arena *arena, const struct event *last)
 }
 
 /* Returns what a figure would have been if all callers had come anew. Failures count only during an
-   operation: while a program is told to end they may be unavoidable. */
+   operation: while a program is told to end they may be unavoidable. Nobody knows that a newcomer
+   whom bascule gave up would have been served. */
 static int64_t figure_with_newcomers(const struct review *review, enum metric metric,
                                      const struct event *last)
 {
     nanos closed = review->measurement->closed_to_newcomers;
     int64_t own = review->measurement->metrics[metric].value;
-    bool have_failed = last != NULL && last->asked.outcome != OUTCOME_TIMEOUT &&
-                       scenario_gets_newcomers(review->scenario, last->node);
+    bool have_failed = last != NULL && scenario_gets_newcomers(review->scenario, last->node);
     int64_t failed = have_failed ? closed / rate_resolution(&review->scenario->traffic) : 0;
     int64_t requests = (int64_t)review->measurement->request_count;
 
@@ -70,14 +70,19 @@ static bool would_miss(const struct review *review, const struct expectation *bo
     return verdict_is_upper_bound(bound) && figure > bound->limit;
 }
 
+/* Who raises `slow` allows longer waits, and no longer refusals. */
+static bool was_closed_for_long(const struct review *review)
+{
+    return review->measurement->closed_to_newcomers >
+           nanos_min(review->scenario->traffic.slow, QUIET_NS);
+}
+
 static const char *closed_time_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     nanos closed = measurement->closed_to_newcomers;
 
-    /* Who raises `slow` allows longer waits, and no longer refusals. */
-    if (closed <= nanos_min(review->scenario->traffic.slow, QUIET_NS) &&
-        !measurement->is_closed_at_end) {
+    if (!was_closed_for_long(review) && !measurement->is_closed_at_end) {
         return NULL;
     }
     const struct event *last = last_unserved(review->journal);
@@ -116,10 +121,12 @@ struct slow_newcomers {
     nanos time; /* each stands for the time since the one before */
 };
 
-/* What the quickest one took is granted for the handshake. */
-static void add_slower(struct slow_newcomers *slow, const struct journal *journal, uint16_t node,
+/* What the quickest one took is granted for the handshake. One whom bascule gave up might have
+   waited for any time, unless callers waited too and so tell for how long. */
+static void add_slower(struct slow_newcomers *slow, const struct review *review, uint16_t node,
                        nanos limit)
 {
+    const struct journal *journal = review->journal;
     nanos quickest = NANOS_NEVER;
     nanos before = 0;
 
@@ -127,7 +134,8 @@ static void add_slower(struct slow_newcomers *slow, const struct journal *journa
         const struct event *event = journal_at(journal, i);
         if (event->kind == EVENT_ASKED && event->node == node) {
             nanos wait = event->asked.end - event->at;
-            if (wait - quickest > limit) {
+            if (wait - quickest > limit ||
+                (event->asked.outcome == OUTCOME_TIMEOUT && was_closed_for_long(review))) {
                 slow->count++;
                 slow->time += event->at - before;
             }
@@ -164,14 +172,14 @@ static const char *waits_text(const struct review *review, const struct expectat
     }
     for (uint16_t node = 0; node < scenario->process_count; node++) {
         if (scenario_gets_newcomers(scenario, node)) {
-            add_slower(&slow, review->journal, node, limit);
+            add_slower(&slow, review, node, limit);
         }
     }
     return slow.count < VERDICT_CALLERS_MIN || slow.time <= room
                ? NULL
                : arena_printf(review->arena,
-                              "%zu new connections waited for longer than '%s' allows, which "
-                              "leaves them out; " NEWCOMERS_ADVICE,
+                              "%zu new connections waited for longer than '%s' allows, or until "
+                              "they were given up, and it leaves them out; " NEWCOMERS_ADVICE,
                               slow.count, bound->name);
 }
 
