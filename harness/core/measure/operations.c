@@ -119,6 +119,19 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
     return false;
 }
 
+nanos measure_operation_done_at(const struct measure_state *m, const struct fault_record *fault)
+{
+    const struct event_list *news = &m->events[EVENT_OPERATION];
+
+    for (size_t i = 0; i < news->count; i++) {
+        if (news->events[i]->operation.fault == fault->fault &&
+            news->events[i]->operation.stage == OPERATION_DONE) {
+            return news->events[i]->at;
+        }
+    }
+    return NANOS_NEVER;
+}
+
 static void fill_operation(const struct measure_state *m, struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_OPERATION];

@@ -251,6 +251,8 @@ void measure_survivors_find(struct measure_state *m);
 
 /* operations.c: what became of the faults `run`? */
 void measure_operations_fill(struct measure_state *m);
+/* Returns NANOS_NEVER unless it is an operation whose programs came to their end. */
+nanos measure_operation_done_at(const struct measure_state *m, const struct fault_record *fault);
 
 /* Is the fault one call to the engine of a container, which takes effect at some moment of it? */
 static inline bool measure_is_call(const struct measure_state *m, const struct fault *fault,

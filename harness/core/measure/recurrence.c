@@ -18,20 +18,6 @@ static bool were_disturbed_before(const struct measurement *measurement, nanos a
     return false;
 }
 
-/* Returns NANOS_NEVER unless it is an operation whose programs came to their end. */
-static nanos programs_done_at(const struct measure_state *m, const struct fault_record *fault)
-{
-    const struct event_list *news = &m->events[EVENT_OPERATION];
-
-    for (size_t i = 0; i < news->count; i++) {
-        if (news->events[i]->operation.fault == fault->fault &&
-            news->events[i]->operation.stage == OPERATION_DONE) {
-            return news->events[i]->at;
-        }
-    }
-    return NANOS_NEVER;
-}
-
 /* Does it come so late that nobody can see whether callers fare any better afterwards? That is
    asked of `reset_failed`, of operations, and of what comes and goes while an earlier fault lasts.
  */
@@ -69,7 +55,7 @@ void measure_recurrence_settle(struct measure_state *m)
             changed = nanos_max(changed, last);
             acted = fault->is_postscript
                         ? acted
-                        : nanos_max(acted, nanos_min(last, programs_done_at(m, fault)));
+                        : nanos_max(acted, nanos_min(last, measure_operation_done_at(m, fault)));
         }
     }
     ret->settled = nanos_add(changed, QUIET_NS);

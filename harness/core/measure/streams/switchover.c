@@ -165,7 +165,8 @@ static nanos last_ended(const struct measure_state *m, const struct caller *call
     return ended;
 }
 
-/* A program may feed its streams until it ends, long after it has closed its port. */
+/* A program may feed its streams until it ends, long after it has closed its port. An operation
+   may strike until its programs are done. */
 static nanos onset_or_last_exit(const struct measure_state *m,
                                 const struct disturbance *disturbance)
 {
@@ -174,8 +175,25 @@ static nanos onset_or_last_exit(const struct measure_state *m,
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
         last = fault->drain.exit > fault->applied ? nanos_max(last, fault->drain.exit) : last;
+        nanos done = measure_operation_done_at(m, fault);
+        last = done != NANOS_NEVER ? nanos_max(last, done) : last;
     }
     return last;
+}
+
+/* A fault that joins may strike a stream that had just moved, or come back. */
+static bool was_struck_again(const struct measure_state *m, const struct event *last,
+                             const struct disturbance *disturbance)
+{
+    for (size_t i = 1; i < disturbance->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[disturbance->faults[i]];
+        if (last->at - under_way_ns < fault->onset &&
+            !m->scenario->faults[fault->fault].by_chance &&
+            measure_is_among(fault->targets, fault->target_count, last->node)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* A stream that said nothing since it was struck may be dead, however long its interval. Any may
@@ -201,7 +219,9 @@ static void find_struck(struct measure_state *m, uint32_t index)
         bool is_mute = last < onset_or_last_exit(m, disturbance) + under_way_ns;
         bool is_anywhere = count > 0 && caller->events.events[count - 1]->node == NODE_NONE &&
                            disturbance->target_count > 0;
-        if ((is_operation && last <= ended) || (is_mute && (hits_service || is_anywhere)) ||
+        if ((is_operation && last <= ended) ||
+            (is_mute && (is_operation || hits_service || is_anywhere)) ||
+            (count > 0 && was_struck_again(m, caller->events.events[count - 1], disturbance)) ||
             (is_mute && was_there && first_elsewhere(m, caller, disturbance) == NANOS_NEVER)) {
             m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, m->ret->traffic_end - last);
         }
