@@ -310,6 +310,11 @@ refuses() { # refuses WORDS ARGUMENT...
     refuses missing.pem "https://127.0.0.1:$port/" --cacert missing.pem -- touch started
 }
 
+@test "watch: two names of one server are two URLs" {
+    watches 1 "$url" "${url/127.0.0.1/localhost}" -- sh -c "echo 503 >mood; $(until_newcomers 4); rm mood"
+    report reports/watch.json '[.runs[0].addresses[] | .downtime_ms > 0] == [true, true]'
+}
+
 @test "watch: each of several --until has to succeed" {
     watches 0 "$url" --until 'touch first; exit 0 # It is done.' --until 'touch second' -- true
     [ -e first ]

@@ -269,18 +269,38 @@ static bool meet(const struct scenario_node *a, const struct scenario_node *b)
     return a->port != 0 && a->port == b->port && (local || text_equal(a->url.host, b->url.host));
 }
 
-void check_ports(struct reader *reader)
+static bool may_be_aliases(const struct scenario_node *a, const struct scenario_node *b)
+{
+    return a->kind == NODE_EXTERNAL && b->kind == NODE_EXTERNAL &&
+           !text_equal(a->url.host, b->url.host);
+}
+
+static void check_pairs(struct reader *reader, bool aliases)
 {
     const struct scenario *scenario = reader->scenario;
     size_t first = have_own_addresses(reader) ? scenario->node_count : 0;
     for (size_t i = first; i < scenario->process_count; i++) {
         for (size_t k = 0; k < i; k++) {
-            if (meet(&scenario->nodes[i], &scenario->nodes[k])) {
+            if (meet(&scenario->nodes[i], &scenario->nodes[k]) &&
+                may_be_aliases(&scenario->nodes[i], &scenario->nodes[k]) == aliases) {
                 reader_complain_at(reader, scenario->nodes[i].at, "%s '%s' and '%s' share port %u",
                                    what_share(scenario, k, i), scenario->nodes[k].name,
                                    scenario->nodes[i].name, scenario->nodes[i].port);
             }
         }
+    }
+}
+
+void check_ports(struct reader *reader)
+{
+    check_pairs(reader, false);
+}
+
+void check_aliases(struct reader *reader)
+{
+    if (!(reader->broken & (SECTION_NODES | SECTION_TRAFFIC)) &&
+        !scenario_names_nodes(&reader->scenario->traffic)) {
+        check_pairs(reader, true);
     }
 }
 

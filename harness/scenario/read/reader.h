@@ -118,6 +118,8 @@ void node_move(struct arena *arena, struct scenario_node *node, uint16_t port);
 uint16_t node_usual_port(const struct reader *reader, uint16_t first, size_t index);
 /* Two nodes, or a node and a service, on one port? */
 void check_ports(struct reader *reader);
+/* Two names of one server may be watched side by side, but neither is a standby of the other. */
+void check_aliases(struct reader *reader);
 /* A scenario, node or fault name: letters, digits and '-', at most SCENARIO_NAME_MAX. */
 SETTING_READER(read_name);
 /* The word of a target that is chosen during the run; NULL of TARGET_NODES. */

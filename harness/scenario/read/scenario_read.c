@@ -122,6 +122,7 @@ static void read_sections(struct reader *reader, const struct scenario_overrides
     read_judged(reader, SECTION_LEADER, yaml_value_get(root, "leader"), read_leader);
     read_judged(reader, SECTION_VERIFY, yaml_value_get(root, "verify"), read_verify);
     read_judged(reader, SECTION_VERIFY, yaml_value_get(root, "register"), read_register);
+    check_aliases(reader);
     check_hosts(reader);
     check_run(reader);
     check_faults(reader);
