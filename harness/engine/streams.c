@@ -38,6 +38,10 @@ static void record(struct engine *engine, nanos at, struct stream_ref ref, struc
     event.node = engine->stream_slots[ref.stream].node;
     event.stream.stream = ref.stream;
     event.stream.opening = ref.id;
+    if (event.kind == EVENT_STREAM_EVENT && event.node != NODE_NONE &&
+        engine->scenario->traffic.rate_micro == 0) {
+        engine->serving = event.node;
+    }
     event.stream.client = client_of(engine, ref);
     engine_record(engine, event);
 }
