@@ -78,8 +78,8 @@ static bool is_stutter(const struct scenario *scenario, const struct measurement
            !is_any_harmed(measurement, from, nanos_add(record->cleared, QUIET_NS));
 }
 
-/* Stutters are the question of a run in which no other fault met callers. Returns whether any is
-   the backdrop of such a fault. */
+/* Stutters are the question of a run in which no other fault met callers, or was to move them.
+   Returns whether any is the backdrop of such a fault. */
 static bool add_stutters(const struct scenario *scenario, const struct measurement *measurement,
                          bool *is_backdrop)
 {
@@ -88,8 +88,9 @@ static bool add_stutters(const struct scenario *scenario, const struct measureme
 
     for (size_t i = 0; !any_other && i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
-        any_other = record->was_active && record->opens && !is_backdrop[record->fault] &&
-                    !is_stutter(scenario, measurement, record);
+        bool is_move = scenario->faults[record->fault].kind == FAULT_SWITCH_TO;
+        any_other = (is_move || (record->was_active && record->opens)) &&
+                    !is_backdrop[record->fault] && !is_stutter(scenario, measurement, record);
     }
     for (size_t i = 0; any_other && i < measurement->fault_count; i++) {
         if (is_stutter(scenario, measurement, &measurement->faults[i])) {
