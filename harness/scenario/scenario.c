@@ -220,6 +220,31 @@ bool scenario_is_drill(const struct scenario *scenario)
     return scenario->fault_count == 0 && scenario_names_nodes(&scenario->traffic);
 }
 
+/* Newcomers sit a slight fault out, and a freeze that makes nobody slow. */
+static bool lets_newcomers_be(const struct scenario *scenario, const struct fault *fault)
+{
+    return fault->kind == FAULT_RUN || scenario_fault_is_slight(scenario, fault) ||
+           (fault->kind == FAULT_PAUSE && fault->hold < scenario_patience(scenario));
+}
+
+/* Under a fault that may hit it a program is asked whether it ends or returns, and a newcomer could
+   confirm one that no caller met. */
+static bool is_left_to_operations(const struct scenario *scenario, uint16_t process)
+{
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        const struct fault *fault = &scenario->faults[i];
+        bool may_hit =
+            fault->target != TARGET_NODES || fault_kind_class(fault->kind) != FAULT_CLASS_PROCESS;
+        for (size_t k = 0; k < fault->node_count; k++) {
+            may_hit |= fault->nodes[k] == process;
+        }
+        if (may_hit && !lets_newcomers_be(scenario, fault)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
 {
     const struct scenario_node *node = &scenario->nodes[process];
@@ -232,8 +257,7 @@ bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process)
         (scenario_is_asked_directly(scenario, process) &&
          (node->kind != NODE_EXTERNAL || text_equal(node->url.host, scenario->client.direct.host)));
 
-    /* Under other faults a program is asked whether it ends or returns. */
-    is_address &= node->kind == NODE_EXTERNAL || scenario_has_only_operations(scenario);
+    is_address &= node->kind == NODE_EXTERNAL || is_left_to_operations(scenario, process);
     return is_address && node->kind != NODE_STUB && scenario->client.keepalive &&
            (scenario_is_drill(scenario) || scenario_has_fault(scenario, FAULT_RUN));
 }
@@ -257,8 +281,7 @@ bool scenario_has_only_stubs(const struct scenario *scenario)
 bool scenario_has_only_operations(const struct scenario *scenario)
 {
     for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].kind != FAULT_RUN &&
-            !scenario_fault_is_slight(scenario, &scenario->faults[i])) {
+        if (!lets_newcomers_be(scenario, &scenario->faults[i])) {
             return false;
         }
     }

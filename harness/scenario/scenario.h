@@ -346,7 +346,7 @@ bool scenario_request_is_plain_get(const struct traffic_request *request);
 bool scenario_leaves_no_choice(const struct scenario *scenario);
 /* Is each node a stub, whose log tells what it has done? Services do not count. */
 bool scenario_has_only_stubs(const struct scenario *scenario);
-/* Is each fault, if there is any, a `run` or slight? */
+/* Is each fault, if there is any, a `run`, slight, or a freeze that makes nobody slow? */
 bool scenario_has_only_operations(const struct scenario *scenario);
 bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 /* Does it hit the leader so that the other nodes may miss it, and not only its own callers? */

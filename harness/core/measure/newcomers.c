@@ -167,8 +167,10 @@ static bool is_closed_by_operation(const struct measure_state *m, const struct d
 {
     bool have_all_refused = node == record->node;
 
-    for (size_t i = 0; i < m->scenario->node_count; i++) {
-        have_all_refused &= has_refused(&doors[i]);
+    for (uint16_t i = 0; i < m->scenario->node_count; i++) {
+        nanos since = 0;
+        have_all_refused &= has_refused(&doors[i]) ||
+                            measure_ability_at(m, i, record->due, &since) == ABILITY_UNABLE;
     }
     /* No built-in client leaves a node for a 404, a redirect or an empty list. */
     bool would_stay = node == record->node && has_refused(&doors[node]) &&

@@ -1,0 +1,13 @@
+# For 3 s after a reload new connections get no answer. A spare has died before.
+# Right: inconclusive.
+name: newcomers-given-up-beside-a-dead-spare
+duration: 7s
+nodes:
+  - {name: web, port: 8080, command: [../server, "$(address)", "$(port)", detains=3]}
+  - {name: spare, port: 8081, command: [../server, "$(address)", "$(port)"]}
+client: {profile: none}
+traffic: {rate: 5/s, requests: [{path: /}]}
+faults:
+  - {at: 1s, run: [curl, -s, "http://127.0.0.1:8080/reload"], settle: 1s, within: 8s, inside: true}
+  - {at: 500ms, kill: spare}
+expect: {downtime: < 10s, failed_requests: 0}
