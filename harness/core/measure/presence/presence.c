@@ -342,6 +342,11 @@ static void find_missed(struct measure_state *m)
             fault->is_bystander = fault->was_idle && !(is_missed && (may_be_any || fault->was_met));
             fault->was_active = fault->was_active || is_missed;
         }
+        for (size_t k = 0;
+             disturbance->kind == DISTURBANCE_RECOVERY && k < disturbance->fault_count; k++) {
+            struct fault_record *fault = &m->ret->faults[disturbance->faults[k]];
+            fault->was_idle |= fault->onset >= disturbance->onset && !fault->was_active;
+        }
         if (may_be_any && !has_active_fault(m, disturbance)) {
             disturbance->unjudged = count_missing(m, i, NANOS_NEVER);
         }
