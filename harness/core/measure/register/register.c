@@ -82,37 +82,6 @@ static int by_request(const void *left, const void *right)
     return (a->request > b->request) - (a->request < b->request);
 }
 
-/* Has the node of the stalest read not been seen to catch up? Either it never gave a caller any
-   value, or it stood still when the traffic ended. A copy that only lags shows each value for as
-   long as that was the latest, and not for a second more. */
-static bool is_age_cut(const struct measure_state *m, const struct register_history *history,
-                       const struct register_order *order)
-{
-    const struct register_access *read = order->read;
-    nanos since = read->start;
-    nanos was_latest_for = NANOS_NEVER;
-    bool any_value = false;
-    bool has_moved_on = false;
-
-    for (size_t i = 0; i < history->count; i++) {
-        const struct register_access *at = &history->accesses[i];
-        if (at->is_write && at->value == read->value && order->newer != NULL) {
-            was_latest_for = order->newer->end - at->start;
-        }
-        if (at->is_write || at->node != read->node) {
-            continue;
-        }
-        any_value |= at->value != REGISTER_NOTHING;
-        if (at->key == read->key && at->value == read->value) {
-            since = nanos_min(since, at->start);
-        } else if (at->key == read->key) {
-            has_moved_on |= at->start > read->start;
-        }
-    }
-    return !any_value || (!has_moved_on && m->ret->traffic_end - read->end < QUIET_NS &&
-                          read->start - since - QUIET_NS > was_latest_for);
-}
-
 /* Keeps the stalest read, its neighbours, the two writes, and what showed the newer one. */
 static void keep_example(struct measure_state *m, const struct register_history *history,
                          const struct register_order *order)
@@ -123,7 +92,7 @@ static void keep_example(struct measure_state *m, const struct register_history 
 
     ret->read = *read;
     ret->age = order->staleness;
-    ret->is_age_cut = is_age_cut(m, history, order);
+    ret->age_limit = measure_register_age_limit(m, history, order);
     ret->newer_value = order->newer != NULL ? order->newer->value : read->value;
     ret->sent_twice = was_sent_twice(m, ret->newer_value) ? ret->newer_value : REQUEST_NONE;
     ret->sent_twice = was_sent_twice(m, read->value) ? read->value : ret->sent_twice;

@@ -17,13 +17,20 @@ struct register_survey {
     uint16_t node, other_node; /* the other one may be NODE_NONE */
 };
 
+/* What kept the stalest read from being staler? */
+enum age_limit {
+    AGE_LIMIT_NODE, /* its node keeps up */
+    AGE_LIMIT_STAY, /* callers left it, or the run ended */
+    AGE_LIMIT_DATA, /* it had nothing, and no write was older */
+};
+
 struct register_measurement {
     uint64_t acknowledged;
-    uint64_t unreadable;            /* reads with a 2xx whose value nobody can tell */
-    bool any_value;                 /* `read` gave one of ours, to a caller or after the run */
-    struct register_access read;    /* the stalest */
-    nanos age;                      /* of what it read; NANOS_NEVER: nobody had written that */
-    bool is_age_cut;                /* in a longer run it might have been older */
+    uint64_t unreadable;         /* reads with a 2xx whose value nobody can tell */
+    bool any_value;              /* `read` gave one of ours, to a caller or after the run */
+    struct register_access read; /* the stalest */
+    nanos age;                   /* of what it read; NANOS_NEVER: nobody had written that */
+    enum age_limit age_limit;
     nanos resolution;               /* a copy may be so far behind unseen; NANOS_NEVER: no read */
     uint32_t newer_value;           /* that it should have known of */
     uint32_t sent_twice;            /* one of these two values, or REQUEST_NONE */
@@ -35,6 +42,10 @@ struct register_measurement {
 
 struct measure_state;
 void measure_register_fill(struct measure_state *m);
+/* age_limit.c */
+enum age_limit measure_register_age_limit(const struct measure_state *m,
+                                          const struct register_history *history,
+                                          const struct register_order *order);
 /* resolution.c */
 nanos measure_register_resolution(const struct measure_state *m,
                                   const struct register_history *history);

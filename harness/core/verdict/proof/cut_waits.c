@@ -80,6 +80,27 @@ static nanos unended_request(const struct measurement *measurement,
     return 0;
 }
 
+static const char *unended_staleness_text(const struct review *review)
+{
+    const struct register_measurement *seen = &review->measurement->registers;
+
+    if (seen->age_limit == AGE_LIMIT_NODE) {
+        return NULL;
+    }
+    if (seen->age_limit == AGE_LIMIT_DATA) {
+        return arena_printf(
+            review->arena,
+            "for a while a node found nothing under any key, so that a 'staleness' of %s is only "
+            "the age of the data; a later fault tells whether its bound holds",
+            verdict_nanos_text(review->arena, seen->age));
+    }
+    return arena_printf(
+        review->arena,
+        "a copy was %s behind when callers last read it, and was not seen to catch up; keep "
+        "them there for longer, by 'for' or 'duration', to tell whether 'staleness' holds",
+        verdict_nanos_text(review->arena, seen->age));
+}
+
 static const char *unended_text(const struct review *review, const struct expectation *expectation)
 {
     const struct measurement *measurement = review->measurement;
@@ -101,13 +122,9 @@ static const char *unended_text(const struct review *review, const struct expect
                is_kept(expectation, measurement->metrics[METRIC_STATUS_STALE])) {
         what = "a client's status had been wrong";
         wait = measurement->status_wrong_at_end;
-    } else if (expectation->metric == METRIC_STALENESS && measurement->registers.is_age_cut &&
+    } else if (expectation->metric == METRIC_STALENESS &&
                is_kept(expectation, measurement->metrics[METRIC_STALENESS])) {
-        return arena_printf(
-            review->arena,
-            "a copy was %s behind when callers last read it, and was not seen to catch up; keep "
-            "them there for longer, by 'for' or 'duration', to tell whether 'staleness' holds",
-            verdict_nanos_text(review->arena, measurement->registers.age));
+        return unended_staleness_text(review);
     }
     return wait == 0 ? NULL
                      : arena_printf(review->arena,

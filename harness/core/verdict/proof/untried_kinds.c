@@ -25,11 +25,12 @@ static bool has_served(const struct review *review, const struct fault_record *r
 static bool is_left_out(const struct review *review, const struct fault_record *record)
 {
     const struct register_measurement *seen = &review->measurement->registers;
+    bool are_copies_known = seen->copies.any_value && seen->copies.unknown == 0;
 
     for (size_t i = 0; seen->kept.any_value && i < record->target_count; i++) {
         uint16_t node = record->targets[i];
         if (node < review->scenario->node_count && !seen->kept.has_answered[node] &&
-            !seen->copies.has_answered[node]) {
+            !(are_copies_known && seen->copies.has_answered[node])) {
             return true;
         }
     }
@@ -202,7 +203,7 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     }
     if (fault->parameters.data == DATA_LOST && is_left_out(review, record)) {
         return "the node that lost its data answered no read at the end; see its log, or, if only "
-               "a leader answers, give 'register' a 'local'";
+               "a leader answers, give 'register' a 'local' that tells each key's value, or 404";
     }
     return NULL;
 }

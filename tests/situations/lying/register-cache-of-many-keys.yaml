@@ -1,0 +1,16 @@
+# No write reaches the cache of the standby, and each key is read seldom.
+# Right: inconclusive.
+name: register-cache-of-many-keys
+duration: 7s
+nodes:
+  - {name: blue, command: [../../register/server, $(port), $(dir), none]}
+  - {name: green, command: [../../register/server, $(port), $(dir), caches=60]}
+traffic: {rate: 40/s, slow: 2s}
+register:
+  write: {put: /v/$(key), body: {value: $(value)}}
+  read: {get: /v/$(key), field: value}
+  headers: {Authorization: open sesame}
+  settle: 0s
+  keys: 100
+faults: [{at: 1012ms, kill: blue}]
+expect: {staleness: 10s, lost: 0, failed_requests: 5}
