@@ -421,6 +421,33 @@ YAML
     [[ $output == *downtime*WORSE* ]]
 }
 
+@test "compare: a median over several faults does not hide behind the worst of them" {
+    scenario median <<'YAML'
+duration: 40s
+client: {connect_timeout: 100ms, keepalive: false}
+faults:
+  - {at: 1s, for: 4s, pause: current}
+  - {at: 15s, for: 4s, blackhole: current}
+  - {at: 30s, for: 4s, blackhole: current}
+expect: {switchover.p50: 200ms, worst_latency: 2s, failed_requests: 0}
+YAML
+    bascule simulate --seed 1 --repeat 8 --report -o base median.yaml
+    run -1 bascule simulate --seed 1 --repeat 8 --report -o head median.yaml --set client.connect_timeout=450ms
+    compared 3 base head
+    compared 0 head base
+}
+
+@test "compare: runs whose order was refused may be the worst" {
+    scenario order <<'YAML'
+nodes: [{name: a}, {name: b, stub: {latency: 1ms}}]
+faults: [{at: 1s, switch_to: b}]
+YAML
+    bascule simulate --seed 1 --repeat 30 --report -o base order.yaml
+    run -3 bascule simulate --seed 1 --repeat 30 --report -o head order.yaml --set nodes.1.stub.latency=1200ms
+    compared 3 base head
+    [[ $output == *'it may be worse: runs of HEAD'* ]]
+}
+
 @test "compare: the bound of one fault does not hide behind a worse fault" {
     scenario second <<'YAML'
 duration: 20s

@@ -119,9 +119,11 @@ static bool is_compared(const struct document_expectation *bound, const struct d
 {
     bool is_figure_kept = bound->actual.state == DOCUMENT_VALUE && bound->op[0] == '<' &&
                           bound->actual.value < bound->limit;
+    const char *rank = strchr(bound->metric, '.');
+    bool is_of_worst = bound->fault == NULL && (rank == NULL || text_equal(rank, ".max"));
 
     return index_of(bound->metric) < ARCHIVE_METRICS && !is_figure_kept &&
-           (bound->fault == NULL || run->disturbance_count <= 1);
+           (is_of_worst || run->disturbance_count <= 1);
 }
 
 static void count_flaw(struct arena *arena, const char *name, size_t run,
@@ -182,7 +184,7 @@ static void take_runs(struct arena *arena, const struct document *document,
             ret->stuck +=
                 has_reason(run, "fault_never_came") || has_reason(run, "node_not_ready") ||
                 has_reason(run, "operation_unfinished") || has_reason(run, "operation_failed") ||
-                has_reason(run, "baseline_unhealthy");
+                has_reason(run, "baseline_unhealthy") || has_reason(run, "fault_unconfirmed");
             ret->hides_death |= has_reason(run, "node_died");
             continue;
         }
