@@ -55,8 +55,8 @@ expect: {switchover: < 3s}
 YAML
     run bascule survey --quick -j 2 --only kill -o out copies.yaml
     if are_busy out; then skip 'the machine is too busy'; fi
-    report out/survey-kill-spare.json '.verdict == "pass"'
-    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    report out/survey-kill-spare.json '.verdict == "fail"'
+    grep -E '^kill spare .* FAIL$' <<<"$output"
     says 'callers did not recover while the fault held'
 }
 
@@ -72,7 +72,7 @@ expect: {switchover: < 1s, failed_requests: 60}
 YAML
     run bascule survey --quick -j 2 --only kill -o out elects.yaml
     if are_busy out; then skip 'the machine is too busy'; fi
-    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    grep -E '^kill spare .* FAIL$' <<<"$output"
     says "by more than 'switchover < 1s' allows"
 }
 
@@ -114,14 +114,32 @@ traffic: {rate: 20/s, slow: 300ms, requests: [{method: POST, path: /kept, body: 
 expect: {switchover: < 1s, slow_requests: at most 10, worst_latency: < 900ms}
 YAML
     run bascule survey --quick -j 2 --only kill -o out waits.yaml
-    report out/survey-kill-spare.json 'any(.expectations[]; .metric == "latency.max" and .limit == 900)'
-    report out/survey-kill-spare.json 'passed or .runs[-1].metrics["latency.max"] >= 900'
-    jq -e '.verdict == "pass"' out/survey-kill-spare.json || skip 'the machine is too busy'
-    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    report out/survey-kill-spare.json '.verdict != "pass"'
+    [[ $output == *'again with all bounds'* ]] || skip 'the machine is too busy'
     says "by more than 'slow_requests at most 10' allows"
     run bascule survey --quick -j 2 --only kill --set 'expect={switchover: < 1s}' -o bare waits.yaml
-    jq -e '.verdict == "pass"' bare/survey-kill-spare.json || skip 'the machine is too busy'
-    grep -E '^kill spare .* INCONCLUSIVE$' <<<"$output"
+    report bare/survey-kill-spare.json '.verdict != "pass"'
+}
+
+@test "survey: a spare that hurts callers when it returns is no pass, in JUnit either" {
+    local server="$python, $root/tests/situations/server, '\$(address)', '\$(port)'"
+    scenario joins <<YAML
+warmup: 300ms
+nodes:
+  - {name: blue, command: [$server]}
+  - {name: green, command: [$server, 'joins=\$(address.blue):\$(port.blue)']}
+client: {attempt_timeout: 3s, request_deadline: 6s, health_check: none}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+expect: {switchover: 2s, outage: 700ms}
+YAML
+    run ! bascule survey --quick -j 2 --only kill --format junit -o out joins.yaml
+    grep -E '<(failure|error)' out/survey-kill-spare.xml
+}
+
+@test "survey: the worst_latency of a spare holds for latency.max" {
+    scenario bound <<<'expect: {worst_latency: < 900ms}'
+    bascule survey --simulate --only kill -o out bound.yaml
+    report out/survey-kill-spare*.json 'any(.expectations[]; .metric == "latency.max" and .limit == 900)'
 }
 
 @test "survey: a sound system is not doubted for a figure of a fault that hit nothing" {

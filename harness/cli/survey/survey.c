@@ -269,6 +269,30 @@ static void run_for_real(struct survey_command *survey, struct survey_row **rows
     run_rows(survey, command, rows);
 }
 
+/* The report of a spare that callers felt is a pass, as it lacks the bounds that tell. Nobody shall
+   read that as the row's result, so it gives way to one that has them. */
+static void rerun_felt_spares(struct survey_command *survey, struct survey_row **rows)
+{
+    struct run_command *command = &survey->command;
+    size_t count = 0;
+
+    for (size_t i = 0; i < survey->table.count; i++) {
+        struct survey_row *row = &survey->table.rows[i];
+        if (row->doubt != NULL && row->with_all_bounds != NULL) {
+            rows[count] = row;
+            command->inputs.scenarios[count++] = row->scenario = row->with_all_bounds;
+        }
+    }
+    if (count > 0) {
+        (void)printf("running %zu again with all bounds, as callers felt the fault of a spare\n",
+                     count);
+        (void)fflush(stdout);
+        command->inputs.count = count;
+        command->endings.count = 0;
+        run_rows(survey, command, rows);
+    }
+}
+
 /* A cure must make no other row worse, so all rows take part, real and simulated ones. */
 static void try_cures(struct survey_command *survey, struct survey_row **rows)
 {
@@ -376,6 +400,9 @@ static int run(struct arena *arena, const struct options *options)
     }
     if (!command->simulated && command->endings.signal == 0) {
         run_for_real(&survey, rows);
+    }
+    if (command->endings.signal == 0) {
+        rerun_felt_spares(&survey, rows);
     }
     if (command->endings.signal == 0 && survey.table.finding_count > 0) {
         try_cures(&survey, rows);

@@ -119,7 +119,7 @@ static void add_variant(struct survey_command *survey, const struct variant *var
     bool is_noted = false;
 
     for (size_t i = 0; i < role_count; i++) {
-        const struct survey_way way = {
+        struct survey_way way = {
             .kind = variant->kind,
             .name = scenario_name(arena, word, roles[i].word),
             .does = variant->does != NULL ? variant->does : fault_kind_does(variant->kind),
@@ -133,10 +133,13 @@ static void add_variant(struct survey_command *survey, const struct variant *var
             continue;
         }
         const char *why = NULL;
-        const struct survey_row row = {.way = arena_printf(arena, "%s %s", word, roles[i].word),
-                                       .scenario = survey_draft(survey, &way, &why),
-                                       .frame =
-                                           way.is_spare ? survey_frame_of(survey, way.kind) : NULL};
+        struct survey_row row = {.way = arena_printf(arena, "%s %s", word, roles[i].word),
+                                 .scenario = survey_draft(survey, &way, &why),
+                                 .frame = way.is_spare ? survey_frame_of(survey, way.kind) : NULL};
+        if (row.scenario != NULL && way.is_spare && !survey->can_simulate) {
+            way.is_spare = false;
+            row.with_all_bounds = survey_draft(survey, &way, &why);
+        }
         if (row.scenario != NULL) {
             ARENA_GROW(arena, table->rows, table->count, table->capacity);
             table->rows[table->count++] = row;

@@ -75,6 +75,28 @@ static bool exceeds(struct document_figure figure, const struct expectation *bou
            verdict_shortfall(actual, bound->comparison, bound->limit) > 0;
 }
 
+/* A spare may go unnoticed and hurt callers when it returns. Its disturbance is then not active,
+   and its `outage` was over before: the longest wait, or the downtime, has to stand for that. */
+static struct document_figure felt_figure(const struct document *document, enum metric metric)
+{
+    struct document_figure worst = document_worst(document, metric_word(metric));
+
+    for (size_t i = 0; i < document->run_count; i++) {
+        const struct document_run *run = &document->runs[i];
+        for (size_t k = 0; !run->superseded && k < run->disturbance_count; k++) {
+            const struct document_disturbance *of = &run->disturbances[k];
+            if (metric == METRIC_SLOW_REQUESTS || metric == METRIC_RELAPSES) {
+                worst = document_worse(worst, metric == METRIC_RELAPSES ? of->relapses
+                                                                        : of->slow_requests);
+            } else if (metric == METRIC_OUTAGE && !of->was_active && of->relapses.value > 0) {
+                worst = document_worse(document_worse(worst, of->worst_latency_ms),
+                                       document_worst(document, "downtime"));
+            }
+        }
+    }
+    return worst;
+}
+
 /* A bound on a disturbance needs a fault that meets callers, so the scenario of a spare has none.
    Returns why its pass is none for the survey, where callers did feel the fault; else NULL. */
 static const char *doubt_of_spare(struct arena *arena, const struct survey_row *row,
@@ -86,11 +108,10 @@ static const char *doubt_of_spare(struct arena *arena, const struct survey_row *
     bool is_lasting = !survey_comes_and_goes(row->scenario->faults[0].kind);
     for (size_t i = 0; i < row->frame->expectation_count; i++) {
         const struct expectation *bound = &row->frame->expectations[i];
-        const char *metric = metric_word(bound->metric);
         if ((bound->metric == METRIC_OUTAGE || bound->metric == METRIC_SLOW_REQUESTS ||
              bound->metric == METRIC_RELAPSES ||
              (bound->metric == METRIC_SWITCHOVER && is_lasting)) &&
-            exceeds(document_worst(document, metric), bound)) {
+            exceeds(felt_figure(document, bound->metric), bound)) {
             return arena_printf(arena,
                                 "callers felt the fault of a spare, by more than '%s %s' allows",
                                 bound->name, bound->limit_text);
@@ -129,12 +150,12 @@ void survey_row_take(struct arena *arena, struct survey_row *row, const struct d
         doubt != NULL ? SURVEY_INCONCLUSIVE : result_of(document, row->scenario->faults[0].kind);
 
     if (row->document != NULL && row->result < result) {
-        row->passed_for_real = result == SURVEY_PASS;
+        row->passed_for_real = result == SURVEY_PASS && row->doubt == NULL;
         return;
     }
     row->document = document;
     row->result = result;
-    row->doubt = doubt;
+    row->doubt = doubt != NULL ? doubt : row->doubt;
     row->ending = ending;
 }
 

@@ -27,6 +27,7 @@ struct survey_row {
     struct scenario *scenario;
     /* The scenario of a spare lacks some bounds of this one. In other rows it is NULL. */
     const struct scenario *frame;
+    struct scenario *with_all_bounds;     /* for a spare that callers turn out to feel; or NULL */
     const struct document *document;      /* NULL: it has not run */
     const struct scenario_ending *ending; /* of that report, for the command */
     enum survey_result result;
