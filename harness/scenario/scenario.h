@@ -318,7 +318,7 @@ bool scenario_fault_may_hit(const struct scenario *scenario, const struct fault 
    and of an upgrade a restart. */
 enum fault_kind scenario_fault_acts_as(const struct fault *fault);
 
-#define SCENARIO_SLIGHT_NS (125 * NANOS_PER_MS) /* No longer wait is slight. */
+#define SCENARIO_SLIGHT_NS (125 * NANOS_PER_MS) /* This is the longest slight wait. */
 
 /* The wait from which a caller is slow, or a built-in client gives an attempt up. */
 nanos scenario_patience(const struct scenario *scenario);

@@ -269,8 +269,8 @@ static void run_for_real(struct survey_command *survey, struct survey_row **rows
     run_rows(survey, command, rows);
 }
 
-/* The report of a spare that callers felt is a pass, as it lacks the bounds that tell. Nobody shall
-   read that as the row's result, so it gives way to one that has them. */
+/* A spare's scenario lacks the bounds on disturbances, so its report may pass while its row is in
+   doubt. A second run with all bounds replaces that report. */
 static void rerun_felt_spares(struct survey_command *survey, struct survey_row **rows)
 {
     struct run_command *command = &survey->command;

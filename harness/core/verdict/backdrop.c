@@ -62,8 +62,8 @@ static nanos brief_wait(const struct fault *fault, const struct fault_record *re
                : NANOS_NEVER;
 }
 
-/* A stutter, as for a collection of garbage, is too short to make a caller slow. It is more than
-   that if it sets off harm, such as an election, where there was none. */
+/* A stutter, like a GC pause, is too short to make a caller slow. One that is longer than slight
+   does not count if harm, such as that of an election, began with it. */
 static bool is_stutter(const struct scenario *scenario, const struct measurement *measurement,
                        const struct fault_record *record)
 {
@@ -78,8 +78,8 @@ static bool is_stutter(const struct scenario *scenario, const struct measurement
            !is_any_harmed(measurement, from, nanos_add(record->cleared, QUIET_NS));
 }
 
-/* Stutters are the question of a run in which no other fault met callers, or was to move them.
-   Returns whether any is the backdrop of such a fault. */
+/* Marks the stutters as backdrop, provided that another fault met callers or was a `switch_to`.
+   Returns whether it marked any. */
 static bool add_stutters(const struct scenario *scenario, const struct measurement *measurement,
                          bool *is_backdrop)
 {

@@ -116,8 +116,7 @@ static const char *false_quiet_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
-/* Returns a written fault that struck some of the nodes, and callers, during a recovery; or NULL.
- */
+/* Returns a written, active fault that joined the recovery and spared some node; or NULL. */
 static const struct fault *fault_amid(const struct review *review,
                                       const struct disturbance *recovery)
 {
@@ -135,7 +134,7 @@ static const struct fault *fault_amid(const struct review *review,
     return NULL;
 }
 
-/* A recovery has no target, so a fault that joins one has no figures of its own that need one. */
+/* A fault that joins a recovery gets no `detection`, nor any other figure that needs a target. */
 static const char *joined_recovery_text(const struct review *review, uint32_t index)
 {
     static const enum metric need_target[] = {METRIC_DETECTION, METRIC_FIRST_SUCCESS,
