@@ -446,6 +446,11 @@ YAML
     run -3 bascule simulate --seed 1 --repeat 30 --report -o head order.yaml --set nodes.1.stub.latency=1200ms
     compared 3 base head
     [[ $output == *'it may be worse: runs of HEAD'* ]]
+
+    # As many runs of BASE that are left out for another reason do not hide them.
+    run -3 bascule simulate --seed 2 --repeat 30 --report -o base/ill order.yaml --set nodes.0.stub.latency=700ms
+    compared 3 base head
+    [[ $output == *'it may be worse: runs of HEAD'* ]]
 }
 
 @test "compare: the bound of one fault does not hide behind a worse fault" {

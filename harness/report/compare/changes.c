@@ -76,13 +76,13 @@ static bool has_lost_client(struct changes_span span)
     return false;
 }
 
-static double share_of_stuck(struct changes_span span)
+static double share_of_stuck(struct changes_span span, size_t reason)
 {
     size_t stuck = 0;
     size_t all = 0;
 
     for (size_t i = 0; i < span.count; i++) {
-        stuck += span.items[i].stuck;
+        stuck += span.items[i].stuck[reason];
         all += span.items[i].run_count + span.items[i].doubted;
     }
     return all == 0 ? 0 : (double)stuck / (double)all;
@@ -296,7 +296,9 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
         bool one_empty = scenario->base_runs == 0 || scenario->head_runs == 0;
         changes->unusable += one_empty && !scenario->skipped ? 1 : 0;
         changes->has_death |= has_lost_client(head) && !has_lost_client(base);
-        changes->lacks_worst_runs |= share_of_stuck(head) > 2 * share_of_stuck(base);
+        for (size_t i = 0; i < ARCHIVE_STUCK_REASONS; i++) {
+            changes->lacks_worst_runs |= share_of_stuck(head, i) > 2 * share_of_stuck(base, i);
+        }
         changes->is_unproved |= has_grown_flaw(base, head);
         if (changes->new_damage == NULL) {
             changes->new_damage = find_new_damage(base, head);

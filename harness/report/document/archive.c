@@ -172,6 +172,10 @@ static void take_flaws(struct arena *arena, const struct document *document, siz
 static void take_runs(struct arena *arena, const struct document *document,
                       struct archive_report *ret)
 {
+    static const char *const stuck_reasons[ARCHIVE_STUCK_REASONS] = {
+        "fault_never_came",   "fault_unconfirmed", "node_not_ready",
+        "baseline_unhealthy", "operation_failed",  "operation_unfinished"};
+
     ret->runs = ARENA_ARRAY(arena, struct archive_run, document->run_count + 1);
     for (size_t i = 0; i < document->run_count; i++) {
         const struct document_run *run = &document->runs[i];
@@ -181,10 +185,9 @@ static void take_runs(struct arena *arena, const struct document *document,
         ret->lost_client |= has_reason(run, "client_died") || has_reason(run, "client_protocol");
         if (is_doubted(run)) {
             ret->doubted++;
-            ret->stuck +=
-                has_reason(run, "fault_never_came") || has_reason(run, "node_not_ready") ||
-                has_reason(run, "operation_unfinished") || has_reason(run, "operation_failed") ||
-                has_reason(run, "baseline_unhealthy") || has_reason(run, "fault_unconfirmed");
+            for (size_t k = 0; k < ARCHIVE_STUCK_REASONS; k++) {
+                ret->stuck[k] += has_reason(run, stuck_reasons[k]);
+            }
             ret->hides_death |= has_reason(run, "node_died");
             continue;
         }

@@ -66,6 +66,9 @@ struct archive_flaw {
     size_t last_run;
 };
 
+/* So many reasons say that what is under test was unwell, or not done in time. */
+enum { ARCHIVE_STUCK_REASONS = 6 };
+
 struct archive_report {
     const char *path;
     const char *page; /* its page, by a path from where the archive is shown; NULL: not known */
@@ -82,7 +85,7 @@ struct archive_report {
     struct archive_run *runs; /* those whose figures can be relied on */
     size_t run_count;
     size_t doubted; /* runs left out, because bascule doubts its own measurement */
-    size_t stuck;   /* in so many of these what is under test was unwell, or not done in time */
+    size_t stuck[ARCHIVE_STUCK_REASONS]; /* how many of these have each such reason */
     struct archive_flaw *flaws;
     size_t flaw_count, flaw_capacity;
     bool has_missed[ARCHIVE_METRICS]; /* a bound on it */
