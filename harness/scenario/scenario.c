@@ -220,6 +220,11 @@ bool scenario_is_drill(const struct scenario *scenario)
     return scenario->fault_count == 0 && scenario_names_nodes(&scenario->traffic);
 }
 
+bool scenario_rotates_entries(const struct scenario *scenario)
+{
+    return scenario_addresses(&scenario->traffic) > 1 && !scenario_has_only_stubs(scenario);
+}
+
 /* Newcomers sit a slight fault out, and a freeze that makes nobody slow. */
 static bool lets_newcomers_be(const struct scenario *scenario, const struct fault *fault)
 {

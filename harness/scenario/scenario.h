@@ -263,6 +263,9 @@ static inline size_t scenario_addresses(const struct traffic *traffic)
     return scenario_names_nodes(traffic) ? traffic->request_count : 1;
 }
 
+/* Do the addresses change the order of their turns now and then? */
+bool scenario_rotates_entries(const struct scenario *scenario);
+
 /* Is it the health of stubs, whatever its query? Does the mix ask for that? */
 bool scenario_is_health(const char *path);
 bool scenario_asks_health(const struct traffic *traffic);

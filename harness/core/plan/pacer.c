@@ -20,7 +20,7 @@ void pacer_init(struct pacer *pacer, const struct scenario *scenario, uint64_t s
     const struct traffic *traffic = &scenario->traffic;
 
     *pacer = (struct pacer){
-        .traffic = traffic, .due = NANOS_NEVER, .rotates = !scenario_has_only_stubs(scenario)};
+        .traffic = traffic, .due = NANOS_NEVER, .rotates = scenario_rotates_entries(scenario)};
     prng_init(&pacer->mix, seed, PRNG_STREAM_MIX);
     prng_init(&pacer->cancel, seed, PRNG_STREAM_CANCEL);
     if (traffic->rate_micro == 0 || traffic->request_count == 0) {
@@ -58,13 +58,15 @@ static uint16_t draw_mix(struct pacer *pacer)
 }
 
 /* In each round every entry is asked once. If their order never changed, a load balancer that takes
-   turns too would send each of them to one backend for ever. */
+   turns too would send each of them to one backend for ever. Now and then the last one moves to
+   the front, which puts the others off by no more than one request. */
 static uint16_t next_in_turn(struct pacer *pacer, uint32_t request)
 {
     size_t entries = pacer->traffic->request_count;
 
-    if (pacer->rotates && request % entries == 0) {
-        pacer->rotation += prng_below(&pacer->mix, ROUNDS_PER_ROTATION) == 0;
+    if (pacer->rotates && request % entries == 0 &&
+        prng_below(&pacer->mix, ROUNDS_PER_ROTATION) == 0) {
+        pacer->rotation = (pacer->rotation + entries - 1) % entries;
     }
     return (uint16_t)((request + pacer->rotation) % entries);
 }

@@ -260,13 +260,14 @@ static void check_downtime_resolution(struct reader *reader, const struct expect
         (reader->broken & SECTION_TRAFFIC)) {
         return;
     }
-    nanos interval = rate_resolution(traffic) * (nanos)scenario_addresses(traffic);
+    size_t apart = scenario_addresses(traffic) + scenario_rotates_entries(reader->scenario);
+    nanos interval = rate_resolution(traffic) * (nanos)apart;
     char every[NANOS_TEXT_MAX];
     char bound[NANOS_TEXT_MAX];
     if (interval > link->item.limit) {
         reader_complain_at(
             reader, link->limit_at,
-            "with a request every %s a downtime of %s cannot be seen: raise the rate",
+            "with requests up to %s apart a downtime of %s cannot be seen: raise the rate",
             nanos_text(interval, every), nanos_text(link->item.limit, bound));
     }
 }

@@ -189,3 +189,28 @@ TEST(weight_zero_is_never_drawn)
         assert_int_equal(mix, 1);
     }
 }
+
+TEST(rotating_addresses_are_put_off_by_one_request_at_most)
+{
+    const struct traffic_request requests[] = {
+        {.node = "a"}, {.node = "a"}, {.node = "a"}, {.node = "a"}};
+    struct scenario_node node = {.name = "a", .kind = NODE_EXTERNAL};
+    struct scenario scenario = scenario_of(400 * 1000000ULL, 0, NANOS_PER_S);
+    struct pacer pacer;
+    uint32_t last[4] = {0};
+    uint32_t widest = 0;
+
+    scenario.nodes = &node;
+    scenario.node_count = scenario.process_count = 1;
+    scenario.traffic.requests = requests;
+    scenario.traffic.request_count = 4;
+    pacer_init(&pacer, &scenario, 1);
+    while (pacer_due(&pacer) != NANOS_NEVER) {
+        uint32_t request = 0;
+        uint16_t mix = 0;
+        pacer_take(&pacer, &request, &mix);
+        widest = request - last[mix] > widest ? request - last[mix] : widest;
+        last[mix] = request;
+    }
+    assert_int_equal(widest, 5);
+}
