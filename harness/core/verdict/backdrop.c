@@ -52,12 +52,13 @@ static bool is_any_harmed(const struct measurement *measurement, nanos from, nan
 
 /* For how long a freeze keeps a caller waiting, or a slowness that is too brief for a quiet
    stretch. NANOS_NEVER for any other fault. */
-static nanos brief_wait(const struct fault *fault, const struct fault_record *record)
+static nanos brief_wait(const struct fault *fault, const struct fault_record *record, nanos end)
 {
     if (fault->kind == FAULT_PAUSE) {
         return record->hold;
     }
-    return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW) && record->hold <= QUIET_NS
+    return (fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW) &&
+                   nanos_min(record->hold, end - record->applied) <= QUIET_NS
                ? fault->parameters.by + fault->parameters.jitter
                : NANOS_NEVER;
 }
@@ -68,7 +69,7 @@ static bool is_stutter(const struct scenario *scenario, const struct measurement
                        const struct fault_record *record)
 {
     const struct fault *fault = &scenario->faults[record->fault];
-    nanos wait = brief_wait(fault, record);
+    nanos wait = brief_wait(fault, record, measurement->traffic_end);
 
     if (fault->by_chance || wait >= scenario_patience(scenario)) {
         return false;

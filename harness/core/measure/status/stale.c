@@ -177,12 +177,16 @@ static void judge_nodes(struct polls *polls)
     }
     for (size_t i = 0; i < polls->clients * nodes; i++) {
         struct watch *watch = &watches[i];
-        nanos end = segment_end(m, (uint16_t)(i % nodes), watch->segment);
-        if (watch->wrong_since != NANOS_NEVER && end >= m->ret->traffic_end &&
+        uint16_t node = (uint16_t)(i % nodes);
+        const struct state_change *states = m->ret->nodes[node].states;
+        size_t last = measure_ability_index(m, node, m->ret->traffic_end - 1);
+        /* A fault that came and went since the last status has not made it right. */
+        if (watch->wrong_since != NANOS_NEVER &&
+            (last <= watch->segment || states[last].state == states[watch->segment].state) &&
             (watch->given_up & 1U << watch->belief) == 0) {
             note_unrighted(polls, watch->wrong_since);
         }
-        close_watch(polls, watch, end);
+        close_watch(polls, watch, segment_end(m, node, watch->segment));
     }
 }
 
