@@ -411,8 +411,9 @@ struct measurement {
     bool verify_finds_anything;  /* `verify` found even a write that never was */
     bool verify_found_elsewhere; /* ... or one that the node of the callers lacks */
     bool overload_before_fault;  /* a request could not be sent before the first fault */
-    nanos settled;     /* a second after a fault last came or went; NANOS_NEVER: there was none */
-    nanos first_stake; /* when the first write was acknowledged whose loss would show */
+    nanos settled;       /* a second after a fault last came or went; NANOS_NEVER: there was none */
+    nanos settled_early; /* the same, but no `settle` and no postscript puts it off */
+    nanos first_stake;   /* when the first write was acknowledged whose loss would show */
     nanos *first_stake_by_node; /* of `verify`: the same for each node, where it is seen */
     nanos usual_until;          /* what happens up to then says what is usual */
     nanos first_fault;          /* when it was applied; NANOS_NEVER: there was none */

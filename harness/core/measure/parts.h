@@ -184,8 +184,6 @@ struct measure_state {
     const struct measurement *whole; /* of the same run: its bystanders are left out; NULL */
     const nanos *later_fault;        /* the time of one that counts as the first; NULL */
     const bool *ignored_faults;      /* as in the measurement */
-    /* As `settled`, for losses, which disturb nobody: no `settle` and no postscript puts it off. */
-    nanos losses_settled;
     struct arena *arena;
     struct arena *scratch;
     const struct scenario *scenario;

@@ -19,16 +19,22 @@ static bool were_disturbed_before(const struct measurement *measurement, nanos a
 }
 
 /* Does it come so late that nobody can see whether callers fare any better afterwards? That is
-   asked of `reset_failed`, of operations, and of what comes and goes while an earlier fault lasts.
- */
+   asked of `reset_failed`, of operations, and of whatever begins while an earlier fault lasts. */
 static bool is_postscript(const struct measure_state *m, const struct fault_record *fault,
                           bool does_one_last)
 {
     enum fault_kind kind = m->scenario->faults[fault->fault].kind;
-    bool is_passing = does_one_last && fault->hold != NANOS_NEVER && kind != FAULT_FLAP;
+    const struct fault_record *first_phase = m->ret->faults;
+    nanos late = m->ret->traffic_end - MEASURE_LATE_FAULT_NS;
 
-    return fault->applied > m->ret->traffic_end - MEASURE_LATE_FAULT_NS &&
-           (kind == FAULT_RESET_FAILED || kind == FAULT_RUN || is_passing);
+    if (fault->applied <= late) {
+        return false;
+    }
+    while (first_phase->fault != fault->fault) {
+        first_phase++;
+    }
+    return kind == FAULT_RESET_FAILED || kind == FAULT_RUN ||
+           (does_one_last && (kind != FAULT_FLAP || first_phase->applied > late));
 }
 
 /* All has settled a second after a fault last came or went. The late fault of a spare must not make
@@ -44,10 +50,14 @@ void measure_recurrence_settle(struct measure_state *m)
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
         fault->is_postscript = follows_another && is_postscript(m, fault, does_one_last);
+        /* One that lasts may do harm of its own, which a later `settled` shows best. */
+        bool is_passing =
+            fault->is_postscript && (fault->hold != NANOS_NEVER || !fault->opens ||
+                                     m->scenario->faults[fault->fault].kind == FAULT_RUN);
         fault->changed_nothing =
             follows_another && !m->scenario->faults[fault->fault].by_chance &&
-            (fault->is_bystander || ((fault->was_idle || fault->is_postscript) &&
-                                     were_disturbed_before(ret, fault->applied)));
+            (fault->is_bystander ||
+             ((fault->was_idle || is_passing) && were_disturbed_before(ret, fault->applied)));
         follows_another |= !fault->was_idle;
         does_one_last |= !fault->was_idle && fault->hold == NANOS_NEVER;
         if (!fault->changed_nothing) {
@@ -59,7 +69,7 @@ void measure_recurrence_settle(struct measure_state *m)
         }
     }
     ret->settled = nanos_add(changed, QUIET_NS);
-    m->losses_settled = nanos_add(acted, QUIET_NS);
+    ret->settled_early = nanos_add(acted, QUIET_NS);
 }
 
 const struct fault_record *measure_last_fault(const struct measurement *measurement)
@@ -92,7 +102,7 @@ uint32_t measure_series_of(const struct scenario *scenario, const struct measure
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
 {
     recurrence->is_usual |= at < m->ret->first_fault;
-    if (at < m->losses_settled - recurrence->head_start || at >= m->ret->traffic_end) {
+    if (at < m->ret->settled_early - recurrence->head_start || at >= m->ret->traffic_end) {
         return;
     }
     if (recurrence->count++ > 0) {

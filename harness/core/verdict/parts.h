@@ -293,9 +293,9 @@ const char *verdict_growing_count(const struct review *review);
 /* Returns for how long the callers of some address had not been served in time at the end, or 0. */
 nanos verdict_unended_downtime(const struct review *review);
 /* Is it a bound on a percentile that holds, although twice the share that it allows was beyond it
-   up to the end? */
-bool verdict_ends_beyond_percentile(const struct measurement *measurement,
-                                    const struct expectation *bound);
+   up to the end? Returns for how long that was seen, or 0. */
+nanos verdict_time_beyond_percentile(const struct measurement *measurement,
+                                     const struct expectation *bound);
 /* Names waits that were still growing then. */
 const char *verdict_growing_queue(const struct review *review);
 

@@ -9,8 +9,9 @@
 /* The last two seconds are looked at in so many parts, since one burst is no habit. */
 enum { PARTS = 4 };
 
-/* Was every caller of the last two seconds slower? Fewer do if no other came since all settled. */
-static bool ends_in_slow_row(const struct measurement *measurement, const struct expectation *bound)
+/* Was every caller of the last two seconds slower? Fewer do if no other came since all settled.
+   Returns the time since the last quick one, or 0. */
+static nanos slow_row_at_end(const struct measurement *measurement, const struct expectation *bound)
 {
     size_t row = 0;
 
@@ -18,17 +19,18 @@ static bool ends_in_slow_row(const struct measurement *measurement, const struct
         const struct request_record *record = &measurement->requests[i];
         nanos time = measure_ranked_time(bound->metric, record);
         if (time >= 0 && time <= bound->limit) {
-            return record->due < measurement->traffic_end - 2 * QUIET_NS &&
-                   (row >= PARTS ||
-                    (row >= VERDICT_CALLERS_MIN && record->due < measurement->settled));
+            nanos length = measurement->traffic_end - record->due;
+            bool are_enough =
+                row >= PARTS || (row >= VERDICT_CALLERS_MIN && record->due < measurement->settled);
+            return length > 2 * QUIET_NS && are_enough ? length : 0;
         }
         row += time >= 0;
     }
-    return false;
+    return 0;
 }
 
-bool verdict_ends_beyond_percentile(const struct measurement *measurement,
-                                    const struct expectation *bound)
+nanos verdict_time_beyond_percentile(const struct measurement *measurement,
+                                     const struct expectation *bound)
 {
     size_t all[PARTS] = {0};
     size_t beyond[PARTS] = {0};
@@ -37,10 +39,11 @@ bool verdict_ends_beyond_percentile(const struct measurement *measurement,
     if (bound->metric < METRIC_LATENCY_P50 || bound->metric > METRIC_SERVICE_MAX ||
         !verdict_is_upper_bound(bound) ||
         measurement->metrics[bound->metric].value > bound->limit) {
-        return false;
+        return 0;
     }
-    if (ends_in_slow_row(measurement, bound)) {
-        return true;
+    nanos row = slow_row_at_end(measurement, bound);
+    if (row > 0) {
+        return row;
     }
     nanos from = measurement->traffic_end - 2 * QUIET_NS;
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -55,9 +58,9 @@ bool verdict_ends_beyond_percentile(const struct measurement *measurement,
     }
     for (size_t part = 0; part < PARTS; part++) {
         if (beyond[part] * 1000 < 2 * all[part] * measure_thousandths_beyond(bound->metric)) {
-            return false;
+            return 0;
         }
         sum += beyond[part];
     }
-    return sum >= QUIET_REQUESTS;
+    return sum >= QUIET_REQUESTS ? 2 * QUIET_NS : 0;
 }

@@ -188,15 +188,25 @@ static bool ends_far_below(const struct measurement *measurement, const struct e
     return failed * RATIO_ONE > 2 * all * (RATIO_ONE - bound->limit);
 }
 
+/* Did nothing but orders, and faults that changed nothing, follow this one? */
+static bool was_last_to_strike(const struct measurement *measurement, uint32_t fault)
+{
+    for (size_t i = measurement->fault_count; i > 0; i--) {
+        const struct fault_record *record = &measurement->faults[i - 1];
+        if (record->fault == fault || (record->opens && !record->changed_nothing)) {
+            return record->fault == fault;
+        }
+    }
+    return false;
+}
+
 static bool is_of_the_end(const struct measurement *measurement, const struct expectation *bound)
 {
     return bound->fault == FAULT_NONE ||
            (measurement->disturbance_count > 0 &&
             verdict_disturbance_has_fault(measurement, (uint32_t)measurement->disturbance_count - 1,
                                           bound->fault)) ||
-           (measurement->fault_count > 0 &&
-            (bound->fault == measurement->faults[measurement->fault_count - 1].fault ||
-             bound->fault == measure_last_fault(measurement)->fault));
+           was_last_to_strike(measurement, bound->fault);
 }
 
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
@@ -273,7 +283,7 @@ static nanos unended_spending(const struct review *review, const struct expectat
         return is_of_the_end(measurement, bound) ? unended_row(review, UNSERVED_SLOW) : 0;
     }
     if (!is_count && !is_ratio) {
-        return verdict_ends_beyond_percentile(measurement, bound) ? 2 * QUIET_NS : 0;
+        return verdict_time_beyond_percentile(measurement, bound);
     }
     nanos wait = unended_row(review, UNSERVED_FAILED);
     if (!has_settled) {
@@ -286,7 +296,8 @@ static nanos unended_spending(const struct review *review, const struct expectat
 
 /* A small share shows only in all the time since a fault last came or went. Who bounds the ratio
    has said that some may fail for good. */
-static const char *small_share_text(const struct review *review, const struct expectation *bound)
+static const char *small_share_text(const struct review *review, const struct expectation *bound,
+                                    nanos excused)
 {
     nanos settled = review->measurement->settled;
     bool is_slow = bound->metric == METRIC_SLOW_REQUESTS;
@@ -300,14 +311,15 @@ static const char *small_share_text(const struct review *review, const struct ex
     }
     enum unserved how = is_either ? UNSERVED_DOWN : UNSERVED_FAILED;
     nanos wait = unended_share(review, is_slow ? UNSERVED_SLOW : how, settled);
-    return wait == 0 ? NULL
-                     : arena_printf(
-                           review->arena,
-                           "for the last %s some callers kept %s now and then, so '%s' only holds "
-                           "for this 'duration'; if that may last for good, bound '%s' too",
-                           verdict_nanos_text(review->arena, wait),
-                           is_slow ? "waiting" : "going unserved", bound->name,
-                           is_slow ? "successes" : "success_ratio");
+    return wait <= excused
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "for the last %s some callers kept %s now and then, so '%s' only holds "
+                     "for this 'duration'; if that may last for good, bound '%s' too",
+                     verdict_nanos_text(review->arena, wait),
+                     is_slow ? "waiting" : "going unserved", bound->name,
+                     is_slow ? "successes" : "success_ratio");
 }
 
 const char *verdict_growing_count(const struct review *review)
@@ -340,17 +352,9 @@ static nanos age_of_postscripts(const struct measurement *measurement)
     return 0;
 }
 
-const char *verdict_open_budget(const struct review *review)
+/* Harm counts if it had gone on for longer than is excused. */
+static const char *open_budget_text(const struct review *review, nanos onset, nanos excused)
 {
-    nanos onset = last_onset(review, true);
-    nanos excused = 0;
-
-    /* Losses and short waits disturb nobody, so a postscript may have come amid them. */
-    if (onset == NANOS_NEVER) {
-        onset = last_onset(review, false);
-        excused = age_of_postscripts(review->measurement) +
-                  nanos_min(review->scenario->traffic.slow, QUIET_NS / 2);
-    }
     if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
         return NULL;
     }
@@ -373,10 +377,27 @@ const char *verdict_open_budget(const struct review *review)
                 is_of_waits ? "been kept waiting" : "gone unserved",
                 verdict_nanos_text(review->arena, wait), bound->name);
         }
-        const char *text = small_share_text(review, bound);
+        const char *text = small_share_text(review, bound, excused);
         if (text != NULL) {
             return text;
         }
     }
     return verdict_growing_count(review);
+}
+
+const char *verdict_open_budget(const struct review *review)
+{
+    const char *text = open_budget_text(review, last_onset(review, true), 0);
+    nanos age = age_of_postscripts(review->measurement);
+
+    if (text != NULL || age == 0) {
+        return text;
+    }
+    /* A postscript may have come between rare callers, or amid waits that disturb nobody. */
+    struct measurement measurement = *review->measurement;
+    struct review without = *review;
+    measurement.settled = measurement.settled_early;
+    without.measurement = &measurement;
+    return open_budget_text(&without, last_onset(review, false),
+                            age + nanos_min(review->scenario->traffic.slow, QUIET_NS / 2));
 }
