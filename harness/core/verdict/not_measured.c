@@ -180,7 +180,7 @@ void verdict_doubt_unlogged_attempts(const struct review *review, struct expecta
 {
     const struct measurement *measurement = review->measurement;
     const struct expectation *bound = result->expectation;
-    uint64_t resets = 0;
+    uint64_t unlogged = 0;
 
     if (bound->metric != METRIC_ATTEMPTS_PER_REQUEST || result->verdict != VERDICT_PASS ||
         scenario_client_is_seen(&review->scenario->client)) {
@@ -188,19 +188,20 @@ void verdict_doubt_unlogged_attempts(const struct review *review, struct expecta
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault *fault = &review->scenario->faults[measurement->faults[i].fault];
-        if (fault->kind == FAULT_RESET && fault->parameters.after_bytes == 0) {
-            resets += measurement->faults[i].hits;
+        if ((fault->kind == FAULT_RESET && fault->parameters.after_bytes == 0) ||
+            (fault->kind == FAULT_BLACKHOLE && fault->parameters.direction != DIRECTION_OUT)) {
+            unlogged += measurement->faults[i].hits;
         }
     }
     int64_t most =
-        result->actual.value + (int64_t)(resets * RATIO_ONE / measurement->request_count);
+        result->actual.value + (int64_t)(unlogged * RATIO_ONE / measurement->request_count);
     if (verdict_judge(bound, figure_of(most), 0).verdict == VERDICT_FAIL) {
         result->verdict = VERDICT_INCONCLUSIVE;
         result->reason = REASON_NOT_MEASURED;
         result->why = arena_printf(
             review->arena,
-            "'%s' would be missed with the %llu connections that were reset before a node could "
-            "log them; unless these were health checks, the client keeps asking that node",
-            bound->name, (unsigned long long)resets);
+            "'%s' would be missed with the %llu resets or dropped packets that no node could "
+            "log; unless these were health checks, the client keeps asking that node",
+            bound->name, (unsigned long long)unlogged);
     }
 }
