@@ -379,7 +379,7 @@ struct recurrence {
     nanos head_start; /* it counts from so long before all had settled */
     size_t count;
     nanos last, longest_pause;
-    bool is_usual; /* it happened before the first fault, too */
+    size_t before; /* so often it happened before the first fault */
 };
 
 void measure_recurrence_settle(struct measure_state *m);

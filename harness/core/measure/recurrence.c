@@ -5,7 +5,7 @@
 #include "base/search.h"
 #include "core/measure/parts.h"
 
-enum { RECURS_FROM = 3 };
+enum { RECURS_FROM = 3, UNUSUAL_FACTOR = 3 };
 
 static bool were_disturbed_before(const struct measurement *measurement, nanos at)
 {
@@ -101,7 +101,7 @@ uint32_t measure_series_of(const struct scenario *scenario, const struct measure
 
 void measure_recurrence_add(const struct measure_state *m, struct recurrence *recurrence, nanos at)
 {
-    recurrence->is_usual |= at < m->ret->first_fault;
+    recurrence->before += at < m->ret->first_fault;
     if (at < m->ret->settled_early - recurrence->head_start || at >= m->ret->traffic_end) {
         return;
     }
@@ -111,9 +111,19 @@ void measure_recurrence_add(const struct measure_state *m, struct recurrence *re
     recurrence->last = at;
 }
 
+/* A few losses before the first fault do not excuse many since. */
+static bool is_usual(const struct measure_state *m, const struct recurrence *recurrence)
+{
+    double past = (double)m->ret->first_fault + (double)m->scenario->warmup;
+    double since = (double)m->ret->traffic_end - (double)m->ret->settled_early;
+
+    return recurrence->before > 0 && (double)recurrence->count * past <=
+                                         UNUSUAL_FACTOR * (double)(recurrence->before + 1) * since;
+}
+
 bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence)
 {
-    return !recurrence->is_usual && recurrence->count >= RECURS_FROM &&
+    return recurrence->count >= RECURS_FROM && !is_usual(m, recurrence) &&
            m->ret->traffic_end - recurrence->last <= 2 * recurrence->longest_pause;
 }
 
@@ -157,7 +167,7 @@ static bool does_page_harm_go_on(const struct measure_state *m, enum metric metr
         }
     }
     harms.count += has_relapsed;
-    return (harmed_last != 0 && !harms.is_usual) || measure_recurrence_goes_on(m, &harms);
+    return (harmed_last != 0 && harms.before == 0) || measure_recurrence_goes_on(m, &harms);
 }
 
 void measure_recurrence_of_repetitions(const struct measure_state *m)

@@ -65,9 +65,10 @@ static bool keeps_coming(const struct measure_state *m, const struct caller *cal
             measure_recurrence_add(m, &recurrence, all->events[i]->at);
         }
     }
-    if (recurrence.is_usual && have_become_more(m, signs, sign)) {
-        recurrence.is_usual = false;
+    if (recurrence.before > 0 && !have_become_more(m, signs, sign)) {
+        return false;
     }
+    recurrence.before = 0;
     return measure_recurrence_goes_on(m, &recurrence);
 }
 
