@@ -132,8 +132,9 @@ static void count_stale(struct ordering *o)
         uint32_t zone = zone_of(o, access);
         uint32_t successor = o->zones[zone].successor;
 
-        o->order.is_stale[i - 1] =
-            zone == 0 || (successor != 0 && access->start > first_end(o, successor));
+        o->order.ages[i - 1] =
+            successor == 0 ? 0 : nanos_max(access->start - first_end(o, successor), 0);
+        o->order.is_stale[i - 1] = zone == 0 || o->order.ages[i - 1] > 0;
         o->order.stale_reads += o->order.is_stale[i - 1];
         if (zone == 0 && o->order.staleness != NANOS_NEVER) {
             o->order.staleness = NANOS_NEVER;
@@ -148,7 +149,8 @@ struct register_order register_order_judge(struct arena *scratch,
 {
     struct ordering o = {
         .history = history,
-        .order = {.is_stale = ARENA_ARRAY(scratch, bool, history->count + 1)},
+        .order = {.is_stale = ARENA_ARRAY(scratch, bool, history->count + 1),
+                  .ages = ARENA_ARRAY(scratch, nanos, history->count + 1)},
         .zones = ARENA_ARRAY(scratch, struct zone, 1 + history->keys + history->values),
     };
 

@@ -29,6 +29,7 @@ struct register_history {
 struct register_order {
     uint64_t stale_reads; /* 0: it is linearizable */
     bool *is_stale;       /* for each access */
+    nanos *ages;          /* for how long its value had been overwritten when it began, or 0 */
     /* The history would be linearizable if each read had begun so much earlier. NANOS_NEVER: a
        value was read that nobody had written there. */
     nanos staleness;

@@ -173,5 +173,6 @@ void measure_register_fill(struct measure_state *m)
     }
     if (order.read != NULL) {
         keep_example(m, &history, &order);
+        m->ret->registers.standstill = measure_register_standstill(m, &history, &order);
     }
 }

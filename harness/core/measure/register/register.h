@@ -31,9 +31,10 @@ struct register_measurement {
     struct register_access read; /* the stalest */
     nanos age;                   /* of what it read; NANOS_NEVER: nobody had written that */
     enum age_limit age_limit;
-    nanos resolution;               /* a copy may be so far behind unseen; NANOS_NEVER: no read */
-    uint32_t newer_value;           /* that it should have known of */
-    uint32_t sent_twice;            /* one of these two values, or REQUEST_NONE */
+    nanos standstill;     /* so far behind was a copy that had stopped following; 0: none had */
+    nanos resolution;     /* a copy may be so far behind unseen; NANOS_NEVER: no read */
+    uint32_t newer_value; /* that it should have known of */
+    uint32_t sent_twice;  /* one of these two values, or REQUEST_NONE */
     struct register_access *around; /* by their starts; none unless a read was stale */
     size_t around_count;
     struct register_survey kept, copies;
@@ -46,6 +47,10 @@ void measure_register_fill(struct measure_state *m);
 enum age_limit measure_register_age_limit(const struct measure_state *m,
                                           const struct register_history *history,
                                           const struct register_order *order);
+/* standstill.c: by how much a copy that had stopped was behind, or 0. */
+nanos measure_register_standstill(const struct measure_state *m,
+                                  const struct register_history *history,
+                                  const struct register_order *order);
 /* resolution.c */
 nanos measure_register_resolution(const struct measure_state *m,
                                   const struct register_history *history);

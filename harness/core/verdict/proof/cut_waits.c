@@ -84,7 +84,7 @@ static const char *unended_staleness_text(const struct review *review)
 {
     const struct register_measurement *seen = &review->measurement->registers;
 
-    if (seen->age_limit == AGE_LIMIT_NODE) {
+    if (seen->age_limit == AGE_LIMIT_NODE && seen->standstill == 0) {
         return NULL;
     }
     if (seen->age_limit == AGE_LIMIT_DATA) {
@@ -98,7 +98,8 @@ static const char *unended_staleness_text(const struct review *review)
         review->arena,
         "a copy was %s behind when callers last read it, and was not seen to catch up; keep "
         "them there for longer, by 'for' or 'duration', to tell whether 'staleness' holds",
-        verdict_nanos_text(review->arena, seen->age));
+        verdict_nanos_text(review->arena,
+                           seen->age_limit == AGE_LIMIT_STAY ? seen->age : seen->standstill));
 }
 
 static const char *unended_text(const struct review *review, const struct expectation *expectation)
