@@ -25,6 +25,9 @@ enum port_answer port_ask(uint32_t address, uint16_t port);
    is still open, or ended within that time. */
 bool port_is_used(uint16_t port, nanos within);
 
+/* Returns whether the kernel will send lost bytes to that port again within that time. */
+bool port_awaits_retransmission(uint16_t port, nanos within);
+
 /* Finds so many loopback ports that nobody uses now, all different. */
 int port_find_free(uint16_t *ret_ports, size_t count, struct error *reterr);
 

@@ -16,6 +16,7 @@
 #define CLOSE_WAIT  (1U << 8)
 #define OPEN_STATES (1U << 1 | CLOSE_WAIT)
 #define TIME_WAIT   (1U << 6)
+#define FIN_SENT    (1U << 4 | 1U << 9 | 1U << 11)
 
 /* For so long the kernel remembers a connection that has ended, and so lately one has been of
    use. */
@@ -65,8 +66,25 @@ static bool carried_bytes(const struct nlmsghdr *message, uint32_t within_ms)
     return false;
 }
 
+/* A FIN counts as one byte of the queue. */
+static bool sends_again(const struct nlmsghdr *message, uint32_t within_ms)
+{
+    const struct inet_diag_msg *connection =
+        (const void *)((const char *)message + aligned(sizeof *message));
+
+    return connection->idiag_retrans > 0 && connection->idiag_wqueue > 1 &&
+           connection->idiag_expires <= within_ms;
+}
+
+/* Which connections are looked for? A port of 0 is any. */
+struct search {
+    uint32_t states;
+    uint16_t own_port, other_port;
+    bool (*fits)(const struct nlmsghdr *message, uint32_t within_ms);
+};
+
 /* Reads the answer to its end, or the next one would begin with the rest of this one. */
-static bool read_answer(int fd, uint32_t within_ms)
+static bool read_answer(int fd, struct search search, uint32_t within_ms)
 {
     _Alignas(struct nlmsghdr) char buffer[16384];
     bool found = false;
@@ -80,37 +98,52 @@ static bool read_answer(int fd, uint32_t within_ms)
             if (at->nlmsg_type != SOCK_DIAG_BY_FAMILY) {
                 return found; /* the end, or a refusal */
             }
-            found = found || carried_bytes(at, within_ms);
+            found = found || search.fits(at, within_ms);
         }
     }
+}
+
+static bool find(struct search search, nanos within)
+{
+    static const uint8_t families[] = {AF_INET, AF_INET6}; /* who listens on "::" has the second */
+    bool found = false;
+    int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+    for (size_t i = 0; fd >= 0 && !found && i < sizeof families; i++) {
+        const struct inquiry inquiry = {
+            .header = {.nlmsg_len = sizeof inquiry,
+                       .nlmsg_type = SOCK_DIAG_BY_FAMILY,
+                       .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP},
+            .request = {.sdiag_family = families[i],
+                        .sdiag_protocol = IPPROTO_TCP,
+                        .idiag_ext = 1U << (INET_DIAG_INFO - 1),
+                        .idiag_states = search.states,
+                        .id = {.idiag_sport = htons(search.own_port),
+                               .idiag_dport = htons(search.other_port)}},
+        };
+        found = send(fd, &inquiry, sizeof inquiry, 0) == (ssize_t)sizeof inquiry &&
+                read_answer(fd, search, (uint32_t)(within / NANOS_PER_MS));
+    }
+    if (fd >= 0) {
+        close(fd);
+    }
+    return found;
 }
 
 /* Who closes first remembers a connection that has ended: the server, whose end has that port, or
    its client, whose other end has it. */
 bool port_is_used(uint16_t port, nanos within)
 {
-    static const uint8_t families[] = {AF_INET, AF_INET6}; /* who listens on "::" has the second */
-    const uint32_t within_ms = (uint32_t)(within / NANOS_PER_MS);
-    bool found = false;
-    int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
-    for (size_t i = 0; fd >= 0 && !found && i < 2 * sizeof families; i++) {
-        bool is_server = i % 2 == 0;
-        const struct inquiry inquiry = {
-            .header = {.nlmsg_len = sizeof inquiry,
-                       .nlmsg_type = SOCK_DIAG_BY_FAMILY,
-                       .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP},
-            .request = {.sdiag_family = families[i / 2],
-                        .sdiag_protocol = IPPROTO_TCP,
-                        .idiag_ext = 1U << (INET_DIAG_INFO - 1),
-                        .idiag_states = is_server ? OPEN_STATES | TIME_WAIT : TIME_WAIT,
-                        .id = {.idiag_sport = is_server ? htons(port) : 0,
-                               .idiag_dport = is_server ? 0 : htons(port)}},
-        };
-        found = send(fd, &inquiry, sizeof inquiry, 0) == (ssize_t)sizeof inquiry &&
-                read_answer(fd, within_ms);
-    }
-    if (fd >= 0) {
-        close(fd);
-    }
-    return found;
+    const struct search server = {
+        .states = OPEN_STATES | TIME_WAIT, .own_port = port, .fits = carried_bytes};
+    const struct search client = {.states = TIME_WAIT, .other_port = port, .fits = carried_bytes};
+
+    return find(server, within) || find(client, within);
+}
+
+bool port_awaits_retransmission(uint16_t port, nanos within)
+{
+    const struct search client = {
+        .states = OPEN_STATES | FIN_SENT, .other_port = port, .fits = sends_again};
+
+    return find(client, within);
 }

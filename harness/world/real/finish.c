@@ -1,5 +1,7 @@
 /* The end of a run: nodes finish what they hold, programs stop, and the execution logs go into the
    journal. */
+#include "core/measure/measure.h"
+#include "world/network/port.h"
 #include "world/real/containers.h"
 #include "world/real/parts.h"
 
@@ -9,6 +11,8 @@
 #define LOGS_QUIET    (100 * NANOS_PER_MS)
 #define RELEASE_LIMIT (1 * NANOS_PER_S)
 #define HOOKS_LIMIT   (1 * NANOS_PER_S)
+/* The kernel waits at most two minutes, and such long timers may be an eighth late. */
+#define RESEND_LIMIT  (135 * NANOS_PER_S)
 
 static void count_records(void *context, const struct execution_log *log)
 {
@@ -29,6 +33,38 @@ bool real_is_restarting(struct world *world)
     return injector_is_restarting(((struct real *)(void *)world)->injector);
 }
 
+static bool may_have_dropped_writes(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        const struct fault *fault = &scenario->faults[i];
+        if ((fault->kind == FAULT_BLACKHOLE || fault->kind == FAULT_LOSS) &&
+            fault->parameters.direction != DIRECTION_OUT) {
+            return measure_has_single_writes(&scenario->traffic);
+        }
+    }
+    return false;
+}
+
+/* A write that its client gave up, and sent elsewhere, may still wait in the kernel. Returns
+   whether anything did. */
+static bool await_retransmissions(struct real *real)
+{
+    const struct scenario *scenario = real->settings.scenario;
+    nanos limit = loop_clock() + RESEND_LIMIT;
+    bool any = false;
+
+    for (size_t i = 0; i < scenario->process_count; i++) {
+        uint16_t port = scenario->nodes[i].port;
+        while (port != 0 && !real->interrupt_told && loop_clock() < limit &&
+               port_awaits_retransmission(port, limit - loop_clock())) {
+            real_turn(real, loop_clock() + LOGS_QUIET);
+            real_look_for_signal(real);
+            any = true;
+        }
+    }
+    return any;
+}
+
 /* A node that was stopped executes what it holds once it goes on, so this waits until its log grows
    no more. */
 void real_release(struct world *world)
@@ -45,7 +81,9 @@ void real_release(struct world *world)
     while (injector_awaited(real->injector) > 0 && loop_clock() < limit) {
         real_turn(real, limit);
     }
-    if (!real->was_stopped && !scenario_holds_bytes_back(real->settings.scenario)) {
+    if (may_have_dropped_writes(real->settings.scenario) && await_retransmissions(real)) {
+        limit = loop_clock() + RELEASE_LIMIT;
+    } else if (!real->was_stopped && !scenario_holds_bytes_back(real->settings.scenario)) {
         return;
     }
     uint64_t before;
