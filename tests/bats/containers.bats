@@ -230,6 +230,33 @@ YAML
     is_as_before
 }
 
+@test "containers: an upgrade keeps what the user set, though the old image said the same, and nothing else" {
+    echo VERSION=1 >api.env
+    cat >compose.yaml <<'YAML'
+x-api: &api {image: "localhost/api:1", command: [/server]}
+services:
+  b: {<<: *api, ports: ["127.0.0.1:9012:80"], environment: {VERSION: "1"}, cpus: 0.5}
+  c: {<<: *api, ports: ["127.0.0.1:9013:80"], env_file: api.env}
+YAML
+    scenario kept <<'YAML'
+duration: 14s
+compose: compose.yaml
+nodes:
+  - {name: a, image: "localhost/api:1", port: 9011, command: [/server], env: {VERSION: "1"}}
+  - {name: b, service: b}
+  - {name: c, service: c}
+client: {order: round-robin}
+traffic: {rate: 10/s}
+faults: [{at: 200ms, upgrade: all, to: {image: "localhost/api:odd"}, each: 3s}, {at: 10s, terminate: a}]
+YAML
+    goes kept 0 3
+    for node in a b c; do
+        [ "$(grep listens "kept.logs/$node.log" | tail -n 2)" = $'version 1 listens\nversion 1 listens' ]
+    done
+    grep quits kept.logs/a.log
+    is_as_before
+}
+
 @test "containers: a fault on one that no request reaches is no pass, whether that can be seen or not" {
     scenario idle <<'YAML'
 warmup: 200ms

@@ -53,8 +53,7 @@ static void *serve(void *context)
 
 static void end(int signal)
 {
-    (void)signal;
-    _exit(0);
+    _exit(signal == SIGQUIT && write(STDOUT_FILENO, "quits\n", sizeof "quits") < 0);
 }
 
 int main(int argc, char **argv)
@@ -65,6 +64,7 @@ int main(int argc, char **argv)
         return (int)strtol(argv[1], NULL, 10);
     }
     (void)signal(SIGTERM, end);
+    (void)signal(SIGQUIT, end);
     (void)signal(SIGPIPE, SIG_IGN);
     if (getenv("IDLE") != NULL) {
         return pause();

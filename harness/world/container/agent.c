@@ -113,7 +113,7 @@ static int start(struct agent *agent, const char *image)
     if (!text_equal(image, agent->image)) {
         agent->image = image;
         if ((container->runs && post(agent, "stop") < 0) ||
-            create_in_place(agent->api, agent->model,
+            create_in_place(agent->api, agent->model, agent->settings->chosen,
                             image != NULL ? image : api_text(agent->model, "Config/Image"),
                             container, &agent->error) < 0) {
             return -1;

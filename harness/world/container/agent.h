@@ -44,6 +44,7 @@ struct agent_news {
 struct agent_settings {
     struct engine_api *api;
     const struct container *container;
+    const json_t *chosen; /* the settings that an upgrade has to keep; NULL: there is none */
     struct published_port port;
     nanos stop_within;
     bool is_server; /* It will listen, if only on a port that is not published. */

@@ -8,6 +8,7 @@
 #include <ctype.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 
 json_t *create_find_image(struct engine_api *api, const char *image, struct error *reterr)
 {
@@ -111,8 +112,26 @@ int create_of_image(struct engine_api *api, const char *project, const struct sc
 
 /* ---- In place of another ---- */
 
+/* Podman tells its own defaults as if somebody had set them. */
+static void forget_defaults(json_t *config, const json_t *chosen)
+{
+    static const char *const defaults[][2] = {
+        {"WorkingDir", "/"}, {"StopSignal", "15"}, {"StopSignal", "SIGTERM"}};
+
+    for (size_t i = 0; i < sizeof defaults / sizeof defaults[0]; i++) {
+        const char *key = defaults[i][0];
+        if (text_equal(api_text(config, key), defaults[i][1]) &&
+            json_object_get(chosen, key) == NULL) {
+            json_object_del(config, key);
+        }
+    }
+    if (json_array_size(api_get(config, "Entrypoint")) == 0) {
+        json_object_del(config, "Entrypoint");
+    }
+}
+
 /* What a container has only from its image must not hide what the new image says. */
-static void forget_image(json_t *config, json_t *of_image)
+static void forget_image(json_t *config, json_t *of_image, const json_t *chosen)
 {
     json_t *variables = api_get(config, "Env");
     const char *key;
@@ -121,6 +140,10 @@ static void forget_image(json_t *config, json_t *of_image)
 
     json_array_foreach(api_get(of_image, "Env"), i, value)
     {
+        const char *line = json_string_value(value);
+        if (line != NULL && json_object_getn(chosen, line, strcspn(line, "=") + 1) != NULL) {
+            continue;
+        }
         for (size_t k = json_array_size(variables); k-- > 0;) {
             if (json_equal(json_array_get(variables, k), value)) {
                 json_array_remove(variables, k);
@@ -135,15 +158,15 @@ static void forget_image(json_t *config, json_t *of_image)
     }
     json_object_foreach(of_image, key, value)
     {
-        if (json_equal(json_object_get(config, key), value) && !text_equal(key, "ExposedPorts")) {
+        if (json_equal(json_object_get(config, key), value) && !text_equal(key, "ExposedPorts") &&
+            !text_equal(key, "Env") && json_object_get(chosen, key) == NULL) {
             json_object_del(config, key);
         }
     }
-    if (json_array_size(api_get(config, "Entrypoint")) == 0) {
-        json_object_del(config, "Entrypoint");
-    }
-    if (text_equal(api_text(config, "WorkingDir"), "/")) { /* So Podman says where there is none. */
-        json_object_del(config, "WorkingDir");
+    /* Podman tells the image's "SIGQUIT" as "3". */
+    if (json_object_get(of_image, "StopSignal") != NULL &&
+        json_object_get(chosen, "StopSignal") == NULL) {
+        json_object_del(config, "StopSignal");
     }
 }
 
@@ -163,7 +186,8 @@ static void rename_limits(json_t *limits)
 
 /* It gets all mounts of the model, also volumes without a name, and the ports that the engine
    chose. */
-static json_t *body_like(const json_t *model, json_t *old_image, const char *image, bool is_pinned)
+static json_t *body_like(const json_t *model, const json_t *chosen, json_t *old_image,
+                         const char *image, bool is_pinned)
 {
     json_t *body = json_deep_copy(api_get(model, "Config"));
     json_t *host = json_deep_copy(api_get(model, "HostConfig"));
@@ -171,8 +195,13 @@ static json_t *body_like(const json_t *model, json_t *old_image, const char *ima
     const char *port;
     json_t *bindings;
 
-    forget_image(body, api_get(old_image, "Config"));
+    forget_image(body, api_get(old_image, "Config"), chosen);
+    forget_defaults(body, chosen);
     rename_limits(api_get(host, "Ulimits"));
+    if (json_integer_value(api_get(host, "CpuQuota")) >
+        0) { /* Podman tells both, and takes only one. */
+        json_object_del(host, "NanoCpus");
+    }
     json_object_del(body, "Volumes");
     json_object_del(host, "Binds");
     json_object_del(host, "Mounts");
@@ -192,8 +221,8 @@ static json_t *body_like(const json_t *model, json_t *old_image, const char *ima
     return body;
 }
 
-int create_in_place(struct engine_api *api, const json_t *model, const char *image,
-                    struct container *container, struct error *reterr)
+int create_in_place(struct engine_api *api, const json_t *model, const json_t *chosen,
+                    const char *image, struct container *container, struct error *reterr)
 {
     const char *name = arena_printf(api->arena, "%s", container->name);
     json_t *networks = api_get(model, "NetworkSettings/Networks");
@@ -201,9 +230,9 @@ int create_in_place(struct engine_api *api, const json_t *model, const char *ima
     bool runs = old_image != NULL &&
                 api_done(api_ask(api, NULL, reterr, "POST /containers/%s/rename?name=%s.%.12s",
                                  container->id, name, container->id)) == 0 &&
-                (start_new(api, name, body_like(model, old_image, image, true), networks, container,
-                           &(struct error){0}) == 0 ||
-                 start_new(api, name, body_like(model, old_image, image, false), networks,
+                (start_new(api, name, body_like(model, chosen, old_image, image, true), networks,
+                           container, &(struct error){0}) == 0 ||
+                 start_new(api, name, body_like(model, chosen, old_image, image, false), networks,
                            container, reterr) == 0);
 
     json_decref(old_image);

@@ -14,8 +14,8 @@ int create_of_image(struct engine_api *api, const char *project, const struct sc
                     struct container *ret, struct error *reterr);
 
 /* Starts a container of that image in place of one that has ended, which stays under another name.
-   model: what `inspect` said of the node's first container while it ran. */
-int create_in_place(struct engine_api *api, const json_t *model, const char *image,
-                    struct container *container, struct error *reterr);
+   model: what `inspect` said of the node's first container while it ran; chosen: see chosen.h. */
+int create_in_place(struct engine_api *api, const json_t *model, const json_t *chosen,
+                    const char *image, struct container *container, struct error *reterr);
 
 #endif

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "base/utf8.h"
+#include "world/container/chosen.h"
 #include "world/container/create.h"
 #include "world/container/find.h"
 #include "world/container/project.h"
@@ -265,9 +266,18 @@ static int open_one(struct contained *contained, const char *project, struct err
         return -1;
     }
     scenario->nodes[contained->node].port = contained->port.outer;
+    json_t *chosen = NULL;
+    if (scenario_has_fault(scenario, FAULT_UPGRADE)) {
+        chosen = chosen_settings(containers->api.arena, &scenario->nodes[contained->node],
+                                 containers->compose, reterr);
+        if (chosen == NULL) {
+            return -1;
+        }
+    }
     struct agent_settings settings = {
         .api = &containers->api,
         .container = &contained->container,
+        .chosen = chosen,
         .port = contained->port,
         .stop_within = scenario->nodes[contained->node].stop.within,
         .is_server = contained->node < scenario->node_count || contained->port.outer != 0,
@@ -280,6 +290,7 @@ static int open_one(struct contained *contained, const char *project, struct err
                                        .work = agent_work,
                                        .context = &settings};
     contained->agent = side_process_start(&agent, &contained->watch.fd, reterr);
+    json_decref(chosen);
     return contained->agent < 0 ? -1 : 0;
 }
 
@@ -298,6 +309,7 @@ static const char *open_project(const struct real *real, struct error *reterr)
     if (project.file != NULL && project.file[0] != '/') {
         project.file = arena_printf(api->arena, "%s/%s", real->programs.folder, project.file);
     }
+    real->containers->compose = project.file;
     project.name = project_name(api->arena, project.file != NULL ? project.file : scenario->file);
     if ((is_needed &&
          ledger_note_project(&real->containers->project_entry, api, project.name, reterr) < 0) ||

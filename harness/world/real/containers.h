@@ -25,6 +25,7 @@ struct contained {
 struct containers {
     struct engine_api api;
     struct contained *all; /* by node and service */
+    const char *compose;   /* the path of its file, or NULL */
     struct ledger_entry project_entry;
     struct held_rule *rules;
     struct timespec since; /* of the logs */
