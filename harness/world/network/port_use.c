@@ -77,14 +77,14 @@ static bool sends_again(const struct nlmsghdr *message, uint32_t within_ms)
 }
 
 /* Which connections are looked for? A port of 0 is any. */
-struct search {
+struct socket_search {
     uint32_t states;
     uint16_t own_port, other_port;
     bool (*fits)(const struct nlmsghdr *message, uint32_t within_ms);
 };
 
 /* Reads the answer to its end, or the next one would begin with the rest of this one. */
-static bool read_answer(int fd, struct search search, uint32_t within_ms)
+static bool read_answer(int fd, struct socket_search search, uint32_t within_ms)
 {
     _Alignas(struct nlmsghdr) char buffer[16384];
     bool found = false;
@@ -103,7 +103,7 @@ static bool read_answer(int fd, struct search search, uint32_t within_ms)
     }
 }
 
-static bool find(struct search search, nanos within)
+static bool find(struct socket_search search, nanos within)
 {
     static const uint8_t families[] = {AF_INET, AF_INET6}; /* who listens on "::" has the second */
     bool found = false;
@@ -133,16 +133,17 @@ static bool find(struct search search, nanos within)
    its client, whose other end has it. */
 bool port_is_used(uint16_t port, nanos within)
 {
-    const struct search server = {
+    const struct socket_search server = {
         .states = OPEN_STATES | TIME_WAIT, .own_port = port, .fits = carried_bytes};
-    const struct search client = {.states = TIME_WAIT, .other_port = port, .fits = carried_bytes};
+    const struct socket_search client = {
+        .states = TIME_WAIT, .other_port = port, .fits = carried_bytes};
 
     return find(server, within) || find(client, within);
 }
 
 bool port_awaits_retransmission(uint16_t port, nanos within)
 {
-    const struct search client = {
+    const struct socket_search client = {
         .states = OPEN_STATES | FIN_SENT, .other_port = port, .fits = sends_again};
 
     return find(client, within);

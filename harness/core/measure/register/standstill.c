@@ -8,7 +8,7 @@
    docs/metrics.md, "The register". */
 #include "core/measure/parts.h"
 
-struct progress {
+struct copy_progress {
     nanos newest; /* when the newest write began that the node has shown; INT64_MIN: none */
     nanos lag;    /* the least age at which it showed one of the second up to that */
     nanos usual;  /* the stalest read that it got over, before all faults or since they settled */
@@ -32,12 +32,12 @@ static const nanos *find_writes(struct arena *scratch, const struct register_his
     return written;
 }
 
-static struct progress follow_node(const struct measure_state *m,
-                                   const struct register_history *history,
-                                   const struct register_order *order, const nanos *written,
-                                   uint16_t node)
+static struct copy_progress follow_node(const struct measure_state *m,
+                                        const struct register_history *history,
+                                        const struct register_order *order, const nanos *written,
+                                        uint16_t node)
 {
-    struct progress progress = {.newest = INT64_MIN, .lag = NANOS_NEVER};
+    struct copy_progress progress = {.newest = INT64_MIN, .lag = NANOS_NEVER};
 
     for (size_t i = 0; i < history->count; i++) {
         const struct register_access *at = &history->accesses[i];
@@ -72,7 +72,7 @@ nanos measure_register_standstill(const struct measure_state *m,
     nanos worst = 0;
 
     for (uint16_t i = 0; i <= m->scenario->node_count; i++) {
-        struct progress progress =
+        struct copy_progress progress =
             follow_node(m, history, order, written, i < m->scenario->node_count ? i : NODE_NONE);
         /* A copy may be made at long intervals, but one has to follow the last fault. */
         nanos usual = nanos_max(progress.lag, progress.is_since_fault ? 0 : progress.usual);
