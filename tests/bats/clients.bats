@@ -383,7 +383,7 @@ JS
         "$root"/scenarios/gate/{reset-mid-answer,gray-writes,reset-storm}.yaml
     report out/reset-mid-answer.json '.verdict != "pass" and .runs[-1].metrics.failed_requests > 10'
     report out/gray-writes.json '.verdict != "pass" and .runs[-1].metrics.attempts_per_request > 1.5'
-    report out/reset-storm.json '.verdict != "pass" and (is_busy or (tostring | contains("before a node could log")))'
+    report out/reset-storm.json '.verdict != "pass" and (is_busy or (tostring | contains("no node could log")))'
 }
 
 @test "clients: apiservice numbers events by their data, whatever their id is" {
