@@ -50,10 +50,10 @@ void measure_recurrence_settle(struct measure_state *m)
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
         fault->is_postscript = follows_another && is_postscript(m, fault, does_one_last);
-        /* One that lasts may do harm of its own, which a later `settled` shows best. */
-        bool is_passing =
-            fault->is_postscript && (fault->hold != NANOS_NEVER || !fault->opens ||
-                                     m->scenario->faults[fault->fault].kind == FAULT_RUN);
+        /* A postscript that lasts may do harm of its own, so it puts `settled` off. */
+        enum fault_kind kind = m->scenario->faults[fault->fault].kind;
+        bool is_passing = fault->is_postscript && (fault->hold != NANOS_NEVER ||
+                                                   kind == FAULT_RESET_FAILED || kind == FAULT_RUN);
         fault->changed_nothing =
             follows_another && !m->scenario->faults[fault->fault].by_chance &&
             (fault->is_bystander ||

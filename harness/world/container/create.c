@@ -163,7 +163,7 @@ static void forget_image(json_t *config, json_t *of_image, const json_t *chosen)
             json_object_del(config, key);
         }
     }
-    /* Podman tells the image's "SIGQUIT" as "3". */
+    /* Podman tells the number of a signal, where the image may have its name. */
     if (json_object_get(of_image, "StopSignal") != NULL &&
         json_object_get(chosen, "StopSignal") == NULL) {
         json_object_del(config, "StopSignal");
@@ -198,8 +198,8 @@ static json_t *body_like(const json_t *model, const json_t *chosen, json_t *old_
     forget_image(body, api_get(old_image, "Config"), chosen);
     forget_defaults(body, chosen);
     rename_limits(api_get(host, "Ulimits"));
-    if (json_integer_value(api_get(host, "CpuQuota")) >
-        0) { /* Podman tells both, and takes only one. */
+    /* Podman tells a limit on processors in two ways, and takes only one. */
+    if (json_integer_value(api_get(host, "CpuQuota")) > 0) {
         json_object_del(host, "NanoCpus");
     }
     json_object_del(body, "Volumes");
