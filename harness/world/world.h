@@ -281,8 +281,8 @@ struct world_ops {
     struct event (*try_connection)(struct world *world, uint16_t process, const char *path,
                                    nanos patience);
     /* After the last request: ends faults that keep nodes from executing what they hold (not those
-       that took the process), and gives them up to 1 s for it, after lost writes were sent
-       again. finish does so where nobody did. NULL: a world has nothing to let go. */
+       that took the process), and gives them up to 1 s for it. finish does so where nobody did.
+       NULL: a world has nothing to let go. */
     void (*release)(struct world *world);
     /* Is a fault still ending a process, or starting it again? */
     bool (*is_restarting)(struct world *world);

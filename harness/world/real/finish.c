@@ -65,6 +65,20 @@ static bool await_retransmissions(struct real *real)
     return any;
 }
 
+static void await_quiet_logs(struct real *real, nanos limit)
+{
+    uint64_t before;
+    uint64_t after = records_so_far(real);
+    do {
+        before = after;
+        nanos quiet = nanos_min(limit, loop_clock() + LOGS_QUIET);
+        while (loop_clock() < quiet) {
+            real_turn(real, quiet);
+        }
+        after = records_so_far(real);
+    } while (after != before && loop_clock() < limit);
+}
+
 /* A node that was stopped executes what it holds once it goes on, so this waits until its log grows
    no more. */
 void real_release(struct world *world)
@@ -81,21 +95,9 @@ void real_release(struct world *world)
     while (injector_awaited(real->injector) > 0 && loop_clock() < limit) {
         real_turn(real, limit);
     }
-    if (may_have_dropped_writes(real->settings.scenario) && await_retransmissions(real)) {
-        limit = loop_clock() + RELEASE_LIMIT;
-    } else if (!real->was_stopped && !scenario_holds_bytes_back(real->settings.scenario)) {
-        return;
+    if (real->was_stopped || scenario_holds_bytes_back(real->settings.scenario)) {
+        await_quiet_logs(real, limit);
     }
-    uint64_t before;
-    uint64_t after = records_so_far(real);
-    do {
-        before = after;
-        nanos quiet = nanos_min(limit, loop_clock() + LOGS_QUIET);
-        while (loop_clock() < quiet) {
-            real_turn(real, quiet);
-        }
-        after = records_so_far(real);
-    } while (after != before && loop_clock() < limit);
 }
 
 /* Programs that were told of alerts get a moment more, and are killed then. */
@@ -243,6 +245,11 @@ void real_finish(struct world *world, struct journal *journal)
     struct real *real = (struct real *)(void *)world;
     bool sees_arrivals = real->arrivals != NULL && !real_were_relays_bypassed(real);
     real_release(world);
+    /* Before `verify` this wait would give replicas more time than `settle`. */
+    if (real->prepared && may_have_dropped_writes(real->settings.scenario) &&
+        await_retransmissions(real)) {
+        await_quiet_logs(real, loop_clock() + RELEASE_LIMIT);
+    }
     real_operations_finish(real);
     let_hooks_finish(real);
     real_client_finish(real);
