@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <stdio.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -40,4 +41,18 @@ bool input_file_is_regular(const char *path)
     struct stat status;
 
     return stat(path, &status) == 0 && S_ISREG(status.st_mode);
+}
+
+char *input_file_text(struct arena *arena, const char *path, size_t limit, size_t *ret_length)
+{
+    char *text = ARENA_ARRAY(arena, char, limit + 1);
+    FILE *file = input_file_is_regular(path) ? fopen(path, "re") : NULL;
+
+    if (file == NULL) {
+        return NULL;
+    }
+    *ret_length = fread(text, 1, limit, file);
+    bool good = ferror(file) == 0;
+    (void)fclose(file);
+    return good ? text : NULL;
 }

@@ -3,6 +3,8 @@
 #ifndef BASCULE_FILE_INPUT_FILE_H
 #define BASCULE_FILE_INPUT_FILE_H
 
+#include "base/arena.h"
+
 #include <stdbool.h>
 
 /* A descriptor, close-on-exec, to be read until its end; -1 and errno. Of a named pipe it waits up
@@ -11,5 +13,8 @@ int input_file_open(const char *path);
 
 /* Whether it may be read once more: a pipe is empty then. */
 bool input_file_is_regular(const char *path);
+
+/* Returns the first bytes of a regular file, terminated, or NULL. */
+char *input_file_text(struct arena *arena, const char *path, size_t limit, size_t *ret_length);
 
 #endif

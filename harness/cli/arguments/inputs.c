@@ -8,29 +8,14 @@
 
 #include <stdio.h>
 
-/* Reads the file once more for the lines under complaints. If that fails, they are shown
-   without. */
-static const char *read_source(struct arena *arena, const char *path, size_t *ret_length)
-{
-    char *source = arena_alloc(arena, SCENARIO_FILE_BYTES_MAX + 1);
-    FILE *file = input_file_is_regular(path) ? fopen(path, "re") : NULL;
-
-    if (file == NULL) {
-        return NULL;
-    }
-    *ret_length = fread(source, 1, SCENARIO_FILE_BYTES_MAX, file);
-    bool good = ferror(file) == 0;
-    (void)fclose(file);
-    return good ? source : NULL;
-}
-
 void inputs_complain(const char *path, const struct diagnostics *diagnostics)
 {
     struct arena arena;
     size_t length = 0;
 
     arena_init(&arena, 0);
-    const char *source = read_source(&arena, path, &length);
+    /* If the file cannot be read once more, complaints are shown without their lines. */
+    const char *source = input_file_text(&arena, path, SCENARIO_FILE_BYTES_MAX, &length);
     (void)fputs(diagnostics_render(&arena, diagnostics, source, length), stderr);
     arena_done(&arena);
 }

@@ -1,7 +1,8 @@
-/* Only names are taken from the file of Compose. The values are those that the container got. */
+/* Only names are taken from the files of Compose. The values are those that the container got. */
 #include "world/container/chosen.h"
 
 #include "base/text.h"
+#include "file/input_file.h"
 #include "scenario/read/yaml_tree.h"
 
 #include <libgen.h>
@@ -9,18 +10,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A file that cannot be read is empty. */
-static char *text_of(struct arena *arena, const char *path)
-{
-    char *text = ARENA_ARRAY(arena, char, SCENARIO_FILE_BYTES_MAX + 1);
-    FILE *file = fopen(path, "re");
+/* Files that name each other in a circle end here. */
+enum { SOURCES_MAX = 64 };
 
-    if (file != NULL) {
-        text[fread(text, 1, SCENARIO_FILE_BYTES_MAX, file)] = '\0';
-        (void)fclose(file);
-    }
-    return text;
-}
+/* A service is described by its own entry, those that it extends, and the files that are included.
+ */
+struct service_sources {
+    struct arena *arena;
+    json_t *chosen;
+    struct {
+        const char *file;
+        const char *service;
+    } all[SOURCES_MAX];
+    size_t count;
+    const char *unread; /* a file that could not be read, or NULL */
+};
 
 /* Takes "NAME=value", or a name whose value comes from our own environment, if that has it. */
 static void add_variable(struct arena *arena, json_t *chosen, const char *line, bool has_value)
@@ -45,63 +49,136 @@ static void add_environment(struct arena *arena, json_t *chosen, const struct ya
     }
 }
 
-static void add_env_file(struct arena *arena, json_t *chosen, const char *compose,
+/* Compose takes a single value for a list of one. */
+static const struct yaml_value *item_at(const struct yaml_value *list, size_t index)
+{
+    if (list == NULL || yaml_value_is_null(list)) {
+        return NULL;
+    }
+    if (list->kind != VALUE_LIST) {
+        return index == 0 ? list : NULL;
+    }
+    return index < list->count ? list->items[index] : NULL;
+}
+
+/* An entry is written in short, as `a.env`, or in full, as `{path: a.env}`. */
+static const struct yaml_value *short_form(const struct yaml_value *entry, const char *key)
+{
+    return entry != NULL && entry->kind == VALUE_MAP ? yaml_value_get(entry, key) : entry;
+}
+
+static const char *text_of(const struct yaml_value *value)
+{
+    return value != NULL && value->kind == VALUE_SCALAR ? value->text : "";
+}
+
+static const char *beside(struct arena *arena, const char *file, const char *name)
+{
+    return name[0] == '/'
+               ? name
+               : arena_printf(arena, "%s/%s", dirname(arena_printf(arena, "%s", file)), name);
+}
+
+static void add_env_file(struct service_sources *sources, const char *file,
                          const struct yaml_value *entry)
 {
-    const struct yaml_value *name =
-        entry->kind == VALUE_MAP ? yaml_value_get(entry, "path") : entry;
+    const char *name = text_of(short_form(entry, "path"));
+    const char *path = beside(sources->arena, file, name);
+    char *rest = input_file_text(sources->arena, path, SCENARIO_FILE_BYTES_MAX, &(size_t){0});
+    bool may_be_missing = strcasecmp(text_of(yaml_value_get(entry, "required")), "false") == 0 &&
+                          strpbrk(name, "$~") == NULL;
 
-    if (name == NULL || name->kind != VALUE_SCALAR) {
-        return;
+    if (rest == NULL && !may_be_missing) {
+        sources->unread = path;
     }
-    const char *folder = name->text[0] == '/' ? "" : dirname(arena_printf(arena, "%s", compose));
-    char *rest = text_of(arena, arena_printf(arena, "%s/%s", folder, name->text));
     while (rest != NULL) {
-        add_variable(arena, chosen, strsep(&rest, "\r\n"), false);
+        add_variable(sources->arena, sources->chosen, strsep(&rest, "\r\n"), false);
     }
 }
 
-static json_t *of_service(struct arena *arena, const char *name, const char *compose,
-                          struct error *reterr)
+static void add_source(struct service_sources *sources, const char *file, const char *service)
+{
+    if (sources->count == SOURCES_MAX || strchr(service, '$') != NULL) {
+        sources->unread = file;
+        return;
+    }
+    sources->all[sources->count].file = file;
+    sources->all[sources->count++].service = service;
+}
+
+static void read_service(struct service_sources *sources, const char *file,
+                         const struct yaml_value *service)
 {
     static const char *const keys[][2] = {{"command", "Cmd"},
                                           {"entrypoint", "Entrypoint"},
                                           {"user", "User"},
                                           {"working_dir", "WorkingDir"},
                                           {"stop_signal", "StopSignal"}};
-    const char *text = text_of(arena, compose);
-    struct diagnostics mistakes;
-    struct yaml_tree tree;
-
-    diagnostics_init(&mistakes, arena);
-    if (yaml_tree_read(arena, compose, text, strlen(text), &mistakes, &tree) < 0) {
-        (void)error_plain(reterr,
-                          "%s cannot be read for the settings that an upgrade has to keep; let "
-                          "'compose' name what 'docker compose config' makes of it",
-                          compose);
-        return NULL;
-    }
-    const struct yaml_value *services = yaml_value_get(tree.root, "services");
-    const struct yaml_value *service = services != NULL ? yaml_value_get(services, name) : NULL;
-    json_t *chosen = json_object();
-
-    if (service == NULL) { /* It comes from a file that this one includes. */
-        return chosen;
-    }
+    const struct yaml_value *env_files = yaml_value_get(service, "env_file");
+    const struct yaml_value *base = yaml_value_get(service, "extends");
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const struct yaml_value *value = yaml_value_get(service, keys[i][0]);
         if (value != NULL && !yaml_value_is_null(value)) {
-            json_object_set_new(chosen, keys[i][1], json_true());
+            json_object_set_new(sources->chosen, keys[i][1], json_true());
         }
     }
-    add_environment(arena, chosen, yaml_value_get(service, "environment"));
-    const struct yaml_value *files = yaml_value_get(service, "env_file");
-    files = files != NULL ? yaml_value_as_list(arena, files) : NULL;
-    for (size_t i = 0; files != NULL && i < files->count; i++) {
-        add_env_file(arena, chosen, compose, files->items[i]);
+    add_environment(sources->arena, sources->chosen, yaml_value_get(service, "environment"));
+    for (size_t i = 0; item_at(env_files, i) != NULL; i++) {
+        add_env_file(sources, file, item_at(env_files, i));
     }
-    return chosen;
+    if (base != NULL) {
+        const struct yaml_value *other = yaml_value_get(base, "file");
+        add_source(sources, other != NULL ? beside(sources->arena, file, text_of(other)) : file,
+                   text_of(short_form(base, "service")));
+    }
+}
+
+static void read_source(struct service_sources *sources, const char *file, const char *name)
+{
+    size_t length = 0;
+    const char *text = input_file_text(sources->arena, file, SCENARIO_FILE_BYTES_MAX, &length);
+    struct diagnostics mistakes;
+    struct yaml_tree tree;
+
+    diagnostics_init(&mistakes, sources->arena);
+    if (text == NULL || yaml_tree_read(sources->arena, file, text, length, &mistakes, &tree) < 0) {
+        sources->unread = file;
+        return;
+    }
+    const struct yaml_value *services = yaml_value_get(tree.root, "services");
+    const struct yaml_value *service = services != NULL ? yaml_value_get(services, name) : NULL;
+    const struct yaml_value *included = yaml_value_get(tree.root, "include");
+
+    if (service != NULL) {
+        read_service(sources, file, service);
+    }
+    for (size_t i = 0; item_at(included, i) != NULL; i++) {
+        const struct yaml_value *paths = short_form(item_at(included, i), "path");
+        for (size_t k = 0; item_at(paths, k) != NULL; k++) {
+            add_source(sources, beside(sources->arena, file, text_of(item_at(paths, k))), name);
+        }
+    }
+}
+
+static json_t *of_service(struct arena *arena, const char *name, const char *compose,
+                          struct error *reterr)
+{
+    struct service_sources sources = {.arena = arena, .chosen = json_object()};
+
+    add_source(&sources, compose, name);
+    for (size_t i = 0; i < sources.count && sources.unread == NULL; i++) {
+        read_source(&sources, sources.all[i].file, sources.all[i].service);
+    }
+    if (sources.unread != NULL) {
+        json_decref(sources.chosen);
+        (void)error_plain(reterr,
+                          "%s cannot be read for the settings that an upgrade has to keep; let "
+                          "'compose' name what 'docker compose config' makes of %s",
+                          sources.unread, compose);
+        return NULL;
+    }
+    return sources.chosen;
 }
 
 json_t *chosen_settings(struct arena *arena, const struct scenario_node *node, const char *compose,

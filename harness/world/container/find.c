@@ -158,7 +158,7 @@ int find_versions(struct engine_api *api, const struct scenario *scenario, uint1
         }
     }
     return last == NULL || differs
-               ? 0
+               ? last != NULL
                : error_plain(
                      reterr,
                      "'%s' has the image '%s' already: name the other version, or write 'restart'",

@@ -15,7 +15,8 @@ int find_service(struct engine_api *api, const char *project, const struct scena
 int find_port(struct arena *arena, const struct scenario *scenario, uint16_t node,
               const struct container *container, struct published_port *ret, struct error *reterr);
 
-/* Fails unless the images of its upgrades are there, and one is another than that of this id. */
+/* Fails unless the images of its upgrades are there, and one is another than that of this id.
+ * Returns 1 if it has an upgrade, else 0. */
 int find_versions(struct engine_api *api, const struct scenario *scenario, uint16_t node,
                   const char *image_id, struct error *reterr);
 

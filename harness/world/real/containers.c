@@ -259,15 +259,15 @@ static int open_one(struct contained *contained, const char *project, struct err
         return error_plain(reterr, "the container of '%s' is not running (is its port taken?)%s",
                            name_of(contained), save_logs(contained));
     }
-    if (find_versions(&containers->api, scenario, contained->node, contained->container.image_id,
-                      reterr) < 0 ||
-        find_port(containers->api.arena, scenario, contained->node, &contained->container,
-                  &contained->port, reterr) < 0) {
+    int upgrades = find_versions(&containers->api, scenario, contained->node,
+                                 contained->container.image_id, reterr);
+    if (upgrades < 0 || find_port(containers->api.arena, scenario, contained->node,
+                                  &contained->container, &contained->port, reterr) < 0) {
         return -1;
     }
     scenario->nodes[contained->node].port = contained->port.outer;
     json_t *chosen = NULL;
-    if (scenario_has_fault(scenario, FAULT_UPGRADE)) {
+    if (upgrades > 0) {
         chosen = chosen_settings(containers->api.arena, &scenario->nodes[contained->node],
                                  containers->compose, reterr);
         if (chosen == NULL) {

@@ -1,0 +1,2 @@
+services:
+  base: {stop_signal: SIGINT, env_file: base.env}
