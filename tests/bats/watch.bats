@@ -199,6 +199,7 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
         --right 'ech&oed' --right 201,200 --expect 'downtime < 700ms' -- sh -c 'echo 500 >mood; sleep 1; rm mood'
     logs_confirm
     grep -E "^ +0 ms +0 .*/steady$" watch.out
+    run ! says 'steady is disturbed'
     report reports/watch.json '.runs[0] | [.addresses[].downtime_ms] == [0, .metrics.downtime]'
     grep -q 'shop.test s3cret' "$port.log"
     run ! grep -r s3cret reports

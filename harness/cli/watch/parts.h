@@ -27,6 +27,7 @@ struct watch_command {
     size_t url_count; /* the first operands; the others are the command */
 
     struct spell spells[WATCH_URLS_MAX];
+    uint8_t *asked; /* the URL of each request */
     size_t events_seen;
     int64_t zero_realtime; /* of the run's time 0 */
     bool is_learning;      /* A drill by hand has to wait. */

@@ -69,10 +69,13 @@ static void read_journal(struct watch_command *watch, const struct journal *jour
                          watch->scenario.nodes[end->node].url.text,
                          utf8_printable(watch->arena, end->handshake.why));
         }
+        if (end->kind == EVENT_REQUEST) {
+            watch->asked[end->request.request] = (uint8_t)end->request.mix;
+        }
         if (end->kind != EVENT_REQUEST_END || end->request_end.outcome == OUTCOME_UNFINISHED) {
             continue;
         }
-        uint16_t url = (uint16_t)(end->request_end.request % watch->url_count);
+        uint16_t url = watch->asked[end->request_end.request];
         nanos due = pacer_due_of(&pacer, end->request_end.request);
         struct spell *spell = &watch->spells[url];
         bool is_down = due >= 0 && measure_is_down(&watch->scenario.traffic, url, due, end);

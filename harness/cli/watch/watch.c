@@ -26,6 +26,7 @@ static int take_arguments(struct watch_command *watch, struct run_command *comma
     if (run_options_take(command, reterr) < 0 || watch_scenario_make(watch, reterr) < 0) {
         return -1;
     }
+    watch->asked = ARENA_ARRAY(watch->arena, uint8_t, scenario_request_count(scenario) + 1);
     for (size_t i = 0; i < scenario->node_count && !options_has(options, "allow-remote"); i++) {
         if (!scenario_url_is_local(&scenario->nodes[i].url)) {
             return error_plain(reterr,
