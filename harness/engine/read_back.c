@@ -54,7 +54,7 @@ static uint32_t *value_at(const struct register_run *run, size_t node, size_t ke
 
 static bool has_name(const struct engine *engine, const struct register_key *key)
 {
-    return key->id != NULL || engine->scenario->registers.create.field == NULL;
+    return key->id != NULL || !register_step_has(engine->registers->read_back->how, "$(id)");
 }
 
 static bool is_wanted(const struct engine *engine, const struct register_key *key)

@@ -82,3 +82,9 @@ bool register_is_id(const char *text)
 
     return length > 0 && length <= REGISTER_ID_MAX && text[length] == '\0';
 }
+
+bool register_step_has(const struct traffic_request *step, const char *word)
+{
+    return (step->path != NULL && strstr(step->path, word) != NULL) ||
+           (step->body != NULL && strstr(step->body, word) != NULL);
+}

@@ -41,4 +41,9 @@ uint32_t register_value_of(uint16_t status, const char *text);
 /* Can this text of a server's stand in a path and in JSON as it is? */
 bool register_is_id(const char *text);
 
+struct traffic_request;
+
+/* Does a word like "$(id)" stand in the path or the body? */
+bool register_step_has(const struct traffic_request *step, const char *word);
+
 #endif

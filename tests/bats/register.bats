@@ -7,6 +7,8 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 
 old_copy=(--set nodes.1.stub.copy=200ms)
 own_copy=(--set 'register.local={get: /raw/$(key)}' --set expect.diverged=0)
+failing_creates=(--set nodes.0.command.3=keeps-refused --set 'client={profile: none}'
+    --set 'register.create={post: /v/$(key), body: {value: $(value)}, id: made.id}')
 
 early() { # early NAME FLAW ARGUMENT...
     start_early "$1" --journal --port-base "$(free_ports 2)" --set "nodes.1.command.3=$2" "${@:3}" \
@@ -21,6 +23,8 @@ setup_file() {
     early flickers flickers "${own_copy[@]}"
     early refuses refuses
     early stumbles stumbles
+    early by-key misses-refused "${failing_creates[@]}" "${own_copy[@]}"
+    early by-id misses-refused "${failing_creates[@]}" --set 'register.local={get: /raw/$(id)}'
 }
 
 teardown_file() {
@@ -160,6 +164,13 @@ CASES
         --set 'faults=[{at: 1500ms, kill: green}]'
     says out '.verdict == "fail" and m.staleness == "unrecovered" and tells("read a foreign value at .green.")'
     is_valid report out/programs.json
+}
+
+@test "register: a key whose create failed is compared too, or said to be left out" {
+    finish_early by-key 1 3
+    says by-key.reports 'm.diverged > 0 and m.lost == 0'
+    finish_early by-id 3
+    says by-id.reports 'm.diverged == 0 and tells("leaves out the keys whose .create. failed")'
 }
 
 @test "register: a node that refuses reads is left out and named; one that refuses some leaves lost unmeasured" {

@@ -193,6 +193,31 @@ const char *verdict_register_harm(const struct review *review)
     return NULL;
 }
 
+/* A node may keep such a key all the same, and nobody can ask for it. */
+static void note_nameless_keys(struct arena *arena, struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+    size_t count = 0;
+
+    if (!register_step_has(&scenario->registers.local, "$(id)")) {
+        return;
+    }
+    for (size_t i = 0; i < run->measurement.request_count; i++) {
+        const struct request_record *record = &run->measurement.requests[i];
+        count +=
+            !record->success && scenario->traffic.requests[record->mix].role == REGISTER_CREATES;
+    }
+    if (count > 0) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "register",
+            arena_printf(
+                arena,
+                "'diverged' leaves out the keys whose 'create' failed and gave no id (%zu); if "
+                "nodes can be asked by $(key), write that in 'create' and 'local'",
+                count));
+    }
+}
+
 void verdict_register_notes(struct arena *arena, struct run_result *run)
 {
     const struct register_survey *kept = &run->measurement.registers.kept;
@@ -206,4 +231,5 @@ void verdict_register_notes(struct arena *arena, struct run_result *run)
                              kept->was_asked[node] ? "refused reads" : "was not ready"));
         }
     }
+    note_nameless_keys(arena, run);
 }

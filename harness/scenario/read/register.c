@@ -1,4 +1,5 @@
 /* How one value is written and read, and the entries of the mix that do so. */
+#include "scenario/register.h"
 #include "base/text.h"
 #include "scenario/defaults.h"
 #include "scenario/own_writers.h"
@@ -83,12 +84,6 @@ const struct setting register_keys[] = {
 };
 /* clang-format on */
 
-static bool has(const struct traffic_request *step, const char *word)
-{
-    return (step->path != NULL && strstr(step->path, word) != NULL) ||
-           (step->body != NULL && strstr(step->body, word) != NULL);
-}
-
 static void check_step(struct reader *reader, const struct yaml_value *section, const char *name,
                        const struct traffic_request *step)
 {
@@ -96,18 +91,19 @@ static void check_step(struct reader *reader, const struct yaml_value *section, 
     const struct yaml_value *value = yaml_value_get(section, name);
     const bool creates = step == &settings->create;
     const bool has_ids = settings->create.field != NULL;
-    const bool has_keys = !has_ids || has(&settings->create, "$(key)");
+    const bool has_keys = !has_ids || register_step_has(&settings->create, "$(key)");
 
     if (step->path == NULL) {
         return;
     }
-    if ((creates || step == &settings->write) && !has(step, "$(value)")) {
+    if ((creates || step == &settings->write) && !register_step_has(step, "$(value)")) {
         reader_complain(reader, value, "'%s' needs $(value) in its body or path", name);
-    } else if (has(step, "$(id)") && !has_ids) {
+    } else if (register_step_has(step, "$(id)") && !has_ids) {
         reader_complain(reader, value,
                         "$(id) comes from the answer to 'create'; add one like {post: /values, "
                         "body: {value: $(value)}, id: id}");
-    } else if (!(creates ? has_ids : has(step, "$(id)")) && !(has_keys && has(step, "$(key)"))) {
+    } else if (!(creates ? has_ids : register_step_has(step, "$(id)")) &&
+               !(has_keys && register_step_has(step, "$(key)"))) {
         reader_complain(reader, value, "'%s' needs %s in its path or body%s", name,
                         has_keys ? "$(key)" : "$(id)",
                         creates ? ", or 'id', the field of its answer that names what it made"
