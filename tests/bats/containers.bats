@@ -236,7 +236,8 @@ YAML
 x-api: &api {image: "localhost/api:1", command: [/server]}
 services:
   b: {<<: *api, ports: ["127.0.0.1:9012:80"], environment: {VERSION: "1"}, cpus: 0.5}
-  c: {<<: *api, ports: ["127.0.0.1:9013:80"], env_file: api.env}
+  c: {<<: *api, ports: ["127.0.0.1:9013:80"], env_file: api.env, sysctls: [net.ipv4.ip_default_ttl=17],
+      devices: ["/dev/zero:/dev/other"]}
 YAML
     scenario kept <<'YAML'
 duration: 14s
@@ -254,7 +255,36 @@ YAML
         [ "$(grep listens "kept.logs/$node.log" | tail -n 2)" = $'version 1 listens\nversion 1 listens' ]
     done
     grep quits kept.logs/a.log
+    [ "$(grep -c '17 hops' kept.logs/c.log)" = "$(grep -c listens kept.logs/c.log)" ]
     is_as_before
+}
+
+@test "containers: stop.within is not rounded to the engine's seconds" {
+    scenario hurried <<'YAML'
+warmup: 200ms
+duration: 3s
+nodes:
+  - {name: a, image: "localhost/api:1", port: 9011, env: {SAVES: "1"}, stop: {within: 100ms}}
+  - {name: b, image: "localhost/api:1", port: 9012, env: {SAVES: "1"}, stop: {within: 20500ms}}
+traffic: {rate: 10/s}
+faults: [{at: 200ms, terminate: all}]
+YAML
+    goes hurried 0 3
+    grep saved hurried.logs/b.log
+    [ "$(sort -u hurried.logs/a.log)" = 'version 1 listens' ]
+    is_as_before
+}
+
+@test "containers: a node of a register needs a port, also behind a load balancer" {
+    engine run -d --name hidden --network shop localhost/api:1
+    scenario hidden <<'YAML'
+nodes: [{name: a, container: shop-1}, {name: b, container: hidden}]
+client: {direct: "http://127.0.0.1:9001"}
+register: {write: {put: /api/$(key), body: $(value)}, read: {get: /api/$(key)}}
+YAML
+    run bascule run hidden.yaml
+    engine rm -f hidden
+    [[ $status = 2 && $output == *"'b' publishes no port"* ]]
 }
 
 @test "containers: a fault on one that no request reaches is no pass, whether that can be seen or not" {

@@ -2,9 +2,12 @@
 
    It answers /health and what is below /api/ with its VERSION, a variable. If the variable PEER
    names a host, /api/ fails unless that host takes a connection. With an argument it only says so,
-   and ends with that status. With the variable IDLE it serves nobody. */
+   and ends with that status. With the variable IDLE it serves nobody. With SAVES it needs 0.9 s to
+   end. */
 #include <netdb.h>
 #include <netinet/in.h>
+#include <netinet/ip.h>
+#include <poll.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -51,8 +54,14 @@ static void *serve(void *context)
     return NULL;
 }
 
+static bool saves;
+
 static void end(int signal)
 {
+    if (saves) {
+        (void)poll(NULL, 0, 900);
+        _exit(write(STDOUT_FILENO, "saved\n", strlen("saved\n")) < 0);
+    }
     _exit(signal == SIGQUIT && write(STDOUT_FILENO, "quits\n", sizeof "quits") < 0);
 }
 
@@ -63,6 +72,7 @@ int main(int argc, char **argv)
         (void)fprintf(stderr, "told to end with %s\n", argv[1]);
         return (int)strtol(argv[1], NULL, 10);
     }
+    saves = getenv("SAVES") != NULL;
     (void)signal(SIGTERM, end);
     (void)signal(SIGQUIT, end);
     (void)signal(SIGPIPE, SIG_IGN);
@@ -74,6 +84,11 @@ int main(int argc, char **argv)
     if (bind(listener, (const struct sockaddr *)&place, sizeof place) < 0 ||
         listen(listener, 1024) < 0) {
         return 1;
+    }
+    int hops = 0;
+    (void)getsockopt(listener, IPPROTO_IP, IP_TTL, &hops, &(socklen_t){sizeof hops});
+    if (hops != IPDEFTTL) { /* A sysctl has changed it. */
+        dprintf(STDOUT_FILENO, "%d hops\n", hops);
     }
     dprintf(STDOUT_FILENO, "version %s listens\n", getenv("VERSION"));
     for (pthread_t thread;;) {

@@ -6,10 +6,12 @@
 #include "world/container/create.h"
 #include "world/container/networks.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #define LOOK_MS       250
@@ -150,6 +152,39 @@ static int set_paused(struct agent *agent, bool wanted)
     return 0;
 }
 
+/* Engines count whole seconds, and their call returns only at the end. So a child kills the
+ * container in time, unless the pipe is closed before. */
+static int stop(struct agent *agent)
+{
+    const nanos within = agent->settings->stop_within;
+    int ends[2];
+
+    agent->api->more_s = (within + NANOS_PER_S - 1) / NANOS_PER_S;
+    const char *verb = arena_printf(agent->api->arena, "stop?t=%ld", agent->api->more_s);
+    if (within % NANOS_PER_S == 0) {
+        return post_and_look(agent, verb);
+    }
+    if (pipe2(ends, O_CLOEXEC) < 0) {
+        return error_plain(&agent->error, "no descriptor is left to keep 'stop.within'");
+    }
+    pid_t child = fork();
+    if (child == 0) {
+        (void)close(ends[1]);
+        if (poll(&(struct pollfd){.fd = ends[0]}, 1, (int)(within / NANOS_PER_MS)) == 0) {
+            (void)post(agent, "kill");
+        }
+        _exit(0);
+    }
+    int status = child > 0 ? post_and_look(agent, verb)
+                           : error_plain(&agent->error, "no process is left to keep 'stop.within'");
+    (void)close(ends[0]);
+    (void)close(ends[1]);
+    if (child > 0) {
+        (void)waitpid(child, NULL, 0);
+    }
+    return status;
+}
+
 static int pass_signal(struct agent *agent, int signal)
 {
     if (!agent->is_up || (signal == SIGCONT && !agent->container.is_paused)) {
@@ -165,9 +200,7 @@ static int pass_signal(struct agent *agent, int signal)
         return -1;
     }
     if (signal == SIGTERM) { /* After `kill` with it a policy would start the container again. */
-        agent->api->more_s = (agent->settings->stop_within + NANOS_PER_S - 1) / NANOS_PER_S;
-        return post_and_look(agent,
-                             arena_printf(agent->api->arena, "stop?t=%ld", agent->api->more_s));
+        return stop(agent);
     }
     agent->awaits_end = true;
     return post_and_look(agent, arena_printf(agent->api->arena, "kill?signal=%d", signal));

@@ -1,4 +1,5 @@
-/* Only names are taken from the files of Compose. The values are those that the container got. */
+/* Names are taken from the files of Compose, and values from the container, but for those of
+ * `sysctls`, which Podman does not tell. */
 #include "world/container/chosen.h"
 
 #include "base/text.h"
@@ -96,6 +97,21 @@ static void add_env_file(struct service_sources *sources, const char *file,
     }
 }
 
+/* The first value of a name stays, since a service is read before the one that it extends. */
+static void add_sysctls(json_t *chosen, const struct yaml_value *all)
+{
+    for (size_t i = 0; all != NULL && i < all->count; i++) {
+        const char *name = text_of(all->kind == VALUE_MAP ? all->pairs[i].key : all->items[i]);
+        size_t length = strcspn(name, "=");
+        const char *value = all->kind == VALUE_MAP ? text_of(all->pairs[i].value)
+                                                   : name + length + (name[length] == '=');
+
+        json_object_update_missing_new(chosen, json_pack("{s:{}}", "Sysctls"));
+        json_object_update_missing_new(json_object_get(chosen, "Sysctls"),
+                                       json_pack("{s%:s}", name, length, value));
+    }
+}
+
 static void add_source(struct service_sources *sources, const char *file, const char *service)
 {
     if (sources->count == SOURCES_MAX || strchr(service, '$') != NULL) {
@@ -124,6 +140,7 @@ static void read_service(struct service_sources *sources, const char *file,
         }
     }
     add_environment(sources->arena, sources->chosen, yaml_value_get(service, "environment"));
+    add_sysctls(sources->chosen, yaml_value_get(service, "sysctls"));
     for (size_t i = 0; item_at(env_files, i) != NULL; i++) {
         add_env_file(sources, file, item_at(env_files, i));
     }

@@ -184,6 +184,26 @@ static void rename_limits(json_t *limits)
     }
 }
 
+/* Podman does not take back all that it tells, and does not tell all that it took. */
+static void mend_host(json_t *host, const json_t *chosen)
+{
+    json_t *devices = api_get(host, "Devices");
+
+    rename_limits(api_get(host, "Ulimits"));
+    if (json_integer_value(api_get(host, "CpuQuota")) > 0) {
+        json_object_del(host, "NanoCpus");
+    }
+    for (size_t i = 0; i < json_array_size(devices); i++) {
+        if (api_text(json_array_get(devices, i), "CgroupPermissions")[0] == '\0') {
+            json_object_set_new(json_array_get(devices, i), "CgroupPermissions",
+                                json_string("rwm"));
+        }
+    }
+    if (json_object_size(api_get(host, "Sysctls")) == 0 && api_get(chosen, "Sysctls") != NULL) {
+        json_object_set(host, "Sysctls", api_get(chosen, "Sysctls"));
+    }
+}
+
 /* It gets all mounts of the model, also volumes without a name, and the ports that the engine
    chose. */
 static json_t *body_like(const json_t *model, const json_t *chosen, json_t *old_image,
@@ -197,11 +217,7 @@ static json_t *body_like(const json_t *model, const json_t *chosen, json_t *old_
 
     forget_image(body, api_get(old_image, "Config"), chosen);
     forget_defaults(body, chosen);
-    rename_limits(api_get(host, "Ulimits"));
-    /* Podman tells a limit on processors in two ways, and takes only one. */
-    if (json_integer_value(api_get(host, "CpuQuota")) > 0) {
-        json_object_del(host, "NanoCpus");
-    }
+    mend_host(host, chosen);
     json_object_del(body, "Volumes");
     json_object_del(host, "Binds");
     json_object_del(host, "Mounts");

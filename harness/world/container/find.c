@@ -112,7 +112,8 @@ int find_port(struct arena *arena, const struct scenario *scenario, uint16_t nod
     const struct scenario_node *of = &scenario->nodes[node];
     uint16_t given = of->container.image != NULL ? of->port : of->container.given_port;
     bool is_asked = of->ready.http != NULL ||
-                    (node < scenario->node_count && scenario->client.profile != PROFILE_DIRECT);
+                    (node < scenario->node_count &&
+                     (scenario->client.profile != PROFILE_DIRECT || scenario->registers.enabled));
     const char *list = NULL;
 
     *ret = (struct published_port){.outer = container->is_on_host ? given : 0};

@@ -256,8 +256,12 @@ static int open_one(struct contained *contained, const char *project, struct err
     contained->unlogged = json_array();
     note_container(contained);
     if (!contained->container.runs) {
-        return error_plain(reterr, "the container of '%s' is not running (is its port taken?)%s",
-                           name_of(contained), save_logs(contained));
+        return error_plain(reterr, "the container of '%s' is not running (is its port taken?%s)%s",
+                           name_of(contained),
+                           scenario->nodes[contained->node].container.service != NULL
+                               ? " What Compose said is in _compose.log"
+                               : "",
+                           save_logs(contained));
     }
     int upgrades = find_versions(&containers->api, scenario, contained->node,
                                  contained->container.image_id, reterr);
