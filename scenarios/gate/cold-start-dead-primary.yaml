@@ -1,6 +1,6 @@
-# Asked:   the client starts while its first choice is down. Is its very first caller served?
-# Why:     a client learns from what it has seen; here it has seen nothing yet. Many wait for a first good contact with
-#          the node that they prefer before they do anything else.
+# Asked:   the client's first choice dies before it has had any request. Is its very first caller served?
+# Why:     a client learns from what it has seen; here it has seen no answer yet. A program is started while all nodes
+#          live, so whether it can start without the first one is not judged.
 # Noticed: nothing.
 name: cold-start-dead-primary
 description: The primary is down before the first request; the first caller is served by a backup.

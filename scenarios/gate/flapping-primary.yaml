@@ -1,23 +1,25 @@
-# Asked:   the primary freezes for a second, works for two, freezes again (a machine that swaps, a paused container). Is
-#          each return paid for with a second of waiting?
-# Why:     a frozen node costs an attempt limit each time it is believed in. Ejections that grow, and trials instead of
-#          traffic, keep the price from being paid over and over by everybody.
-# Noticed: one attempt limit now and then, by those who were on their way.
+# Asked:   the primary freezes for three seconds, works for one, freezes again (a machine that swaps, a paused container).
+#          Is each return paid for with another wait?
+# Why:     a frozen node costs an attempt limit each time it is believed in. So the client is asked here to return only
+#          to a node that has been well for 5 s (`failback`); without that the built-in one follows each turn, too.
+# Noticed: one attempt limit at the first freeze; later only a trial now and then.
 name: flapping-primary
-description: The primary freezes and thaws, over and over; no request fails, and the client does not follow each turn.
+description: The primary freezes and thaws, over and over; no request fails, and callers wait only the first time.
 tags: [gate]
-asks: [switches, failed_requests]
+asks: [slow_requests, failed_requests]
 seed: 1
 warmup: 1s
-duration: 14s
+duration: 21s
+
+client:
+  failback: 5s
 
 traffic:
   rate: 200/s
 
-faults:
-  - {at: 2s, for: 9s, flap: primary, every: 3s, down: 1s, how: pause}
+faults:                          # Each of the five freezes slows 200 callers of a client that is there.
+  - {at: 1s, for: 20s, flap: primary, every: 4s, down: 2800ms, how: pause, expect: {slow_requests: at most 310}}
 
 expect:
   failed_requests: == 0
-  worst_latency: < 2s
-  switches: at most 8
+  worst_latency: < 2500ms        # no freeze can be sat out

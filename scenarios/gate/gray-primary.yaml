@@ -20,5 +20,5 @@ expect:
   switchover: < 500ms
   relapses: == 0
   failed_requests: == 0
-  switches: at most 3            # away, and at most once there and back; following the probes makes two each second
-  attempts_per_request: < 1.05
+  switches: at most 3            # away, and at most once there and back
+  attempts_per_request: < 1.05   # the sick node gets trials, not the traffic

@@ -1,5 +1,6 @@
-# Asked:   a client that hardly ever asks has lost its primary. Does it come back to it without any traffic?
-# Why:     many clients look at failed nodes only when a request comes. Then a page that nobody clicks on never recovers.
+# Asked:   a client that hardly ever asks has lost its primary. Does it come back to it within a few requests?
+# Why:     a client that tries a failed node again after so many requests stays away for hours at night. Whether it looks
+#          at its nodes between requests is the question of idle-client-notices.
 # Noticed: nothing.
 name: idle-client-recovers
 description: With two requests a second, a restarted primary is used again by the next request.

@@ -10,7 +10,7 @@ tags: [gate]
 asks: [duplicates, lost]
 seed: 1
 warmup: 1s
-duration: 8s
+duration: 11s
 
 nodes:                           # answers take long enough that some are under way whenever a node dies
   - {name: primary, port: 8080, stub: {latency: 50ms}}
@@ -26,12 +26,13 @@ traffic:
     - {method: POST, path: /api/reservations, body: {seat: "$(request)"}}
 
 faults:                          # each hits the node that serves at that moment
-  - {at: 1s, for: 2500ms, pause: current}
-  - {at: 4700ms, for: 800ms, kill: current} # well after a probe has brought the primary back
-  - {at: 6s, for: 300ms, respond: current, status: 500, after_commit: true}
-  - {at: 7s, for: 300ms, truncate: current, after_bytes: 10B}
+  - {at: 1s, for: 5500ms, pause: current}   # longer than a limit of 5 s
+  - {at: 7700ms, for: 800ms, kill: current} # well after a probe has brought the primary back
+  - {at: 9s, for: 300ms, respond: current, status: 500, after_commit: true}
+  - {at: 10s, for: 300ms, truncate: current, after_bytes: 10B}
 
 expect:
   duplicates: == 0
   lost: == 0
   success_ratio: at least 60%    # 1.5 s of silence on a frozen node, and a handful for each of the others
+  latency.max: < 7s              # how long a write may wait is not the question

@@ -1,4 +1,4 @@
-# Asked:   the primary refuses connections while reservations come in. Is each of them made, once, whole, by a backup?
+# Asked:   two nodes refuse connections while reservations come in. Is each of them made, once, whole, by the third?
 # Why:     a POST must not be sent twice, and many clients conclude that it must not be sent again either. But one whose
 #          connection was refused has certainly never left: an error there is an error for nothing. What is sent to the
 #          next node must be the same request, body and all. (The client ejects late here, so that many meet the refusal.)
@@ -21,11 +21,12 @@ traffic:
     - {method: POST, path: /api/reservations, body: {seat: "$(request)"}}
 
 faults:
-  - {at: 1s, for: 3s, refuse: primary}
+  # Between two requests, and at two nodes, so that a client which ejects at once meets two refusals.
+  - {at: 1010ms, for: 3s, refuse: [primary, backup-1]}
 
 expect:
   switchover: < 1s
-  failed_requests: at most 2     # one that was under way on a connection that was cut may have been made
+  failed_requests: at most 1     # one that was under way on a connection that was cut may have been made
   answered_4xx: == 0             # what a request without its body would get
   duplicates: == 0
   lost: == 0

@@ -1,4 +1,4 @@
-# Asked:   the nodes close idle connections, and the client hears of it 5 s late (a gateway in between keeps its side
+# Asked:   the nodes close idle connections, and the client hears of it 8 s late (a gateway in between keeps its side
 #          open). Is a request on such a connection lost, or the node blamed?
 # Why:     a pooled connection that looks open may be gone. What is sent on it comes back as a reset, which says nothing about
 #          the node: a new connection would work. For a reservation it is worse, since nobody knows whether it was read: it
@@ -24,7 +24,7 @@ traffic:
     - {method: POST, path: /api/reservations, body: {seat: "$(request)"}, weight: 1, right: [200, 201]}
 
 faults:
-  - {at: 3s, for: 15s, slow_close: all, by: 5s}
+  - {at: 3s, for: 15s, slow_close: all, by: 8s}   # longer than a round of a client that takes turns
 
 expect:
   failed_requests: == 0

@@ -9,14 +9,14 @@ tags: [gate]
 asks: [share.backup-1]
 seed: 1
 warmup: 1s
-duration: 9s
+duration: 10s
 
 traffic:
   rate: 100/s
 
 faults:
-  - {at: 1s, for: 6s, unhealthy: primary, expect: {detection: < 4s}}
+  - {at: 1s, for: 8500ms, unhealthy: primary, expect: {detection: < 4s}}
 
 expect:
   failed_requests: == 0
-  share.backup-1: at least 30%   # left after two checks, some 2 s
+  share.backup-1: at least 39%   # left within 4 s; a client that takes turns and never leaves gives it a third

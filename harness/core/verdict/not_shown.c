@@ -102,6 +102,47 @@ static bool hears_of_cancels(const struct journal *journal)
     return false;
 }
 
+/* Has the client failed or repeated a request that this fault met? */
+static bool lost_patience(const struct measurement *measurement, const struct fault_record *fault)
+{
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->due < fault->cleared && request->ended > fault->applied &&
+
+            (request->failed || request->attempts > 1)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a client doubles writes when it has waited long enough shows only if it
+   has. The faults of a scenario are made for the limits that it passes as options. */
+static const char *why_too_patient(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    bool asks_for_duplicates = false;
+
+    for (size_t i = 0; scenario->ask_count > 0 && i < scenario->expectation_count; i++) {
+        const struct expectation *bound = &scenario->expectations[i];
+        asks_for_duplicates |= bound->metric == METRIC_DUPLICATES && is_asked(scenario, bound);
+    }
+    for (size_t i = 0; asks_for_duplicates && i < review->measurement->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[i];
+        const struct fault *fault = &scenario->faults[record->fault];
+        bool is_wait = fault->kind == FAULT_PAUSE || fault->kind == FAULT_SLOW;
+        if (is_wait && record->met_request) {
+            return lost_patience(review->measurement, record)
+                       ? NULL
+                       : arena_printf(review->arena,
+                                      "the client sat out '%s': it would have to give up or hedge "
+                                      "as soon as its options say",
+                                      fault->id);
+        }
+    }
+    return NULL;
+}
+
 const char *verdict_why_visitor_is_untried(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -117,7 +158,7 @@ const char *verdict_why_visitor_is_untried(const struct review *review)
     return scenario->ask_count > 0 && review->measurement->met_nobody
                ? "no fault met a caller of this client, which would have to begin with the first "
                  "node, or to take turns"
-               : NULL;
+               : why_too_patient(review);
 }
 
 void verdict_set_all_aside(struct run_result *run)

@@ -111,6 +111,9 @@ export class Pool {
   }
 
   noteActive(node) {
+    if (typeof this.settings.failback === 'number' && node !== this.preferred) {
+      return; // A trial that passed begins the wait of `failback`, and does not end it.
+    }
     if (node !== this.serving && !this.settings.spreads) {
       this.serving = node;
       this.tell.active(node.name);
