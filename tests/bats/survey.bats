@@ -37,6 +37,12 @@ YAML
         ([.expectations[].metric] | sort) == ["failed_requests", "latency.max"]'
 }
 
+@test "survey: a flap comes three times, however tight the bounds are" {
+    scenario tight <<<'expect: {switchover: < 1s}'
+    run -0 bascule survey --quick --simulate --only flap tight.yaml
+    report surveys/tight/survey-flap-serving-simulated.json 'all(.runs[]; .faults | length == 3)'
+}
+
 @test "survey: the budget for writes does not cover a client without failover under flap" {
     documented
     run -1 bascule survey --quick --simulate --only flap --set client.profile=none documented.yaml

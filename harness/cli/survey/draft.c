@@ -13,9 +13,10 @@
 #include <math.h>
 #include <string.h>
 
-#define MARGIN       (2 * NANOS_PER_S) /* beyond a bound, and after the heal */
-#define CYCLE_USUAL  (2 * NANOS_PER_S)
-#define TARGET_USUAL (5 * NANOS_PER_S)
+#define MARGIN        (2 * NANOS_PER_S) /* beyond a bound, and after the heal */
+#define CYCLE_USUAL   (2 * NANOS_PER_S)
+#define TARGET_USUAL  (5 * NANOS_PER_S)
+#define FLAP_HOLD_MIN (7 * NANOS_PER_S) /* Three down phases fit into it. */
 
 static const char *time_text(struct arena *arena, nanos time)
 {
@@ -114,7 +115,8 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
 
     survey_add_usual_bounds(survey, target);
     const char *terms =
-        arena_printf(arena, "Each fault held for %s. Expected:", time_text(arena, survey->hold));
+        arena_printf(arena, "Each fault held for %s%s. Expected:", time_text(arena, survey->hold),
+                     survey->hold < FLAP_HOLD_MIN ? ", a flap for three phases" : "");
     for (size_t i = 0; i < frame->expectation_count; i++) {
         terms = arena_printf(arena, "%s %s %s%s", terms, frame->expectations[i].name,
                              frame->expectations[i].limit_text,
@@ -135,6 +137,13 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
 struct scenario *survey_draft(struct survey_command *survey, const struct survey_way *way,
                               const char **ret_why)
 {
+    struct survey_command longer = *survey;
+
+    if (way->kind == FAULT_FLAP && survey->hold < FLAP_HOLD_MIN) {
+        longer.frame.duration += FLAP_HOLD_MIN - survey->hold;
+        longer.hold = FLAP_HOLD_MIN;
+        survey = &longer;
+    }
     struct arena *arena = survey->arena;
     const struct scenario *frame = &survey->frame;
     struct scenario draft = *frame;
