@@ -47,6 +47,8 @@ class Measured:
     def metrics(self) -> dict[str, Figure]:
         run, requests, attempts = self.run, self.requests, self.attempts
         truth = status.Truth(self.faults, self.effects, self.states, attempts)
+        if not run.events["attempt"]:
+            truth.read_logs(run, requests)
         executed = executions.figures(run, requests, attempts, self.effects)
         return (run_figures.metrics(run, requests, attempts, self.faults, self.states)
                 | executed | register.figures(run, executed["lost"])

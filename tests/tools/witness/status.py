@@ -45,6 +45,13 @@ class Truth:
             if attempt.request is not None and attempt.end != NEVER and attempt.failed:
                 self.failures[attempt.client, attempt.node].append(attempt.end)
 
+    def read_logs(self, run: Run, requests: list[Request]) -> None:
+        """The errors that stubs gave a program stand for its attempts."""
+        clients = {request.number: request.client for request in requests}
+        for event in run.events["executed"]:
+            if event["status"] >= 500 and event["request"] in clients:
+                self.failures[clients[event["request"]], run.node(event)].append(event["at"])
+
     def stretch(self, node: int, at: int) -> tuple[int, int, str]:
         """Since when, until when, and what the node is able to do then."""
         times = [time for time, _, _ in self.states[node]] + [NEVER]

@@ -125,6 +125,17 @@ static void hear_client(struct polls *polls, struct watch *watch, const struct e
     watch->polled_at = said->at;
 }
 
+static void note_failure(const struct measure_state *m, struct watch *watches, size_t client,
+                         const struct event *end)
+{
+    struct watch *watch = &watches[client * m->scenario->node_count + end->node];
+    size_t segment = measure_ability_index(m, end->node, end->at);
+    if (watch->failed_in != segment) {
+        watch->failed_in = segment;
+        watch->failed_at = end->at;
+    }
+}
+
 /* An attempt that was given up for another reason is no failure of the node. */
 static void note_attempt(const struct polls *polls, struct watch *watches, const struct event *end)
 {
@@ -137,11 +148,19 @@ static void note_attempt(const struct polls *polls, struct watch *watches, const
         end->node >= m->scenario->node_count || end->attempt_end.client >= polls->clients) {
         return;
     }
-    struct watch *watch = &watches[end->attempt_end.client * m->scenario->node_count + end->node];
-    size_t segment = measure_ability_index(m, end->node, end->at);
-    if (watch->failed_in != segment) {
-        watch->failed_in = segment;
-        watch->failed_at = end->at;
+    note_failure(m, watches, end->attempt_end.client, end);
+}
+
+/* Nobody sees the attempts of a program, but stubs log the errors that they gave it. */
+static void note_logged(const struct polls *polls, struct watch *watches, const struct event *event)
+{
+    const struct measure_state *m = polls->m;
+    uint32_t request = event->executed.request;
+    uint32_t record = request < m->request_ids ? m->record_of[request] : RECORD_NONE;
+
+    if (event->executed.status >= 500 && record != RECORD_NONE &&
+        event->node < m->scenario->node_count && m->ret->requests[record].client < polls->clients) {
+        note_failure(m, watches, m->ret->requests[record].client, event);
     }
 }
 
@@ -161,14 +180,15 @@ static void judge_nodes(struct polls *polls)
 {
     struct measure_state *m = polls->m;
     size_t nodes = m->scenario->node_count;
-    const struct event_list *ends = &m->events[EVENT_ATTEMPT_END];
+    bool is_seen = scenario_client_is_seen(&m->scenario->client);
+    const struct event_list *ends = &m->events[is_seen ? EVENT_ATTEMPT_END : EVENT_EXECUTED];
     struct watch *watches = watches_new(polls);
     size_t ended = 0;
 
     for (size_t i = 0; i < polls->count; i++) {
         const struct poll *poll = &polls->items[i];
         while (ended < ends->count && ends->events[ended]->at <= poll->at) {
-            note_attempt(polls, watches, ends->events[ended++]);
+            (is_seen ? note_attempt : note_logged)(polls, watches, ends->events[ended++]);
         }
         for (size_t k = 0; k < poll->count; k++) {
             const struct event *said = poll->events[k];
