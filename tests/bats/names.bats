@@ -65,13 +65,18 @@ answers() { # answers NAME COUNT: the last so many that the client got.
     report out/streamed.json 'is_busy or (.reasons | tostring | contains("callers stayed with the old node"))'
 }
 
-@test "a stream that follows a name there and back passes" {
+@test "a stream that follows a name there and back passes, but not if it is late" {
     by_name follows follows "${move%?}, for: 2700ms}"
     sed -i "s/^duration: .*/duration: 6s/
         s|rate: 20/s|&, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]|
-        s/^expect: {/&stream_lost: 50, stream_duplicated: 50, /" follows.yaml
+        s/^expect: {/&stream_lost: 50, stream_duplicated: 50, switchover: 700ms, /" follows.yaml
     witnessed follows
     report out/follows.json passed
+    for habit in lags lags-back; do
+        sed "s/follows/$habit/" follows.yaml >"$habit.yaml"
+        witnessed "$habit"
+        report "out/$habit.json" 'is_busy or (.reasons | tostring | contains("still fed by the old node"))'
+    done
 }
 
 @test "at servers of yours a pass says that nobody sees whether streams followed" {

@@ -1,8 +1,9 @@
-"""A client that knows only a name: python3 by_name.py once|again|idly|follows [CA].
+"""A client that knows only a name: python3 by_name.py once|again|idly|follows|lags|lags-back [CA].
 
 It looks db.local up once, or for each attempt, and then keeps the last address if there is none. Its log has
 each new answer. With `idly` it looks for each attempt, and keeps the first address all the same.
-With a CA it speaks TLS. A stream stays where it was opened, but with `follows`.
+With a CA it speaks TLS. A stream stays where it was opened, but with `follows`. With `lags` it takes 12
+events more at the first address; with `lags-back` at the second, and it tells whose they are.
 """
 
 import http.client
@@ -53,13 +54,18 @@ def say(**line):
 def listen(order):
     while True:
         place = address()
+        is_first = place == answers[0]
+        late = 12 if sys.argv[1] == ("lags" if is_first else "lags-back") else 0
+        whose = {"node": "primary" if is_first else "backup-1"} if sys.argv[1] == "lags-back" else {}
         connection = http.client.HTTPConnection(place, 8080)
         connection.request("GET", order["path"], headers={"Accept": "text/event-stream"})
         for line in connection.getresponse():
             if line.startswith(b"id:"):
-                say(ev="event", id=order["id"], event=line[3:].strip().decode())
-            if sys.argv[1] == "follows" and address() != place:
-                break
+                say(ev="event", id=order["id"], event=line[3:].strip().decode(), **whose)
+            if sys.argv[1] in ("follows", "lags", "lags-back") and address() != place:
+                late -= line.startswith(b"id:")
+                if late <= 0:
+                    break
 
 
 for order in map(json.loads, sys.stdin):

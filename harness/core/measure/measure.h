@@ -120,6 +120,7 @@ struct fault_record {
     nanos planned;
     nanos hold;           /* its `for`; NANOS_NEVER: it has none, or one that means "to the end" */
     nanos followed_after; /* of a name's move: until all callers had followed; 0: not seen */
+    nanos streams_stayed; /* likewise: until the last event from a node that it had left */
     nanos applied;        /* to the first of its targets; NANOS_NEVER: to none */
     nanos effective;      /* on the last of its targets; NANOS_NEVER: not on all */
     nanos cleared;        /* on the last of them; NANOS_NEVER: not before the end */

@@ -128,16 +128,17 @@ static bool is_anybody_behind(const struct measure_state *m, const struct host *
     return false;
 }
 
-/* Returns how long it took until the first caller came to where the name leads, or 0. */
-static nanos time_to_follow(const struct measure_state *m, const struct fault_record *move)
+/* Returns how long it took until the first caller came to where the name leads, or 0. Where
+ * requests lose their numbers, any bytes count. */
+static nanos time_to_follow(const struct measure_state *m, uint16_t home, struct interval time)
 {
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    const struct event_list numbered = measure_arrivals_of_callers(m);
+    const struct event_list arrivals = numbered.count > 0 ? numbered : m->events[EVENT_CALLED];
 
-    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < move->cleared; i++) {
+    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < time.to; i++) {
         const struct event *event = arrivals.events[i];
-        if (event->at >= move->applied &&
-            event->node == m->scenario->faults[move->fault].parameters.to) {
-            return event->at - move->applied;
+        if (event->at >= time.from && event->node == home) {
+            return event->at - time.from;
         }
     }
     return 0;
@@ -150,6 +151,32 @@ static nanos nameless_from(const struct measure_state *m, uint16_t node, struct 
         time.from = nanos_max(time.from, led_there_until(m, &m->scenario->hosts[i], node, time.to));
     }
     return time.from;
+}
+
+/* Returns when the node last fed a stream in that time, or LONG_AGO. Where the client does not
+ * tell, that is known only until another stub has seen a stream. */
+static nanos last_fed(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
+    bool is_here = false;
+    bool is_elsewhere = false;
+    nanos last = LONG_AGO;
+
+    for (size_t i = 0, k = 0; i < events->count && events->events[i]->at < time.to; i++) {
+        const struct event *event = events->events[i];
+        for (; k < executed->count && executed->events[k]->at <= event->at; k++) {
+            if (executed->events[k]->executed.request == REQUEST_NONE) {
+                is_here |= executed->events[k]->node == node;
+                is_elsewhere |= executed->events[k]->node != node;
+            }
+        }
+        if (event->at > time.from &&
+            (event->node == NODE_NONE ? is_here && !is_elsewhere : event->node == node)) {
+            last = event->at;
+        }
+    }
+    return last;
 }
 
 /* Finds for how long callers still came to the node once all names had left it, which may have been
@@ -168,6 +195,10 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
     nanos from = nameless_from(m, node, (struct interval){LONG_AGO, time.to});
     move->left_a_name |=
         from == time.to && !measure_presence_came_nobody(m, node, time.to - QUIET_NS, time.to);
+    nanos fed = last_fed(m, node, (struct interval){nanos_max(from, moved), time.to});
+    if (fed != LONG_AGO) {
+        move->streams_stayed = nanos_max(move->streams_stayed, fed - from);
+    }
     for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > nanos_max(from, moved);
          i--) {
         const struct event *event = arrivals.events[i - 1];
@@ -187,7 +218,8 @@ void measure_presence_follow_move(const struct measure_state *m, struct fault_re
     const struct fault *fault = &m->scenario->faults[move->fault];
     const struct fault_parameters *how = &fault->parameters;
 
-    move->followed_after = time_to_follow(m, move);
+    move->followed_after =
+        time_to_follow(m, how->to, (struct interval){move->applied, move->cleared});
     if (how->to >= m->scenario->node_count) {
         return; /* It leads nowhere, or to no node: who keeps the old address does well. */
     }
@@ -195,7 +227,12 @@ void measure_presence_follow_move(const struct measure_state *m, struct fault_re
                         is_anybody_behind(m, how->host, move->applied);
     /* With `for` the name leads back, which is a move, too. */
     if (move->hold != NANOS_NEVER) {
+        const struct interval back = {move->cleared, next_move(m, how->host, move->cleared)};
+        uint16_t home = home_of(m, how->host, back.from);
         move->was_shunned |= is_anybody_behind(m, how->host, move->cleared);
+        if (confounded_until(m, home, back) == back.from) {
+            move->followed_after = nanos_max(move->followed_after, time_to_follow(m, home, back));
+        }
     }
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
         time_leaving(m, move, node, move->applied);

@@ -28,7 +28,7 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
                                   nanos to);
 bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t node,
                                      struct interval time);
-/* Fills was_shunned, followed_after and left_a_name. */
+/* Fills was_shunned, followed_after, streams_stayed and left_a_name. */
 void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move);
 /* Once requests belong to them: fills was_active and unreached, and met_nobody of the run. */
 void measure_presence_of_disturbances(struct measure_state *m);

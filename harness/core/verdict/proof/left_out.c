@@ -103,6 +103,32 @@ static const char *stay_text(const struct review *review, uint32_t index)
                         verdict_nanos_text(review->arena, (stay / NANOS_PER_S + 1) * NANOS_PER_S));
 }
 
+/* `stream_switchover` ends with the first event of the new node, and knows of no way back. */
+static const char *stream_stay_text(const struct review *review, uint32_t index)
+{
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+    const struct expectation *own = verdict_tightest_bound(review, METRIC_STREAM_SWITCHOVER, index);
+    const struct expectation *bound =
+        own != NULL ? own : verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+
+    for (size_t i = 0;
+         bound != NULL && disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         i++) {
+        nanos stay = review->measurement->faults[disturbance->faults[i]].streams_stayed;
+        if (stay > bound->limit) {
+            bool is_figure = disturbance->figures[METRIC_STREAM_SWITCHOVER].state == FIGURE_VALUE;
+            return arena_printf(
+                review->arena,
+                "a stream was still fed by the old node %s after the name had left it, which '%s' "
+                "leaves out; if that is allowed, expect '%s: < %s'",
+                verdict_nanos_text(review->arena, stay), bound->name,
+                is_figure && own == NULL ? "stream_switchover" : bound->name,
+                verdict_nanos_text(review->arena, (stay / NANOS_PER_S + 1) * NANOS_PER_S));
+        }
+    }
+    return NULL;
+}
+
 static const char *warmup_text(const struct review *review)
 {
     unsigned long long count = review->measurement->warmup_harmed;
@@ -213,6 +239,7 @@ const char *verdict_left_out(const struct review *review)
     }
     for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
         text = stay_text(review, i);
+        text = text != NULL ? text : stream_stay_text(review, i);
         text = text != NULL ? text : kept_target_text(review, i);
         text = text != NULL ? text : missed_spare_text(review, i);
         for (size_t k = 0; text == NULL && k < review->scenario->expectation_count; k++) {

@@ -282,7 +282,8 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
     arrivals->nameless = ARENA_ARRAY(settings->arena, uint64_t, settings->scenario->node_count);
     arrivals->called = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
     arrivals->next_call = ARENA_ARRAY(settings->arena, nanos, settings->scenario->node_count);
-    arrivals->tells_calls = scenario_has_fault(settings->scenario, FAULT_UPGRADE) ||
+    arrivals->tells_calls = scenario_has_fault(settings->scenario, FAULT_NAME) ||
+                            scenario_has_fault(settings->scenario, FAULT_UPGRADE) ||
                             scenario_has_fault(settings->scenario, FAULT_RESTART);
     arrivals->began = loop_clock();
     return arrivals;
