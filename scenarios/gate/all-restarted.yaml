@@ -8,7 +8,7 @@ tags: [gate]
 asks: [failed_requests, outage]
 seed: 1
 warmup: 1s
-duration: 6s
+duration: 7s
 
 traffic:
   rate: 200/s
@@ -16,6 +16,7 @@ traffic:
 faults:
   - {at: 1s, kill: all}
   - {at: 3s, restart: all}
+  - {at: 5s, kill: [primary, backup-1]}   # Was the last one noticed, too?
 
 expect:
   failed_requests: == 0          # but for the unavoidable ones

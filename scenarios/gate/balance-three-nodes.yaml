@@ -1,6 +1,6 @@
 # Asked:   load is spread over three nodes and one of them dies. Do the others take its share, and does it get it back?
 # Why:     with every node in use each failure hits a third of the callers at once, and a node that returns must not be
-#          forgotten, nor flooded.
+#          forgotten. Whether its share grows gently is not judged.
 # Noticed: nothing: what was on its way to the dead node is answered by another one.
 name: balance-three-nodes
 description: Round-robin over three nodes survives the death of one; all three serve, before and after.

@@ -1,4 +1,4 @@
-# Asked:   one caller in five gives up before the answer is there. Is a healthy node blamed for it?
+# Asked:   three callers in five give up before the answer is there. Is a healthy node blamed for it?
 # Why:     people close pages. To the code that waits, an aborted request looks like a failed one, and a node that lost five
 #          callers in a row looks sick.
 # Noticed: nothing.
@@ -17,10 +17,11 @@ nodes:
 
 traffic:
   rate: 200/s
-  cancel: {ratio: 20%, after: 20ms}
+  cancel: {ratio: 60%, after: 20ms}
 
 expect:
   failed_requests: == 0
+  cancelled: at most 800         # about 720 of 1,200
   wrong_ejections: == 0
   switches: == 0
   attempts_per_request: at most 1

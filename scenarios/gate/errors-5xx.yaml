@@ -8,13 +8,16 @@ tags: [gate]
 asks: [failed_requests]
 seed: 1
 warmup: 1s
-duration: 7s
+duration: 13s
 
 traffic:
   rate: 200/s
 
-faults:
-  - {at: 1s, for: 3s, respond: primary, statuses: [500, 502, 503, 504]}
+faults:                          # one for each, since a client that ejects at once meets only the first of a list
+  - {at: 1s, for: 1500ms, respond: current, status: 500}
+  - {at: 4s, for: 1500ms, respond: current, status: 502}
+  - {at: 7s, for: 1500ms, respond: current, status: 503}
+  - {at: 10s, for: 1500ms, respond: current, status: 504}
 
 expect:
   switchover: < 500ms

@@ -17,7 +17,7 @@ client:
 traffic:
   rate: 200/s
 
-faults:                          # Each of the five freezes slows 200 callers of a client that is there.
+faults:                          # Each of the five freezes slows 200 to 300 callers of a client that is there.
   - {at: 1s, for: 20s, flap: primary, every: 4s, down: 2800ms, how: pause, expect: {slow_requests: at most 310}}
 
 expect:

@@ -1,6 +1,6 @@
 # Asked:   the health endpoint says 200 while every real request fails. Whom does the client believe?
 # Why:     a client that trusts its probes over its requests takes the node back at each probe, and hurts its callers
-#          once a second for as long as it lasts.
+#          again and again for as long as it lasts.
 # Noticed: nothing; and the sick node gets one trial request now and then, not the whole traffic.
 name: gray-primary
 description: The primary fails every request while its health endpoint stays fine; callers stay on a backup.
@@ -10,8 +10,11 @@ seed: 1
 warmup: 1s
 duration: 6s
 
+client:
+  health_check: {interval: 100ms, timeout: 100ms}
+
 traffic:
-  rate: 200/s
+  rate: 50/s
 
 faults:
   - {at: 1s, for: 4s, gray: primary, status: 500}

@@ -1,6 +1,6 @@
 # Asked:   fifty clients have lost their primary. It is back: do they all fall upon it in the same instant?
 # Why:     clients that wait for the same clock come back together, and a node that has just started is the last one to
-#          cope with it. Jitter in the health checks is enough to spread them.
+#          cope with it. The built-in clients begin their health checks at moments of their own.
 # Noticed: nothing.
 name: herd-on-recovery
 description: Fifty clients return to a restarted primary, spread over time.

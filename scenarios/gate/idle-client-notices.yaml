@@ -20,4 +20,4 @@ faults:
 
 expect:
   failed_requests: == 0
-  latency.max: < 1s
+  latency.max: < 400ms           # less than a health check that the caller waits for

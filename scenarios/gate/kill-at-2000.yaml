@@ -1,5 +1,5 @@
 # Asked:   the primary dies while 2,000 requests a second arrive. Does even one of them fail?
-# Why:     at this rate a dozen requests are under way on the node when it dies and a few hundred more are due before
+# Why:     at this rate some requests are under way on the node when it dies and a few hundred more are due before
 #          anybody could react. Each must go elsewhere by itself, and all at once: what takes turns here becomes a queue.
 # Noticed: nothing but some milliseconds, also when the node is back and takes all of that over again.
 name: kill-at-2000

@@ -6,7 +6,7 @@
 name: late-failures
 description: Failures that were begun before their node was healed come in after its return, and eject it no more.
 tags: [gate]
-asks: [share.primary]
+asks: [share.primary, switches]
 seed: 1
 warmup: 1s
 duration: 9s
@@ -29,6 +29,7 @@ faults:
 
 expect:
   share.primary: at least 65%    # all but a second or two; taken out again it has less than half
+  switches: at most 4            # away and back, and perhaps a trial
   wrong_ejections: == 0
   failed_requests: at most 40    # those thirty, and some to spare
   duplicates: == 0

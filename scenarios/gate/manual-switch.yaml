@@ -10,6 +10,11 @@ seed: 1
 warmup: 1s
 duration: 5s
 
+nodes:                           # slow enough that some requests are under way
+  - {name: primary, port: 8080, stub: {latency: 50ms}}
+  - {name: backup-1, port: 8081, stub: {latency: 50ms}}
+  - {name: backup-2, port: 8082, stub: {latency: 50ms}}
+
 traffic:
   rate: 200/s
 

@@ -13,6 +13,11 @@ seed: 1
 warmup: 1s
 duration: 8s
 
+nodes:                           # slow enough that some requests are under way
+  - {name: primary, port: 8080, stub: {latency: 200ms}}
+  - {name: backup-1, port: 8081, stub: {latency: 200ms}}
+  - {name: backup-2, port: 8082, stub: {latency: 200ms}}
+
 traffic:
   rate: 100/s
   requests:

@@ -10,7 +10,7 @@ tags: [gate]
 asks: [duplicates, lost]
 seed: 1
 warmup: 1s
-duration: 11s
+duration: 14s
 
 nodes:                           # answers take long enough that some are under way whenever a node dies
   - {name: primary, port: 8080, stub: {latency: 50ms}}
@@ -30,6 +30,9 @@ faults:                          # each hits the node that serves at that moment
   - {at: 7700ms, for: 800ms, kill: current} # well after a probe has brought the primary back
   - {at: 9s, for: 300ms, respond: current, status: 500, after_commit: true}
   - {at: 10s, for: 300ms, truncate: current, after_bytes: 10B}
+  - {at: 11s, for: 300ms, respond: current, status: 502, after_commit: true}
+  - {at: 12s, for: 300ms, respond: current, status: 503, after_commit: true}
+  - {at: 13s, for: 300ms, respond: current, status: 504, after_commit: true}
 
 expect:
   duplicates: == 0

@@ -1,6 +1,6 @@
 # Asked:   the primary lives but does not listen any more (a supervisor that closed the socket, a full backlog of a
 #          proxy in front). Is "connection refused" alone enough to move the callers?
-# Why:     here the refusal comes without the death that closes connections under way, and the node's own view of
+# Why:     here the refusal comes without the death of the process, and the node's own view of
 #          itself stays healthy.
 # Noticed: nothing: a refused connection costs microseconds.
 name: refuse-primary

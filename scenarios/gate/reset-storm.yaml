@@ -2,6 +2,7 @@
 #          proxy that crashes and crashes again). Do callers leave at once, and stay away?
 # Why:     the port answers, so a client that asks no more than "can I connect?" comes back for more at every check. And
 #          a reset in the middle of a request is an error that a GET can survive without its caller noticing.
+#          A node that is left again after one request costs too little to miss a bound here.
 # Noticed: nothing but a few milliseconds.
 name: reset-storm
 description: Connections to the primary are reset as soon as they are made; callers are served by a backup at once.

@@ -9,7 +9,7 @@ tags: [gate]
 asks: [failback]
 seed: 1
 warmup: 1s
-duration: 14s
+duration: 17s
 
 traffic:
   rate: 200/s

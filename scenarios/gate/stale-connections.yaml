@@ -1,5 +1,5 @@
 # Asked:   the nodes close idle connections, and the client hears of it 8 s late (a gateway in between keeps its side
-#          open). Is a request on such a connection lost, or the node blamed?
+#          open). Is a request on such a connection lost? (Who is blamed is asked by keepalive-race.)
 # Why:     a pooled connection that looks open may be gone. What is sent on it comes back as a reset, which says nothing about
 #          the node: a new connection would work. For a reservation it is worse, since nobody knows whether it was read: it
 #          belongs on a new connection in the first place.
@@ -24,7 +24,8 @@ traffic:
     - {method: POST, path: /api/reservations, body: {seat: "$(request)"}, weight: 1, right: [200, 201]}
 
 faults:
-  - {at: 3s, for: 15s, slow_close: all, by: 8s}   # longer than a round of a client that takes turns
+  # So early that the first to meet such a connection is a reservation: a read would clear it away.
+  - {at: 500ms, for: 17500ms, slow_close: all, by: 8s}   # longer than a round of a client that takes turns
 
 expect:
   failed_requests: == 0

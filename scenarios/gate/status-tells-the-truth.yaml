@@ -18,8 +18,8 @@ faults:
   - {at: 1200ms, for: 3s, kill: primary}
   - {at: 6200ms, for: 4s, pause: primary}
   - {at: 7200ms, for: 4s, kill: backup-2}     # nobody asks it anything: only probes can tell
-  - {at: 13200ms, for: 2s, gray: primary}
-  - {at: 17200ms, restart: primary}
+  - {at: 12200ms, restart: primary}
+  - {at: 15200ms, gray: primary}              # for longer than the bound
 
 expect:
   status_stale: < 3500ms         # two probes, 1.1 s apart at most, and up to a second until the client is asked again

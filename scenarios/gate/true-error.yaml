@@ -1,6 +1,6 @@
 # Asked:   no node can do what a caller wants, and each says something else: 500, 502, 503. Which of these is he told?
-# Why:     whoever looks for the cause begins with that error. A client that keeps the first one, or one of its own making,
-#          sends him to a node that had nothing to do with how it ended.
+# Why:     whoever looks for the cause begins with that error. A client that keeps the first one sends him to a node that
+#          had nothing to do with how it ended. An error of a program's own making is not judged.
 # Noticed: errors for as long as all nodes answer so: that of the node that was asked last.
 name: true-error
 description: Every node fails with another status; each caller is told the last error that was met.

@@ -11,6 +11,7 @@ warmup: 1s
 duration: 12s
 
 client:
+  attempt_timeout: 4500ms        # as long as the deadline
   health_check: none
 
 traffic:

@@ -40,6 +40,16 @@ with_bug() {
     bascule simulate --set client.order=round-robin "$root/scenarios/gate/unhealthy-primary.yaml"
 }
 
+@test "gate: a row of failures is no breaker, and a repeated write is seen where only answers vanish" {
+    misses switches breaker-opens-and-closes 'client={eject_after: 5}'
+    misses duplicates one-way-blackhole client.retry.methods=all
+}
+
+@test "gate: attempts share one deadline, and a status follows requests too" {
+    misses latency.max two-silent-nodes client.request_deadline=60s
+    misses status_stale status-tells-the-truth client.eject_after=1000
+}
+
 @test "gate: bugs with writes are found in a client that waits longer, or ejects sooner" {
     with_bug M15 post-refused client.eject_after=1
     misses duplicates post-at-most-once 'client={attempt_timeout: 5s, request_deadline: 20s, health_check: none,

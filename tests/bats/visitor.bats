@@ -44,6 +44,12 @@ unwrap() {
     run -0 bascule run --strict --client "$client" gate/kept.yaml
 }
 
+@test "visitor: callers who come evenly do not show that its health checks do" {
+    scenario herd 'herd: at most 90%, downtime: < 1m' $'asks: [herd]\nfaults: [{at: 200ms, restart: primary}]'
+    run -3 bascule run --strict --client "$client" --set duration=2s --set traffic.rate=100/s gate/herd.yaml
+    report reports/herd.json 'is_busy or .verdict == "skipped"'
+}
+
 @test "visitor: a fault that met none of its callers has shown nothing, unless a spare was meant" {
     rm gate/*
     scenario gate 'failed_requests: 0' $'asks: [failed_requests]\nfaults: [{at: 500ms, kill: backup-1}]'

@@ -7,14 +7,14 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
-static bool is_asked(const struct scenario *scenario, const struct expectation *expectation)
+static bool asks_by_name(const struct scenario *scenario, const char *name)
 {
     for (size_t i = 0; i < scenario->ask_count; i++) {
-        if (text_equal(scenario->asks[i], expectation->name)) {
+        if (text_equal(scenario->asks[i], name)) {
             return true;
         }
     }
-    return scenario->ask_count == 0;
+    return false;
 }
 
 /* What the client would have to tell for that figure. NULL if it tells enough, and only had no
@@ -82,7 +82,7 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
     bool is_of_register =
         scenario->registers.enabled &&
         (expectation->metric == METRIC_LOST || metric_is_of_register(expectation->metric));
-    if (!is_of_register && !is_asked(scenario, expectation)) {
+    if (!is_of_register && scenario->ask_count > 0 && !asks_by_name(scenario, expectation->name)) {
         return NULL;
     }
     return word == NULL
@@ -121,12 +121,8 @@ static bool lost_patience(const struct measurement *measurement, const struct fa
 static const char *why_too_patient(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
-    bool asks_for_duplicates = false;
+    bool asks_for_duplicates = asks_by_name(scenario, "duplicates");
 
-    for (size_t i = 0; scenario->ask_count > 0 && i < scenario->expectation_count; i++) {
-        const struct expectation *bound = &scenario->expectations[i];
-        asks_for_duplicates |= bound->metric == METRIC_DUPLICATES && is_asked(scenario, bound);
-    }
     for (size_t i = 0; asks_for_duplicates && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
         const struct fault *fault = &scenario->faults[record->fault];
@@ -153,6 +149,9 @@ const char *verdict_why_visitor_is_untried(const struct review *review)
     if (scenario->traffic.cancel_ppm > 0 && scenario->fault_count == 0 &&
         !hears_of_cancels(review->journal)) {
         return "its callers give up, which the client would have to hear of (feature 'cancel')";
+    }
+    if (asks_by_name(scenario, "herd")) {
+        return "it asks for 'herd', and nobody sees the health checks of a program";
     }
     /* A scenario of the gate aims at where the built-in client is. This one may be elsewhere. */
     return scenario->ask_count > 0 && review->measurement->met_nobody
