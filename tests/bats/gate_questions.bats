@@ -55,7 +55,7 @@ with_bug() {
     misses duplicates post-at-most-once 'client={attempt_timeout: 5s, request_deadline: 20s, health_check: none,
         failover_on: [connect, timeout], retry: {methods: all}}'
     finish post-refused 1
-    report post-refused.reports/post-refused.json '.runs[-1].metrics.failed_requests > 1'
+    report post-refused.reports/post-refused.json '.runs[-1].metrics.failed_requests > 2'
 }
 
 @test "gate: a client that sits a fault out has not shown what it does afterwards" {
