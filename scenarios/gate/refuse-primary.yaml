@@ -1,7 +1,7 @@
 # Asked:   the primary lives but does not listen any more (a supervisor that closed the socket, a full backlog of a
 #          proxy in front). Is "connection refused" alone enough to move the callers?
-# Why:     here the refusal comes without the death of the process, and the node's own view of
-#          itself stays healthy.
+# Why:     here the refusal comes without the death of the process, and the node's own view of itself stays
+#          healthy.
 # Noticed: nothing: a refused connection costs microseconds.
 name: refuse-primary
 description: The primary closes its listener but goes on living; callers move to a backup at once.

@@ -108,7 +108,6 @@ static bool lost_patience(const struct measurement *measurement, const struct fa
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *request = &measurement->requests[i];
         if (request->due < fault->cleared && request->ended > fault->applied &&
-
             (request->failed || request->attempts > 1)) {
             return true;
         }
@@ -116,8 +115,8 @@ static bool lost_patience(const struct measurement *measurement, const struct fa
     return false;
 }
 
-/* Whether a client doubles writes when it has waited long enough shows only if it
-   has. The faults of a scenario are made for the limits that it passes as options. */
+/* Whether a client doubles writes when it has waited long enough shows only if it has. The faults
+   of a scenario are made for the limits that it passes as options. */
 static const char *why_too_patient(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;

@@ -153,7 +153,7 @@ static int set_paused(struct agent *agent, bool wanted)
 }
 
 /* Engines count whole seconds, and their call returns only at the end. So a child kills the
- * container in time, unless the pipe is closed before. */
+   container in time, unless the pipe is closed before. */
 static int stop(struct agent *agent)
 {
     const nanos within = agent->settings->stop_within;

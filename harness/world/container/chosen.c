@@ -1,5 +1,5 @@
 /* Names are taken from the files of Compose, and values from the container, but for those of
- * `sysctls`, which Podman does not tell. */
+   `sysctls`, which Podman does not tell. */
 #include "world/container/chosen.h"
 
 #include "base/text.h"

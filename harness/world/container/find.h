@@ -16,7 +16,7 @@ int find_port(struct arena *arena, const struct scenario *scenario, uint16_t nod
               const struct container *container, struct published_port *ret, struct error *reterr);
 
 /* Fails unless the images of its upgrades are there, and one is another than that of this id.
- * Returns 1 if it has an upgrade, else 0. */
+   Returns 1 if it has an upgrade, else 0. */
 int find_versions(struct engine_api *api, const struct scenario *scenario, uint16_t node,
                   const char *image_id, struct error *reterr);
 

@@ -129,7 +129,7 @@ static bool is_anybody_behind(const struct measure_state *m, const struct host *
 }
 
 /* Returns how long it took until the first caller came to where the name leads, or 0. Where
- * requests lose their numbers, any bytes count. */
+   requests lose their numbers, any bytes count. */
 static nanos time_to_follow(const struct measure_state *m, uint16_t home, struct interval time)
 {
     const struct event_list numbered = measure_arrivals_of_callers(m);
@@ -154,7 +154,7 @@ static nanos nameless_from(const struct measure_state *m, uint16_t node, struct 
 }
 
 /* Returns when the node last fed a stream in that time, or LONG_AGO. Where the client does not
- * tell, that is known only until another stub has seen a stream. */
+   tell, that is known only until another stub has seen a stream. */
 static nanos last_fed(const struct measure_state *m, uint16_t node, struct interval time)
 {
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
