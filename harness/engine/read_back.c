@@ -2,7 +2,10 @@
    then by `read` for those that were acknowledged, as reading may repair a copy. Copies lag, so
    what is amiss is asked for again, round after round, until a round has begun after the time of
    grace. Asking until the answer pleases would flatter a node that is right only now and then, so
-   all has to be right in one round. The last answers go into the journal. */
+   all has to be right in one round. The last answers go into the journal.
+
+   A write that the kernel sends again may overwrite a newer one long after. Waiting for it first
+   would give copies more time, so what was found right is asked for once more after it. */
 #include "engine/register.h"
 
 #include <string.h>
@@ -17,13 +20,18 @@ struct read_back {
     enum register_step step;
     const struct traffic_request *how;
     struct question question;
-    uint8_t *states;   /* by node: enum node_state */
-    uint32_t *values;  /* by node, then by key */
-    bool *is_open;     /* by key: it is asked for in this round */
-    uint32_t out;      /* questions */
-    uint32_t silences; /* in a row, of the node that is being asked */
+    const uint8_t *states; /* by node: enum node_state */
+    uint32_t *values;      /* by node, then by key */
+    bool *is_open;         /* by key: it is asked for in this round */
+    uint32_t out;          /* questions */
+    uint32_t silences;     /* in a row, of the node that is being asked */
     nanos limit;
     bool is_whole; /* this round asks for everything */
+};
+
+struct reading {
+    struct read_back *copies; /* NULL without `local` */
+    struct read_back *kept;
 };
 
 /* Waits for the nodes that are starting. Returns the state of each node. */
@@ -77,7 +85,7 @@ static uint32_t owed_write(const struct register_run *run, size_t node, size_t k
 }
 
 /* Does a node lack what was written, or what the first of them has? */
-static bool is_amiss(const struct engine *engine, size_t key)
+static bool is_amiss(const struct engine *engine, size_t key, bool counts_unknown)
 {
     const struct register_run *run = engine->registers;
     const struct read_back *back = run->read_back;
@@ -90,7 +98,8 @@ static bool is_amiss(const struct engine *engine, size_t key)
         } else if (due == REGISTER_UNKNOWN) {
             due = value;
         }
-        if (back->states[node] == NODE_STATE_READY && (value != due || value == REGISTER_UNKNOWN)) {
+        if (back->states[node] == NODE_STATE_READY &&
+            (value == REGISTER_UNKNOWN ? counts_unknown : value != due)) {
             return true;
         }
     }
@@ -156,16 +165,17 @@ static bool find_open(struct engine *engine, bool is_whole)
     for (size_t key = 0; key < run->key_count; key++) {
         run->read_back->is_open[key] = is_wanted(engine, &run->keys[key]) &&
                                        has_name(engine, &run->keys[key]) &&
-                                       (is_whole || is_amiss(engine, key));
+                                       (is_whole || is_amiss(engine, key, true));
         any |= run->read_back->is_open[key];
     }
     return any;
 }
 
-static void record(struct engine *engine)
+static void record(struct engine *engine, struct read_back *back)
 {
-    const struct register_run *run = engine->registers;
+    struct register_run *run = engine->registers;
 
+    run->read_back = back;
     for (uint32_t key = 0; key < run->key_count; key++) {
         for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
             if (is_wanted(engine, &run->keys[key]) &&
@@ -186,18 +196,27 @@ static void record(struct engine *engine)
     }
 }
 
-static void ask_all(struct engine *engine, enum register_step step,
-                    const struct traffic_request *how, nanos grace_end)
+static struct read_back *ask_all(struct engine *engine, enum register_step step,
+                                 const uint8_t *states, nanos grace_end)
 {
-    struct read_back *back = engine->registers->read_back;
+    const struct register_settings *settings = &engine->scenario->registers;
+    const struct traffic_request *how =
+        step == REGISTER_STEP_COPY ? &settings->local : &settings->read;
     const size_t nodes = engine->scenario->node_count;
+    const size_t keys = engine->registers->key_count;
+    struct read_back *back = ARENA_NEW(engine->arena, struct read_back);
 
-    back->step = step;
-    back->how = how;
-    back->question =
-        (struct question){.method = how->method, .field = how->field != NULL ? how->field : ""};
-    back->limit = engine->now + ASKING_LIMIT;
-    for (size_t i = 0; i < nodes * engine->registers->key_count; i++) {
+    *back = (struct read_back){
+        .step = step,
+        .how = how,
+        .question = {.method = how->method, .field = how->field != NULL ? how->field : ""},
+        .states = states,
+        .values = ARENA_ARRAY(engine->arena, uint32_t, nodes * keys + 1),
+        .is_open = ARENA_ARRAY(engine->arena, bool, keys + 1),
+        .limit = engine->now + ASKING_LIMIT,
+    };
+    engine->registers->read_back = back;
+    for (size_t i = 0; i < nodes * keys; i++) {
         back->values[i] = REGISTER_UNKNOWN;
     }
     bool goes_on = find_open(engine, true);
@@ -217,8 +236,45 @@ static void ask_all(struct engine *engine, enum register_step step,
             goes_on = !was_whole && find_open(engine, true);
         }
     }
-    if (engine->signal == 0) { /* Otherwise the copies have not had their time. */
-        record(engine);
+    return back;
+}
+
+static struct reading read_all(struct engine *engine, const uint8_t *states)
+{
+    const nanos grace_end = engine->now + GRACE;
+    struct reading reading = {0};
+
+    if (engine->scenario->registers.local.path != NULL) {
+        reading.copies = ask_all(engine, REGISTER_STEP_COPY, states, grace_end);
+    }
+    reading.kept = ask_all(engine, REGISTER_STEP_KEPT, states, grace_end);
+    return reading;
+}
+
+static void await_resent(struct engine *engine)
+{
+    const nanos limit = engine->now + WORLD_RESEND_LIMIT;
+
+    while (engine->signal == 0 && engine->ops->is_resending(engine->world, limit - engine->now)) {
+        engine_wait_until(engine, engine->now + ROUND_PAUSE);
+    }
+    engine_wait_until(engine, engine->now + engine->scenario->registers.settle);
+}
+
+/* Takes the later answers for each key in which the first reading found no wrong value. */
+static void keep_worse(struct engine *engine, struct read_back *first,
+                       const struct read_back *later)
+{
+    struct register_run *run = engine->registers;
+
+    run->read_back = first;
+    for (size_t key = 0; first != NULL && key < run->key_count; key++) {
+        const bool was_wrong = is_amiss(engine, key, false);
+        for (size_t node = 0; !was_wrong && node < engine->scenario->node_count; node++) {
+            if (*value_at(run, node, key) != REGISTER_UNKNOWN) {
+                *value_at(run, node, key) = later->values[node * run->key_count + key];
+            }
+        }
     }
 }
 
@@ -236,14 +292,21 @@ void engine_read_back(struct engine *engine)
     engine_leader_await_one(engine);
     engine_wait_until(engine,
                       (engine->leaders != NULL ? engine->now : run->written_at) + settings->settle);
-    run->read_back = ARENA_NEW(engine->arena, struct read_back);
-    run->read_back->states = await_nodes(engine);
-    run->read_back->values =
-        ARENA_ARRAY(engine->arena, uint32_t, engine->scenario->node_count * run->key_count + 1);
-    run->read_back->is_open = ARENA_ARRAY(engine->arena, bool, run->key_count + 1);
-    const nanos grace_end = engine->now + GRACE;
-    if (settings->local.path != NULL) {
-        ask_all(engine, REGISTER_STEP_COPY, &settings->local, grace_end);
+    const uint8_t *states = await_nodes(engine);
+    const bool awaits_writes = engine->ops->is_resending != NULL &&
+                               engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);
+    struct reading reading = read_all(engine, states);
+    if (awaits_writes) {
+        await_resent(engine);
+        const struct reading later = read_all(engine, states);
+        keep_worse(engine, reading.copies, later.copies);
+        keep_worse(engine, reading.kept, later.kept);
     }
-    ask_all(engine, REGISTER_STEP_KEPT, &settings->read, grace_end);
+    if (engine->signal != 0) {
+        return; /* The copies have not had their time. */
+    }
+    if (reading.copies != NULL) {
+        record(engine, reading.copies);
+    }
+    record(engine, reading.kept);
 }

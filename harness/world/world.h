@@ -14,6 +14,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* The kernel sends again within two minutes, and such long timers may be an eighth late. */
+#define WORLD_RESEND_LIMIT (135 * NANOS_PER_S)
+
 enum world_event_kind {
     WORLD_EVENT_HEADERS,
     WORLD_EVENT_ATTEMPT_ENDED,
@@ -286,6 +289,9 @@ struct world_ops {
     void (*release)(struct world *world);
     /* Is a fault still ending a process, or starting it again? */
     bool (*is_restarting)(struct world *world);
+    /* May a write that was dropped wait in the kernel, which sends it again within that time?
+       NULL: the world has no kernel. */
+    bool (*is_resending)(struct world *world, nanos within);
     /* Each applied or cleared fault comes back as events. Not for FAULT_CLASS_CLIENT. */
     void (*apply_fault)(struct world *world, uint32_t fault, uint16_t node);
     void (*clear_fault)(struct world *world, uint32_t fault, uint16_t node);

@@ -11,8 +11,6 @@
 #define LOGS_QUIET    (100 * NANOS_PER_MS)
 #define RELEASE_LIMIT (1 * NANOS_PER_S)
 #define HOOKS_LIMIT   (1 * NANOS_PER_S)
-/* The kernel waits at most two minutes, and such long timers may be an eighth late. */
-#define RESEND_LIMIT  (135 * NANOS_PER_S)
 
 static void count_records(void *context, const struct execution_log *log)
 {
@@ -39,7 +37,23 @@ static bool may_have_dropped_writes(const struct scenario *scenario)
         const struct fault *fault = &scenario->faults[i];
         if ((fault->kind == FAULT_BLACKHOLE || fault->kind == FAULT_LOSS) &&
             fault->parameters.direction != DIRECTION_OUT) {
-            return measure_has_single_writes(&scenario->traffic);
+            return scenario->registers.enabled || measure_has_single_writes(&scenario->traffic);
+        }
+    }
+    return false;
+}
+
+bool real_is_resending(struct world *world, nanos within)
+{
+    const struct scenario *scenario = ((struct real *)(void *)world)->settings.scenario;
+
+    if (within <= 0 || !may_have_dropped_writes(scenario)) {
+        return false;
+    }
+    for (size_t i = 0; i < scenario->process_count; i++) {
+        uint16_t port = scenario->nodes[i].port;
+        if (port != 0 && port_awaits_retransmission(port, within)) {
+            return true;
         }
     }
     return false;
@@ -49,18 +63,13 @@ static bool may_have_dropped_writes(const struct scenario *scenario)
    whether anything did. */
 static bool await_retransmissions(struct real *real)
 {
-    const struct scenario *scenario = real->settings.scenario;
-    nanos limit = loop_clock() + RESEND_LIMIT;
+    nanos limit = loop_clock() + WORLD_RESEND_LIMIT;
     bool any = false;
 
-    for (size_t i = 0; i < scenario->process_count; i++) {
-        uint16_t port = scenario->nodes[i].port;
-        while (port != 0 && !real->interrupt_told && loop_clock() < limit &&
-               port_awaits_retransmission(port, limit - loop_clock())) {
-            real_turn(real, loop_clock() + LOGS_QUIET);
-            real_look_for_signal(real);
-            any = true;
-        }
+    while (!real->interrupt_told && real_is_resending(&real->world, limit - loop_clock())) {
+        real_turn(real, loop_clock() + LOGS_QUIET);
+        real_look_for_signal(real);
+        any = true;
     }
     return any;
 }
@@ -246,8 +255,7 @@ void real_finish(struct world *world, struct journal *journal)
     bool sees_arrivals = real->arrivals != NULL && !real_were_relays_bypassed(real);
     real_release(world);
     /* Before `verify` this wait would give replicas more time than `settle`. */
-    if (real->prepared && may_have_dropped_writes(real->settings.scenario) &&
-        await_retransmissions(real)) {
+    if (real->prepared && await_retransmissions(real)) {
         await_quiet_logs(real, loop_clock() + RELEASE_LIMIT);
     }
     real_operations_finish(real);

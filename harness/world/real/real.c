@@ -369,6 +369,7 @@ static const struct world_ops real_ops = {
     .try_connection = real_try_connection,
     .release = real_release,
     .is_restarting = real_is_restarting,
+    .is_resending = real_is_resending,
     .collect = real_collect,
     .finish = real_finish,
     .close = real_close,
