@@ -275,6 +275,32 @@ YAML
     is_as_before
 }
 
+@test "containers: a stop.within that the engine would not keep is no pass" {
+    cat >guard.cfg <<CONF
+listen engine
+    mode http
+    bind $PWD/guard
+    http-request deny if { path_end /kill }
+    server engine $BATS_FILE_TMPDIR/socket
+CONF
+    scenario guarded <<'YAML'
+warmup: 200ms
+duration: 3s
+nodes: [{name: a, image: "localhost/api:1", port: 9011, env: {SAVES: "1"}, stop: {within: 100ms}}]
+traffic: {rate: 10/s}
+faults: [{at: 200ms, terminate: a}]
+YAML
+    PATH=$PATH:/usr/sbin timeout 200 haproxy -q -f guard.cfg 3>&- 4>&- &
+    local guard=$!
+    wait_until "$patience_s" test -S guard
+    under+=(env "DOCKER_HOST=unix://$PWD/guard")
+    run bascule run guarded.yaml
+    kill "$guard"
+    echo "$output"
+    [[ $status = 3 && $(tr -s '\n ' ' ' <<<"$output") == *"would not kill it in time"* ]]
+    is_as_before
+}
+
 @test "containers: a node of a register needs a port, also behind a load balancer" {
     engine run -d --name hidden --network shop localhost/api:1
     scenario hidden <<'YAML'

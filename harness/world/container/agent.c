@@ -152,6 +152,16 @@ static int set_paused(struct agent *agent, bool wanted)
     return 0;
 }
 
+/* An engine also refuses to kill a container that has just ended. */
+static bool survives_kill(struct agent *agent)
+{
+    struct container now;
+
+    return post(agent, "kill") < 0 &&
+           (container_inspect(agent->api, agent->container.id, &now, &agent->error) < 0 ||
+            now.runs);
+}
+
 /* Engines count whole seconds, and their call returns only at the end. So a child kills the
    container in time, unless the pipe is closed before. */
 static int stop(struct agent *agent)
@@ -170,17 +180,18 @@ static int stop(struct agent *agent)
     pid_t child = fork();
     if (child == 0) {
         (void)close(ends[1]);
-        if (poll(&(struct pollfd){.fd = ends[0]}, 1, (int)(within / NANOS_PER_MS)) == 0) {
-            (void)post(agent, "kill");
-        }
-        _exit(0);
+        bool is_due = poll(&(struct pollfd){.fd = ends[0]}, 1, (int)(within / NANOS_PER_MS)) == 0;
+        _exit(is_due && survives_kill(agent) ? 1 : 0);
     }
     int status = child > 0 ? post_and_look(agent, verb)
                            : error_plain(&agent->error, "no process is left to keep 'stop.within'");
     (void)close(ends[0]);
     (void)close(ends[1]);
-    if (child > 0) {
-        (void)waitpid(child, NULL, 0);
+    int how = 0;
+    if (child > 0 && waitpid(child, &how, 0) == child && how != 0 && status == 0) {
+        return error_plain(
+            &agent->error,
+            "the engine would not kill it in time: give 'stop.within' in whole seconds");
     }
     return status;
 }
