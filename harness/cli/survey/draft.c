@@ -13,10 +13,9 @@
 #include <math.h>
 #include <string.h>
 
-#define MARGIN        (2 * NANOS_PER_S) /* beyond a bound, and after the heal */
-#define CYCLE_USUAL   (2 * NANOS_PER_S)
-#define TARGET_USUAL  (5 * NANOS_PER_S)
-#define FLAP_HOLD_MIN (7 * NANOS_PER_S) /* Three down phases fit into it. */
+#define MARGIN       (2 * NANOS_PER_S) /* beyond a bound, and after the heal */
+#define CYCLE_USUAL  (2 * NANOS_PER_S)
+#define TARGET_USUAL (5 * NANOS_PER_S)
 
 static const char *time_text(struct arena *arena, nanos time)
 {
@@ -116,7 +115,7 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
     survey_add_usual_bounds(survey, target);
     const char *terms =
         arena_printf(arena, "Each fault held for %s%s. Expected:", time_text(arena, survey->hold),
-                     survey->hold < FLAP_HOLD_MIN ? ", a flap for three phases" : "");
+                     survey->hold < SURVEY_FLAP_HOLD ? ", a flap for three phases" : "");
     for (size_t i = 0; i < frame->expectation_count; i++) {
         terms = arena_printf(arena, "%s %s %s%s", terms, frame->expectations[i].name,
                              frame->expectations[i].limit_text,
@@ -139,9 +138,9 @@ struct scenario *survey_draft(struct survey_command *survey, const struct survey
 {
     struct survey_command longer = *survey;
 
-    if (way->kind == FAULT_FLAP && survey->hold < FLAP_HOLD_MIN) {
-        longer.frame.duration += FLAP_HOLD_MIN - survey->hold;
-        longer.hold = FLAP_HOLD_MIN;
+    if (way->kind == FAULT_FLAP && survey->hold < SURVEY_FLAP_HOLD) {
+        longer.frame.duration += SURVEY_FLAP_HOLD - survey->hold;
+        longer.hold = SURVEY_FLAP_HOLD;
         survey = &longer;
     }
     struct arena *arena = survey->arena;

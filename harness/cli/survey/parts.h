@@ -18,6 +18,10 @@
 #define SURVEY_SIMULATED "-simulated"
 #define SURVEY_LEAD_IN   NANOS_PER_S /* before any fault */
 
+/* The flap of a survey, and the time that three of its down phases need. */
+#define SURVEY_FLAP_KEYS "every: 3s, down: 1s"
+#define SURVEY_FLAP_HOLD (7 * NANOS_PER_S)
+
 struct survey_command {
     struct arena *arena;
     struct run_command command; /* of the real runs */

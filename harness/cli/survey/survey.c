@@ -251,11 +251,13 @@ static void run_for_real(struct survey_command *survey, struct survey_row **rows
 {
     struct run_command *command = &survey->command;
     const struct scenario *frame = &survey->frame;
+    nanos total = 0;
     size_t count = 0;
 
     for (size_t i = 0; i < survey->table.count; i++) {
         if (matters(survey, i)) {
             rows[count] = &survey->table.rows[i];
+            total += frame->warmup + rows[count]->scenario->duration + NANOS_PER_S;
             command->inputs.scenarios[count++] = survey->table.rows[i].scenario;
         }
     }
@@ -264,7 +266,7 @@ static void run_for_real(struct survey_command *survey, struct survey_row **rows
     size_t jobs = command->isolated && !scenario_needs_host(frame) ? command->jobs : 1;
     size_t turns = (count + jobs - 1) / jobs * frame->repeat;
     (void)printf("running %zu for real, which takes about %zu s\n", count,
-                 turns * (size_t)((frame->warmup + frame->duration) / NANOS_PER_S + 1));
+                 count > 0 ? turns * (size_t)(total / NANOS_PER_S) / count : 0);
     (void)fflush(stdout);
     run_rows(survey, command, rows);
 }

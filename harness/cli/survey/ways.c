@@ -23,7 +23,7 @@ static const struct variant {
      "it executes requests, and then answers 500"},
     {FAULT_TRICKLE, .keys = "rate: 10B/s"},
     {FAULT_THROTTLE, .keys = "rate: 50B/s"},
-    {FAULT_FLAP, .keys = "every: 3s, down: 1s"},
+    {FAULT_FLAP, .keys = SURVEY_FLAP_KEYS},
     {FAULT_LOSS, .keys = "ratio: 30%"},
     {FAULT_LOSS, "ratio: 30%, between: nodes", "loss-between",
      "some packets between it and the other nodes are lost"},
