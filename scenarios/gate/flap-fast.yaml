@@ -9,15 +9,19 @@ tags: [gate]
 asks: [switches, failed_requests]
 seed: 1
 warmup: 1s
-duration: 8s
+duration: 16s
+
+client:
+  health_check: none             # What checks make of a flap is asked by flap-under-keen-checks.
 
 traffic:
   rate: 200/s
 
 faults:
-  - {at: 1s, for: 5s, flap: primary, every: 500ms, down: 200ms}
+  # Out of step with whole seconds, or a pause that never grows might always end while the node is down.
+  - {at: 1s, for: 14s, flap: primary, every: 450ms, down: 100ms}
 
 expect:                          # no switchover: a down phase is over before callers could be seen undisturbed for a second
   failed_requests: == 0
   outage: < 500ms
-  switches: at most 9            # ten deaths; following each would make twenty
+  switches: at most 11           # a pause that doubles makes up to ten, one that stays at a second about fifteen

@@ -5,7 +5,7 @@
 name: gray-primary
 description: The primary fails every request while its health endpoint stays fine; callers stay on a backup.
 tags: [gate]
-asks: [failed_requests, relapses]
+asks: [failed_requests, relapses, attempts_per_request]
 seed: 1
 warmup: 1s
 duration: 6s

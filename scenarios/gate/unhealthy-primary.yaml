@@ -6,17 +6,17 @@
 name: unhealthy-primary
 description: The primary reports itself sick but goes on working; its traffic moves to a backup without an error.
 tags: [gate]
-asks: [share.backup-1]
+asks: [share.primary]
 seed: 1
 warmup: 1s
-duration: 10s
+duration: 17s
 
 traffic:
   rate: 100/s
 
 faults:
-  - {at: 1s, for: 8500ms, unhealthy: primary, expect: {detection: < 4s}}
+  - {at: 1s, for: 16s, unhealthy: primary, expect: {detection: < 4s}}
 
 expect:
   failed_requests: == 0
-  share.backup-1: at least 39%   # left within 4 s; a client that takes turns and never leaves gives it a third
+  share.primary: at most 30%     # left within 4 s; a client that takes turns and never leaves gives it a third

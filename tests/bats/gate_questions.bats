@@ -22,6 +22,21 @@ with_bug() {
         --client "node $root/tests/mutants/client/main.mjs --bug $1" "$root/scenarios/gate/$2.yaml"
 }
 
+# rewritten SCENARIO FILE SCRIPT [OPTION]...: starts it with a copy of that client, one file of which sed has changed.
+rewritten() {
+    cp -r "$root/tests/mutants/client" "$1.client"
+    sed -i "$3" "$1.client/$2"
+    run -1 cmp "$root/tests/mutants/client/$2" "$1.client/$2"
+    start "$1" --strict --port-base "$(free_ports 3)" --client "node $PWD/$1.client/main.mjs" "${@:4}" \
+        "$root/scenarios/gate/$1.yaml"
+}
+
+# has_missed SCENARIO METRIC
+has_missed() {
+    finish "$1" 1
+    report "$1.reports/$1.json" "any(.expectations[]; .metric == \"$2\" and .verdict == \"fail\")"
+}
+
 @test "gate: no pause of a client's own choice stands in for Retry-After" {
     local pause
     sed 's/ retry_after: [0-9]*s,//' "$root/scenarios/gate/retry-after.yaml" >deaf.yaml
@@ -32,11 +47,12 @@ with_bug() {
 
 @test "gate: a flapping node can neither be followed nor sat out" {
     misses slow_requests flapping-primary client.failback=immediate
+    misses switches flap-fast client.eject_for_max=1s
     misses worst_latency flapping-primary 'client={profile: none}'
 }
 
 @test "gate: to take turns is not to leave a sick node" {
-    misses share.backup-1 unhealthy-primary client.order=round-robin client.health_check.fall=100
+    misses share.primary unhealthy-primary client.order=round-robin client.health_check.fall=100
     bascule simulate --set client.order=round-robin "$root/scenarios/gate/unhealthy-primary.yaml"
 }
 
@@ -66,4 +82,45 @@ with_bug() {
         finish "$name" 3
         report "$name.reports/$name.json" 'any(.reasons[]; .code == "not_shown" and (.text | contains("sat out")))'
     done
+}
+
+@test "gate: each 5xx is tried, a write meets a stale connection, and a caller must not wait for a check" {
+    rewritten errors-5xx request.mjs 's/end.status >= 500 &&/& end.status !== 504 \&\&/'
+    rewritten stale-connections request.mjs "s/bug('L01'), /true, /"
+    rewritten idle-client-notices main.mjs 's/request.begin()/Promise.all(pool.nodes.map((node) =>\
+        fetch("http:" + node.host + ":" + node.port + "\/api\/health", {signal: AbortSignal.timeout(500)})\
+        .catch(() => pool.eject(node, "probe")))).then(() => &)/'
+    has_missed errors-5xx failed_requests
+    has_missed stale-connections failed_requests
+    has_missed idle-client-notices latency.max
+}
+
+@test "gate: a limit on silence is none for an answer, and a switch must not drop what is under way" {
+    rewritten throttled-node attempt.mjs 's/this.read = socket.bytesRead;/& socket.on("data", () => this.timer.refresh());/' \
+        --set client.health_check=none --set client.attempt_timeout=1s
+    rewritten manual-switch main.mjs \
+        's/const why =/requests.forEach((each, id) => { each.cancel(); say({ev: "error", id, reason: "reset"}); }); &/'
+    has_missed manual-switch failed_requests
+    has_missed throttled-node switchover
+}
+
+@test "gate: backups that stay out for good are found, and five callers in a row give up" {
+    rewritten all-restarted pool.mjs 's/!tried.has(node)/& \&\& (node.index === 0 || node.generation === 0)/;
+        s/node.inRotation || bug(.M36.)/node.index > 0 || &/'
+    with_bug M03 callers-give-up client.eject_after=5
+    has_missed callers-give-up switches
+    has_missed all-restarted failed_requests
+}
+
+@test "gate: checks must not overrule requests, nor old failures a return" {
+    with_bug M32 gray-primary client.health_check.rise=1
+    rewritten late-failures bugs.mjs 's/planted === id/["M32", "M68"].includes(id)/'
+    has_missed gray-primary attempts_per_request
+    has_missed late-failures switches
+}
+
+@test "gate: a sick node may be left for either backup" {
+    rewritten unhealthy-primary pool.mjs 's/this.#prefer(able)/able[0].index === 0 ? able[0] : able.at(-1)/'
+    finish unhealthy-primary 0
+    report unhealthy-primary.reports/unhealthy-primary.json '.runs[-1].metrics["share.backup-2"] > 0.5'
 }
