@@ -4,11 +4,12 @@
 //   person.mjs     repeats the task         tab.mjs       a tab, its storage and its pictures
 //   screen.mjs     finds things in a page   network.mjs   follows the page's requests
 //   flaws.mjs      says why it is unwell    call.mjs      says what a request is
-//   owed.mjs       knows what is missing    loads.mjs     sees error pages and downloads
+//   owed.mjs       knows what is missing    loads.mjs     sees error pages
 //   stand-ins.mjs  knows a proxy's answers  starving.mjs  notices when the browser does not get to run
 //   pictures.mjs   sees broken pictures     dropped.mjs   misses what is asked for once
 //   contents.mjs   knows useless data       errors.mjs    finds what `not` names
 //   early-visitor.mjs  has the page open before each fault
+//   downloads.mjs      waits for files, and weighs them
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';

@@ -19,7 +19,7 @@ const ANIMATION = 1000; // so long a figure may go on counting towards its last 
  * @property {boolean} isWatching it has to go on changing
  * @property {{ text: string, isBlank: boolean }} [whole] of a page that is overdue
  *
- * @typedef {import('./network.mjs').Network} Network
+ * @typedef {import('./tab.mjs').Tab} Tab
  * @typedef {import('./tell.mjs').Options} Options
  * @typedef {import('./tell.mjs').Flaw} Flaw
  */
@@ -38,8 +38,8 @@ export function wrongAddress(place, { nodes }) {
     };
 }
 
-/** @param {Sight} sight @param {Network} network @param {Options} options @returns {Flaw} */
-export function diagnose(sight, network, options) {
+/** @param {Sight} sight @param {Tab} tab @param {Options} options @returns {Flaw} */
+export function diagnose(sight, { network, loads }, options) {
     const { since, error, whole, changedAt = -Infinity } = sight;
     const calls = network.calls.filter((call) => call.isData);
     const lastOfEach = [...new Map(calls.map((call) => [call.name, call])).values()];
@@ -50,7 +50,9 @@ export function diagnose(sight, network, options) {
     const hasData = network.data.some(({ at }) => at > since) &&
         !(sight.isWatching && network.failingSince < changedAt);
     const wanted = `'${(sight.isWatching ? options.changes : options.see ?? options.changes) ?? 'its result'}'`;
-    const shown = whole?.isBlank ? 'the page is blank' : `the page shows "${oneLine(error ?? whole?.text ?? '')}"`;
+    const isLoadError = error !== undefined && error === loads.error;
+    const shown = isLoadError ? `the browser could not get ${oneLine(error)}`
+        : whole?.isBlank ? 'the page is blank' : `the page shows "${oneLine(error ?? whole?.text ?? '')}"`;
     const failure = failed && `${failed.name} failed at ${failed.place} (${failed.failure})`;
     const looksWell = error === undefined && sight.changedAt !== undefined && !hasData;
 
@@ -72,7 +74,7 @@ export function diagnose(sight, network, options) {
         const did = sight.isWatching ? 'went on changing' : 'appeared';
         return { reason: 'page_invents', text: `${wanted} ${did} without data: ${failure ?? 'no node sent any'}` };
     }
-    if (error !== undefined && hasData && sight.changedAt !== undefined && !failed) {
+    if (error !== undefined && hasData && sight.changedAt !== undefined && !failed && !isLoadError) {
         return { reason: 'page_error_stays', text: `${wanted} has its data again, and still ${shown}` };
     }
     if (failed?.isStream && failed.status !== undefined) {
@@ -93,6 +95,7 @@ export function diagnose(sight, network, options) {
     if (sight.isWatching) {
         return { reason: 'page_stale', text: `${wanted} stands still${cause}; ${shown}` };
     }
-    const wait = sight.step ?? `${wanted} to ${sight.content === undefined ? 'appear' : 'change with new data'}`;
+    const wait = loads.downloads.isAwaited ? 'a download'
+        : sight.step ?? `${wanted} to ${sight.content === undefined ? 'appear' : 'change with new data'}`;
     return { reason: 'page_hangs', text: `people wait for ${wait}${cause}; ${shown}` };
 }

@@ -1,24 +1,21 @@
 // Follows the documents and downloads of a tab. No `not` can name the browser's own error in place of one, and a
 // task may well end on it.
-import { statSync } from 'node:fs';
 import { withoutIds } from './call.mjs';
-import { now } from './tell.mjs';
-
-const HOLLOW_PART = 10; // of the smallest file that came with all nodes well
+import { Downloads } from './downloads.mjs';
 
 export class Loads {
     /** @type {string | undefined} */ #documentError;
     /** @type {string | undefined} No later document makes that good. */ #downloadError;
-    /** @type {Set<import('playwright-core').Download>} */ downloads = new Set();
-    downloadedAt = 0;
     /** @type {Set<string>} What goes wrong with all nodes well, such as a router's page with status 404. */
     #usual = new Set();
-    #smallest = Infinity;
     #isRehearsing;
 
     /** @param {() => boolean} isRehearsing */
     constructor(isRehearsing) {
         this.#isRehearsing = isRehearsing;
+        this.downloads = new Downloads(isRehearsing, (url, failure) => {
+            this.#downloadError ??= this.#errorOf(url, failure);
+        });
     }
 
     get error() {
@@ -27,7 +24,7 @@ export class Loads {
 
     forget() {
         this.#documentError = this.#downloadError = undefined;
-        this.downloads.clear();
+        this.downloads.forget();
     }
 
     /** Returns the error, unless that path had it with all nodes well. @param {string} url @param {string} failure */
@@ -57,27 +54,5 @@ export class Loads {
                 this.#documentError = this.#errorOf(request.url(), failure);
             }
         });
-        page.on('download', async (download) => {
-            this.downloads.add(download);
-            const failure = await this.#judge(download);
-            if (this.downloads.delete(download)) {
-                this.downloadedAt = now();
-                if (failure !== undefined) {
-                    this.#downloadError ??= this.#errorOf(download.url(), failure);
-                }
-            }
-        });
-    }
-
-    /** Waits for it, and returns what is wrong with it. @param {import('playwright-core').Download} download */
-    async #judge(download) {
-        try {
-            const { size } = statSync(await download.path());
-            this.#smallest = this.#isRehearsing() ? Math.min(this.#smallest, size) : this.#smallest;
-            const isHollow = this.#smallest < Infinity && size < this.#smallest / HOLLOW_PART;
-            return isHollow ? 'the download is next to empty' : undefined;
-        } catch {
-            return 'the download failed';
-        }
     }
 }

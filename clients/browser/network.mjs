@@ -34,7 +34,7 @@ export class Network {
     /** @type {Map<string, string>} The calls that went to nodes, and those that went astray, in all loads. */
     #strays = new Map();
     #ofNodes = new Set();
-    /** @type {Set<string>} The calls that were seen to end. A page need not read a body, and then none does. */
+    /** @type {Set<string>} The patterns that were seen to end. A page need not read a body, and then none does. */
     #ending = new Set();
     /** @type {Set<string>} The patterns of those that came whole, however late. */
     #whole = new Set();
@@ -203,7 +203,7 @@ export class Network {
         }
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
         call.isJson = call.isScripted && status < 300 && status !== 206 && /[/+]json$/.test(mimeType ?? '');
-        const mustEnd = !call.isStream && this.#ending.has(`${call.name} ${call.isFetchedStream}`);
+        const mustEnd = !call.isStream && this.#ending.has(`${call.pattern} ${call.isFetchedStream}`);
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
         const isLostId = this.owed.countRefusal(call, status >= 400);
@@ -301,7 +301,7 @@ export class Network {
             call.mustEnd = false;
             this.#receive(call, timestamp, false);
         } else if (!failure && !call.isStream && took < WHOLE_WITHIN) {
-            this.#ending.add(`${call.name} ${call.isFetchedStream}`);
+            this.#ending.add(`${call.pattern} ${call.isFetchedStream}`);
         }
         if (failure || call.isStream) {
             this.#fail(call, timestamp, failure ?? CLOSED);

@@ -148,11 +148,11 @@ export class Person {
         await network.caughtUp;
         const data = network.data.filter(({ at }) => at > sight.since);
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
-            loads.downloads.size > 0 || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
+            loads.downloads.isAwaited || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
             return undefined;
         }
         const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
-        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloadedAt);
+        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloads.endedAt);
         return { at, node: data.at(-1)?.node };
     }
 
@@ -183,7 +183,7 @@ export class Person {
     #tellUnwell(waited) {
         const sight = this.#sight;
         const hasFailed = sight.error !== undefined || sight.thrown !== undefined;
-        const found = diagnose(sight, this.tab.network, this.options);
+        const found = diagnose(sight, this.tab, this.options);
         // Figures may be invented in an outage that is over before anybody is kept waiting.
         const isInventing = sight.isWatching && found.reason === 'page_invents';
         const flaw = hasFailed || isInventing || waited > this.options.allowed ? found : undefined;
@@ -275,7 +275,7 @@ export class Person {
             // A development server translates the page when it is first asked for.
             loaded = this.#sight.step === 'the page to load' ? ownTime() : loaded;
         }
-        const flaw = diagnose(this.#sight, network, this.options);
+        const flaw = diagnose(this.#sight, this.tab, this.options);
         if (flaw.reason === 'page_unreached') {
             return flaw;
         }

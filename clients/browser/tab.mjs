@@ -7,7 +7,7 @@ import { recordChanges } from './screen.mjs';
 import { now, oneLine, tell, within } from './tell.mjs';
 
 const VIEWPORT = { width: 1024, height: 640 };
-const NOTES_A_SECOND = 50; // a page in a loop would fill the journal
+const NOTES_A_SECOND = 50; // of each kind, since a page in a loop would fill the journal
 const STORES = 'cookies,local_storage,indexeddb,cache_storage,file_systems';
 
 /** Runs in each document. The mark is gone when the driver has cleared the storage.
@@ -19,14 +19,21 @@ function presetStorage({ origin, entries }) {
     }
 }
 
+/** A hundred products must not crowd out the one call that is empty or refused.
+ * @param {string} sign @param {{ node?: string, text?: string, question?: number, bytes?: number }} facts */
+function kindOf(sign, { node, text, question, bytes }) {
+    const isFreeText = sign === 'console' || sign === 'failed';
+    return [sign, node, isFreeText ? '' : text, question, bytes && Math.clz32(bytes)].join(' ');
+}
+
 export class Tab {
     /** @type {import('playwright-core').Page} */ page = /** @type {any} */ (undefined);
     /** @type {import('playwright-core').CDPSession} */ #session = /** @type {any} */ (undefined);
     /** @type {import('playwright-core').Cookie[]} */ #cookies = [];
     /** @type {Promise<unknown>} */ #picture = Promise.resolve();
     /** @type {{ text: string, isAlert: boolean, at: number }[]} */ dialogs = [];
-    /** @type {Map<string, { second: number, count: number }>} by sign, so that none crowds out another */
-    #notes = new Map();
+    /** @type {Map<string, number>} of this second, by kind */ #notes = new Map();
+    #second = 0;
     /** The calls of a tab that shares its number would seem to make up for those that the other one misses. */
     tellsCalls = true;
 
@@ -46,6 +53,7 @@ export class Tab {
         context.on('page', (page) => page.on('crash', () => die('a tab has crashed')));
         await context.addInitScript(presetStorage, { origin, entries });
         await context.addInitScript(recordChanges);
+        await tab.loads.downloads.listen(context);
         return tab;
     }
 
@@ -63,9 +71,13 @@ export class Tab {
     /** @param {string} sign @param {object} facts */
     #note(sign, facts) {
         const second = Math.floor(now() / 1000);
-        const before = this.#notes.get(sign);
-        const count = second === before?.second ? before.count + 1 : 1;
-        this.#notes.set(sign, { second, count });
+        if (second !== this.#second) {
+            this.#second = second;
+            this.#notes.clear();
+        }
+        const kind = kindOf(sign, facts);
+        const count = (this.#notes.get(kind) ?? 0) + 1;
+        this.#notes.set(kind, count);
         if (this.tellsCalls && count <= NOTES_A_SECOND) {
             tell(this.number, sign, facts);
         }

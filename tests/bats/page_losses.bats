@@ -155,7 +155,8 @@ misses() {
     report "$result" '.verdict == "fail" and (tostring | contains("200 of the type text/html"))'
 }
 
-# relayed PATH FALLBACK [KEYS]: nginx serves the page, asks the primary for its list, and does that once this is dead.
+# relayed PATH FALLBACK [KEYS] [FAULT]: nginx serves the page, asks the primary for its list, and does that once this
+# is dead.
 relayed() {
     command -v nginx >/dev/null || skip "nginx is not installed"
     cat >nginx.conf <<CONF
@@ -163,7 +164,7 @@ daemon off; master_process off; user root; pid nginx.pid; events {}
 http {
     access_log off; client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
     server {
-        listen 127.0.0.1:$web_port; root $built;
+        listen 127.0.0.1:$web_port; root $built; add_header Content-Disposition \$arg_as;
         location /api/ { proxy_pass http://127.0.0.1:8080; error_page 502 = @dead; }
         location @dead { $2; }
     }
@@ -171,7 +172,7 @@ http {
 CONF
     web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" \
         page "open: '$1', ${3:-see: Welcome, from: /api}, every: 100ms" \
-        < <(fed event=tick && echo 'traffic: {slow: 1500ms}')
+        < <(fed event=tick | sed "s/kill/${4:-kill}/" && echo 'traffic: {slow: 1500ms}')
     judge it.yaml
     skip_if_busy
 }
@@ -213,6 +214,44 @@ CONF
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("the download is next to empty"))'
     relayed '/leaving.html?download' 'proxy_pass http://127.0.0.1:8081' "task: $root/tests/page/leaving.mjs"
     report "$result" '.verdict == "pass"'
+}
+
+@test "page: a download is waited for before its head has come, by a link and in a frame" {
+    local way
+    for way in link frame; do
+        relayed "/shop.html?$way" 'return 502' 'see: Thanks' pause
+        report "$result" '.verdict == "fail" and (.reasons | tostring | contains("people wait for a download"))'
+        relayed "/shop.html?$way" 'proxy_pass http://127.0.0.1:8081' 'see: Thanks'
+        report "$result" '.verdict == "pass"'
+    done
+}
+
+@test "page: a small file does not vouch for a large one, and the page is not said to show that" {
+    page "open: '/shop.html?files', see: Thanks, from: /port, every: 100ms" < <(fed 'body=[]')
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and any(.reasons[]; .code == "page_error" and (.text | contains("next to empty")))'
+}
+
+@test "page: a hundred calls do not crowd out the one that is empty" {
+    page "open: '/shop.html?products', see: Thanks, every: 100ms, tabs: 1" < <(fed 'body=[]')
+    judge it.yaml
+    skip_if_busy
+    jq -es 'def all_of($sign): map(select(.page == $sign)); (all_of("done") | length) <=
+        (all_of("data") | map(select(.text == "GET /api/providers" and .bytes > 0)) | length)' "$journal"
+}
+
+@test "page: an answer that stalls is no data, whatever its id" {
+    page "open: '/shop.html?quote', see: Thanks, every: 100ms" <<'YAML'
+duration: 6s
+nodes: [{name: primary, stub: {routes: [{get: "/quotes/{id}", body: {price: 42}}]}}, {name: backup}]
+traffic: {slow: 1500ms}
+faults: [{at: 2s, stall: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("given up by the page"))'
 }
 
 emptied() { # emptied QUERY

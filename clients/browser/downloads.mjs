@@ -1,0 +1,100 @@
+// Follows the downloads of a tab from the click to the file. Playwright tells of one only once its head has come, and
+// a frozen node sends none.
+import { statSync } from 'node:fs';
+import { withoutIds } from './call.mjs';
+import { now } from './tell.mjs';
+
+const HOLLOW_PART = 10; // of the smallest such file that came with all nodes well
+const BINDING = 'basculeDownloads';
+
+/** Runs in each document. The request of a link with `download` shows nowhere else. @param {string} binding */
+function announceLinks(binding) {
+    const page = /** @type {any} */ (globalThis);
+    page.navigation?.addEventListener('navigate', (/** @type {any} */ event) => {
+        if (event.downloadRequest !== null && event.destination.url.startsWith('http')) {
+            page[binding]();
+        }
+    });
+}
+
+/** @param {string} url */
+const routeOf = (url) => withoutIds(new URL(url).pathname);
+
+/** Returns what a file may have in common with others, from most to nothing.
+ * @param {import('playwright-core').Download} download */
+function kindsOf(download) {
+    const { pathname, search, protocol } = new URL(download.url());
+    const name = `${protocol.startsWith('http') ? pathname + search : ''} ${download.suggestedFilename()}`;
+    return [name, name.replace(/[a-f\d-]*\d[a-f\d-]*/g, '*'), ''];
+}
+
+export class Downloads {
+    endedAt = 0;
+    /** @type {Set<object>} Downloads, and loads without a head that will be some. */ #open = new Set();
+    /** So many more links were clicked than downloads have begun. */ #unanswered = 0;
+    /** @type {Set<string>} Those from which servers have sent files. */ #routes = new Set();
+    /** @type {Map<string, number>} by kind */ #smallest = new Map();
+    #isRehearsing;
+    #fail;
+
+    /** @param {() => boolean} isRehearsing @param {(url: string, failure: string) => void} fail */
+    constructor(isRehearsing, fail) {
+        this.#isRehearsing = isRehearsing;
+        this.#fail = fail;
+    }
+
+    /** Links that have never led to a file are not waited for. */
+    get isAwaited() {
+        return this.#open.size > 0 || (this.#unanswered > 0 && this.#routes.size > 0);
+    }
+
+    forget() {
+        this.#open.clear();
+        this.#unanswered = 0;
+    }
+
+    /** @param {import('playwright-core').BrowserContext} context */
+    async listen(context) {
+        await context.exposeFunction(BINDING, () => this.#unanswered++);
+        await context.addInitScript(announceLinks, BINDING);
+        context.on('request', (request) => {
+            if (request.isNavigationRequest() && this.#routes.has(routeOf(request.url()))) {
+                this.#open.add(request);
+            }
+        });
+        context.on('response', (response) => this.#open.delete(response.request()));
+        context.on('requestfailed', (request) => this.#open.delete(request));
+        context.on('page', (page) => page.on('download', (download) => this.#follow(download)));
+    }
+
+    /** @param {import('playwright-core').Download} download */
+    async #follow(download) {
+        if (download.url().startsWith('http')) {
+            this.#routes.add(routeOf(download.url()));
+            this.#unanswered--;
+        }
+        this.#open.add(download);
+        const failure = await this.#judge(download);
+        if (this.#open.delete(download)) {
+            this.endedAt = now();
+            if (failure !== undefined) {
+                this.#fail(download.url(), failure);
+            }
+        }
+    }
+
+    /** Waits for it, and returns what is wrong with it. @param {import('playwright-core').Download} download */
+    async #judge(download) {
+        try {
+            const { size } = statSync(await download.path());
+            const kinds = kindsOf(download);
+            for (const kind of this.#isRehearsing() ? kinds : []) {
+                this.#smallest.set(kind, Math.min(this.#smallest.get(kind) ?? size, size));
+            }
+            const usual = kinds.map((kind) => this.#smallest.get(kind)).find((least) => least !== undefined) ?? 0;
+            return size < usual / HOLLOW_PART ? 'the download is next to empty' : undefined;
+        } catch {
+            return 'the download failed';
+        }
+    }
+}
