@@ -1,7 +1,7 @@
 # Asked:   some answers of the primary are slow while reads are hedged. Is a reservation ever hedged, too?
 # Why:     a second copy of a read costs a little; a second copy of a reservation is a second seat. Nothing has failed here:
 #          a client that makes two of one does so on a day on which all is well.
-# Noticed: slow reservations now and then; no read is slow, none is made twice.
+# Noticed: slow reservations now and then; none is made twice. (What reads gain is asked by hedge-hides-a-hang.)
 name: hedge-spares-writes
 description: With hedging on, a slow POST is waited for; none is executed twice.
 tags: [gate]

@@ -1,7 +1,8 @@
 # Asked:   the node of the event streams dies, and for a second the others answer 503 to whoever wants a stream. Does a page
 #          ever get news again?
 # Why:     an EventSource gives up for good at the first answer that is not 200, so one 503 from a proxy that was just
-#          starting silences a page until somebody reloads it.
+#          starting silences a page until somebody reloads it. A client that waits for over a second before its first
+#          try meets no 503, and has shown nothing.
 # Noticed: no news for as long as nobody has any, and a moment more; what was missed comes afterwards.
 name: sse-503
 description: Event streams that are turned away with 503 try again, and miss nothing.

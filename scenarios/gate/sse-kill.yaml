@@ -17,6 +17,7 @@ traffic:
     - {kind: sse, path: /api/metrics/raft/events/stream, count: 10, interval: 100ms}
 
 faults:
+  - {at: 1850ms, pause: primary}   # So that an event is owed, however soon the stream is open again.
   - {at: 2s, kill: primary}
   - {at: 5s, restart: primary}
 

@@ -15,6 +15,7 @@ traffic:
     - {kind: websocket, path: /ws, count: 10, interval: 100ms}
 
 faults:
+  - {at: 1850ms, pause: primary}   # So that an event is owed, however soon the stream is open again.
   - {at: 2s, kill: primary}
   - {at: 5s, restart: primary}
 

@@ -5,6 +5,7 @@
 # Here:    one of two nodes freezes, and a second of sixfold load stands for the herd. The node that is left
 #          could bear the usual load, but does not get through what the herd left. Memory is not modelled.
 # Cure:    --set traffic.max_in_flight=30
+#          What is not sent counts as waiting until the end, so look at the downtime, not at latencies.
 name: discord-2017
 description: A herd falls on the node that is left, and nothing limits what is under way.
 tags: [outages]

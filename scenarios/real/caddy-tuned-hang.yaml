@@ -37,4 +37,5 @@ faults:
 
 expect:
   switchover: < 2s
+  worst_latency: < 1500ms
   failed_requests: == 0

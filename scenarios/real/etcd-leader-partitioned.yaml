@@ -2,7 +2,7 @@
 # Why:     for a while there are two that call themselves leader. The old one takes writes that it can never commit; the
 #          new one, elected by the majority, serves. Only a limit for each attempt moves a caller from one to the other.
 # Noticed: as of a killed leader. What the old leader took and could not commit was never acknowledged.
-#          Without pre-vote (the default of etcd 3.4) the old leader's return forces another election, and hurts again.
+#          Without pre-vote (the default of etcd 3.4) the old leader's return mostly forces another election.
 name: etcd-leader-partitioned
 description: The leader of an etcd cluster is cut off from the others for 6 s under writes; the majority goes on.
 tags: [real]

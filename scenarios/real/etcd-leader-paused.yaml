@@ -1,6 +1,6 @@
 # Asked:   the leader freezes, connections and all, and comes back 6 s later believing that it still leads.
 # Why:     clients of the frozen node wait in silence while the others elect. When it goes on it must find that its term
-#          is over, and neither answer from its old state nor keep a write that nobody else has.
+#          is over, and acknowledge no write that nobody else has. (Old answers need a register, as in etcd-reads-*.)
 # Noticed: as of a killed leader; nothing more when the old one is back.
 name: etcd-leader-paused
 description: The leader freezes for 6 s under writes; a new one is elected, the old one comes back as a follower.

@@ -1,7 +1,7 @@
 # Asked:   each node is restarted in turn, as an upgrade does it. Does a write get lost, or fail?
 # Why:     a leader that is asked to stop hands its role over first; a client has to follow, and a node that is back
 #          needs a moment until it has caught up.
-# Noticed: a short wait at most.
+# Noticed: a short wait, and a 408 for a few requests that a leader gave up as it went.
 name: etcd-rolling-restart
 description: The nodes of an etcd cluster are restarted one after the other under writes.
 tags: [real]
@@ -77,7 +77,7 @@ faults:
   - {at: 9s, restart: etcd-3}
 
 expect:
-  outage: < 5s
+  outage: < 900ms                # less than an election takes
   worst_latency: < 6s
   failed_requests: == 0
   answered_4xx: at most 20       # 408: writes that a leader gave up as it went

@@ -35,4 +35,5 @@ faults:
 
 expect:
   switchover: < 3s
+  worst_latency: < 1500ms
   failed_requests: == 0

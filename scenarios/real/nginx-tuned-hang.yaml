@@ -1,7 +1,8 @@
 # Asked:   the same freeze behind an nginx that waits for half a second only: how long do callers notice?
 # Why:     passive checks are enough if the limit is short: the first request that waited for that long takes the server
 #          out, for all workers (`zone`), and goes to the next one. Every `fail_timeout` (5 s) another one pays to look again.
-# Noticed: at most half a second of waiting, by those who were on their way.
+# Noticed: at most half a second of waiting, by those who were on their way. The freeze ends before `fail_timeout`: a
+#          longer one needs `relapses`.
 # Survey:  `bascule survey` of this file misses an expectation under
 #          - stall, truncate, trickle: an answer whose head has come is not asked for again, and the server stays in.
 #          - kill-load-balancer, pause-load-balancer: there is only one (load-balancer-killed.yaml).
@@ -38,4 +39,5 @@ faults:
 
 expect:
   switchover: < 2s
+  worst_latency: < 850ms
   failed_requests: == 0

@@ -124,3 +124,22 @@ has_missed() {
     finish unhealthy-primary 0
     report unhealthy-primary.reports/unhealthy-primary.json '.runs[-1].metrics["share.backup-2"] > 0.5'
 }
+
+@test "gate: no request tells a stream of its silence, and a killed stream is owed an event" {
+    local name
+    for name in sse-pause websocket-silence; do
+        rewritten "$name" stream.mjs "s/if (!bug('M65'))/if (false)/"
+    done
+    for name in sse-kill websocket-kill; do
+        rewritten "$name" bugs.mjs 's/planted === id/["M59", "M64"].includes(id)/'
+    done
+    has_missed sse-pause stream_gap
+    has_missed websocket-silence stream_gap
+    has_missed sse-kill stream_lost
+    has_missed websocket-kill stream_lost
+}
+
+@test "gate: chaos cannot be sat out, and holds a death" {
+    misses latency.max chaos-resilient 'client={profile: apiservice}'
+    misses failed_requests chaos-resilient 'client.failover_on=[timeout, 5xx]'
+}
