@@ -29,7 +29,7 @@ struct read_back {
     bool is_whole; /* this round asks for everything */
 };
 
-struct reading {
+struct read_backs {
     struct read_back *copies; /* NULL without `local` */
     struct read_back *kept;
 };
@@ -239,10 +239,10 @@ static struct read_back *ask_all(struct engine *engine, enum register_step step,
     return back;
 }
 
-static struct reading read_all(struct engine *engine, const uint8_t *states)
+static struct read_backs read_all(struct engine *engine, const uint8_t *states)
 {
     const nanos grace_end = engine->now + GRACE;
-    struct reading reading = {0};
+    struct read_backs reading = {0};
 
     if (engine->scenario->registers.local.path != NULL) {
         reading.copies = ask_all(engine, REGISTER_STEP_COPY, states, grace_end);
@@ -295,10 +295,10 @@ void engine_read_back(struct engine *engine)
     const uint8_t *states = await_nodes(engine);
     const bool awaits_writes = engine->ops->is_resending != NULL &&
                                engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);
-    struct reading reading = read_all(engine, states);
+    struct read_backs reading = read_all(engine, states);
     if (awaits_writes) {
         await_resent(engine);
-        const struct reading later = read_all(engine, states);
+        const struct read_backs later = read_all(engine, states);
         keep_worse(engine, reading.copies, later.copies);
         keep_worse(engine, reading.kept, later.kept);
     }
