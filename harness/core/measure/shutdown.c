@@ -195,17 +195,90 @@ nanos measure_shutdown_onset(const struct measure_state *m, uint16_t node, nanos
     return nanos_min(nanos_min(refused, first_silent_stream(m, node, signal)), exit);
 }
 
+/* A caller's request at a node. */
+struct call_at_node {
+    struct interval time;
+    bool was_served;
+    bool has_failed; /* Neither holds if somebody gave it up. */
+};
+
+static struct call_at_node call_of(const struct measure_state *m, uint32_t record,
+                                   struct interval time, enum outcome outcome, uint16_t status)
+{
+    return (struct call_at_node){.time = time,
+                                 .was_served = outcome == OUTCOME_ANSWER && status < 400,
+                                 .has_failed = did_node_fail(m, record, outcome, status)};
+}
+
+/* Returns how many there were since then, in no order. Of a client that nobody looks into, a
+   request was served by the node that it came to last. */
+static size_t calls_at(const struct measure_state *m, uint16_t node, nanos since,
+                       struct call_at_node **ret)
+{
+    const bool is_seen = scenario_client_is_seen(&m->scenario->client);
+    const struct event_list arrivals = measure_arrivals_of_callers(m);
+    bool *came_later = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    size_t count = 0;
+
+    *ret = ARENA_ARRAY(m->scratch, struct call_at_node,
+                       (is_seen ? m->attempt_count : arrivals.count) + 1);
+    for (size_t i = 0; is_seen && i < m->attempt_count; i++) {
+        const struct attempt *attempt = &m->attempts[i];
+        if (attempt->known && attempt->node == node && attempt->purpose != PURPOSE_PROBE &&
+            attempt->start >= since) {
+            (*ret)[count++] =
+                call_of(m, attempt->record, (struct interval){attempt->start, attempt->end},
+                        attempt->outcome, attempt->status);
+        }
+    }
+    for (size_t i = arrivals.count; !is_seen && i > 0 && arrivals.events[i - 1]->at >= since; i--) {
+        const struct event *arrival = arrivals.events[i - 1];
+        uint32_t request = measure_arrived_request(arrival);
+        if (arrival->node == node && m->record_of[request] != RECORD_NONE) {
+            const struct request_record *record = &m->ret->requests[m->record_of[request]];
+            (*ret)[count++] =
+                call_of(m, m->record_of[request], (struct interval){arrival->at, record->ended},
+                        came_later[request] ? OUTCOME_RESET : record->outcome, record->status);
+        }
+        came_later[request] = true;
+    }
+    return count;
+}
+
+/* A node that drains may say that it is not ready, and serve all the same. Returns when the last
+   request came that it served in that time before it failed one, or else the beginning. */
+static nanos last_served(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    struct call_at_node *calls = NULL;
+    const size_t count = calls_at(m, node, time.from, &calls);
+    nanos last = time.from;
+
+    for (size_t i = 0; i < count; i++) {
+        time.to = calls[i].has_failed ? nanos_min(time.to, calls[i].time.from) : time.to;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (calls[i].was_served && calls[i].time.from < time.to) {
+            last = nanos_max(last, calls[i].time.from);
+        }
+    }
+    return last;
+}
+
 nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nanos signal,
                               nanos exit)
 {
     struct questions questions = questions_to(m, node);
     const struct event *event = NULL;
     nanos last_right = signal;
+    nanos last_answer = signal;
     bool ceased = exit != NANOS_NEVER;
 
     while ((event = next_question(&questions)) != NULL) {
         if (event->at < signal || event->at >= exit) {
             continue;
+        }
+        if (event->asked.outcome == OUTCOME_ANSWER) {
+            last_answer = event->at;
         }
         if (is_right(&questions, event)) {
             last_right = nanos_max(last_right, nanos_min(event->asked.end, exit));
@@ -214,27 +287,22 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
             ceased = true;
         }
     }
+    if (ceased && last_answer > last_right) {
+        return last_served(m, node, (struct interval){last_right, last_answer});
+    }
     return ceased ? last_right : NANOS_NEVER;
 }
 
-/* A node may answer nobody but its load balancer. Returns when the first caller was served whose
-   request had come to it last. */
+/* A node may answer nobody but its load balancer. Returns when the first caller was served there.
+ */
 static nanos first_served(const struct measure_state *m, uint16_t node, nanos down)
 {
-    struct event_list arrivals = measure_arrivals_of_callers(m);
-    bool *came_later = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    struct call_at_node *calls = NULL;
+    const size_t count = calls_at(m, node, down, &calls);
     nanos first = NANOS_NEVER;
 
-    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at >= down; i--) {
-        uint32_t request = measure_arrived_request(arrivals.events[i - 1]);
-        if (!came_later[request] && arrivals.events[i - 1]->node == node &&
-            m->record_of[request] != RECORD_NONE) {
-            const struct request_record *record = &m->ret->requests[m->record_of[request]];
-            if (record->outcome == OUTCOME_ANSWER && record->status < 400) {
-                first = nanos_min(first, record->ended);
-            }
-        }
-        came_later[request] = true;
+    for (size_t i = 0; i < count; i++) {
+        first = calls[i].was_served ? nanos_min(first, calls[i].time.to) : first;
     }
     return first;
 }

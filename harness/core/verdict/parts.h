@@ -33,6 +33,7 @@
          left_out.c            ... or that the figure of a bound leaves out?
          newcomers.c           ... such as that of callers without an open connection?
          taken_by_dark.c       ... since a second fault made it dark?
+         doubtful_dark.c       ... or seemed to, as a node would not talk to bascule?
          impatience.c          ... since callers gave up?
          diluted_downtime.c    ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
@@ -321,6 +322,7 @@ const char *verdict_left_out(const struct review *review);
 const char *verdict_harm_of_newcomers(const struct review *review);
 /* Names a bound that callers had missed before dark time excused them, or returns NULL. */
 const char *verdict_taken_by_dark(const struct review *review);
+const char *verdict_doubtful_dark(const struct review *review);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
 const char *verdict_kept_by_impatience(const struct review *review);
 bool verdict_was_giving_up_usual(const struct measurement *measurement);

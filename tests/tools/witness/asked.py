@@ -15,6 +15,10 @@ BROKE_OFF = ("refused", "connect_timeout", "reset", "truncated", "timeout", "unf
 STREAM_ENDS = ("answer", "refused", "reset", "truncated")  # the others the client ended
 
 
+def was_served(call: Attempt | None) -> bool:
+    return call is not None and call.outcome == "answer" and call.status < 400
+
+
 class Asked:
     """The questions to one node, and what callers got of it meanwhile."""
 
@@ -86,12 +90,29 @@ class Asked:
                 if event["stream"] == caller.number]
 
     def unable(self, signal: int, exited: int) -> int:
-        """The later of the signal and the last right answer before its exit. Never, if it serves on."""
+        """The later of the signal and the last right answer before its exit, also to callers while it
+        answered questions wrong. Never, if it serves on."""
         asked = [event for event in self.questions if signal <= event["at"] < exited]
         right = [min(event["end"], exited) for event in asked if self.is_right(event)]
         if exited == NEVER and (not asked or self.is_right(asked[-1])):
             return NEVER
-        return max([signal] + right)
+        last = max([signal] + right)
+        answered = max((event["at"] for event in asked if event["outcome"] == "answer"), default=signal)
+        calls = [(at, attempt) for at, attempt in self.calls() if at >= last]
+        mixes = {event["request"]: event["mix"] for event in self.run.events["request"]}
+        until = min([answered] + [at for at, call in calls if call is None or self.fails(call, mixes)])
+        return max([last] + [at for at, call in calls if at < until and was_served(call)])
+
+    def calls(self) -> list[tuple[int, Attempt | None]]:
+        """When callers came to the node, and what they got; None if they had to go on from there."""
+        if self.run.looked_into:
+            return [(attempt.start, attempt) for attempt in self.attempts]
+        ends = {attempt.request: attempt for attempt in self.attempts}
+        arrivals = [event for event in self.run.events["arrived"]
+                    if event["request"] in ends and event["at"] < ends[event["request"]].end]
+        last = {event["request"]: event for event in arrivals}
+        return [(event["at"], ends[event["request"]] if last[event["request"]] is event else None)
+                for event in arrivals if self.run.node(event) == self.node]
 
     def able(self, down: int, ready: int) -> int:
         """When it answered right again; where nobody asked, when it was ready."""
@@ -104,9 +125,5 @@ class Asked:
 
     def first_served(self, down: int) -> int:
         """It may answer nobody but its load balancer: when was a request served that came here last?"""
-        ends = {attempt.request: attempt for attempt in self.attempts}
-        last = {event["request"]: event for event in self.run.events["arrived"]
-                if event["request"] in ends and event["at"] < ends[event["request"]].end}
-        return min((ends[request].end for request, event in last.items()
-                    if self.run.node(event) == self.node and event["at"] >= down
-                    and ends[request].outcome == "answer" and ends[request].status < 400), default=NEVER)
+        return min((call.end for at, call in self.calls() if call and at >= down and was_served(call)),
+                   default=NEVER)

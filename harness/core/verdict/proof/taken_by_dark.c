@@ -165,7 +165,7 @@ const char *verdict_taken_by_dark(const struct review *review)
     const struct measurement *measurement = review->measurement;
     size_t count = measurement->disturbance_count;
     struct uncounted *excused = ARENA_ARRAY(review->arena, struct uncounted, count + 1);
-    const char *text = NULL;
+    const char *text = verdict_doubtful_dark(review);
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
