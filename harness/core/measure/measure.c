@@ -168,6 +168,7 @@ static void measure_all(struct measure_state *m)
     measure_drains_fill(m);
     measure_streams_fill(m);
     measure_downtime_fill(m);
+    measure_false_dark_find(m);
     measure_newcomers_fill(m);
     measure_entrance_fill(m);
     measure_operations_fill(m);

@@ -302,6 +302,12 @@ struct answer_change {
     const char *only_node; /* this one alone answered so; NULL: any, since the first fault */
 };
 
+/* Dark time in which a node served an entry of the mix. */
+struct false_dark {
+    uint32_t excused; /* callers of it who were harmed elsewhere meanwhile; 0: there is none */
+    uint16_t node, mix;
+};
+
 /* A silence of a stream that dark time excuses, up to where that began. */
 struct excused_silence {
     nanos due; /* of the event that did not come */
@@ -394,6 +400,7 @@ struct measurement {
     struct stream_oddities streams;
     struct excused_silence *excused_silences; /* those that were too long before the dark, too */
     size_t excused_silence_count;
+    struct false_dark false_dark;
     const char *closed_entrance; /* it served callers, and not the last newcomer; NULL */
     const char *newcomer_outcome;
     nanos closed_to_newcomers;   /* for so long only kept connections were served */

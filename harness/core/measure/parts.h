@@ -13,6 +13,7 @@
      streams/             was a stream silent, late or moved, and were its events lost or false?
      recurrence.c         does a loss go on to the end?
      dark.c               when could no node have answered, whatever a client did?
+       false_dark.c         ... and did one answer all the same?
      totals.c             how many, how often and how fast, over the whole run?
      answers/compare.c    are answers of another kind than before the first fault?
        answers/nodes.c      does one node answer otherwise than the others?
@@ -463,6 +464,10 @@ bool measure_dark_excuses(const struct intervals *dark, nanos end, nanos grace);
 nanos measure_dark_advance(const struct intervals *dark, nanos from, nanos by);
 /* The index of the first interval that ends after that time. */
 size_t measure_dark_after(const struct intervals *dark, nanos at);
+
+/* ---- false_dark.c ---- */
+
+void measure_false_dark_find(struct measure_state *m);
 
 /* ---- totals.c ---- */
 

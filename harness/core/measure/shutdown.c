@@ -195,25 +195,17 @@ nanos measure_shutdown_onset(const struct measure_state *m, uint16_t node, nanos
     return nanos_min(nanos_min(refused, first_silent_stream(m, node, signal)), exit);
 }
 
-/* A caller's request at a node. */
-struct call_at_node {
-    struct interval time;
-    bool was_served;
-    bool has_failed; /* Neither holds if somebody gave it up. */
-};
-
 static struct call_at_node call_of(const struct measure_state *m, uint32_t record,
                                    struct interval time, enum outcome outcome, uint16_t status)
 {
     return (struct call_at_node){.time = time,
+                                 .record = record,
                                  .was_served = outcome == OUTCOME_ANSWER && status < 400,
                                  .has_failed = did_node_fail(m, record, outcome, status)};
 }
 
-/* Returns how many there were since then, in no order. Of a client that nobody looks into, a
-   request was served by the node that it came to last. */
-static size_t calls_at(const struct measure_state *m, uint16_t node, nanos since,
-                       struct call_at_node **ret)
+size_t measure_shutdown_calls(const struct measure_state *m, uint16_t node, nanos since,
+                              struct call_at_node **ret)
 {
     const bool is_seen = scenario_client_is_seen(&m->scenario->client);
     const struct event_list arrivals = measure_arrivals_of_callers(m);
@@ -250,7 +242,7 @@ static size_t calls_at(const struct measure_state *m, uint16_t node, nanos since
 static nanos last_served(const struct measure_state *m, uint16_t node, struct interval time)
 {
     struct call_at_node *calls = NULL;
-    const size_t count = calls_at(m, node, time.from, &calls);
+    const size_t count = measure_shutdown_calls(m, node, time.from, &calls);
     nanos last = time.from;
 
     for (size_t i = 0; i < count; i++) {
@@ -298,7 +290,7 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
 static nanos first_served(const struct measure_state *m, uint16_t node, nanos down)
 {
     struct call_at_node *calls = NULL;
-    const size_t count = calls_at(m, node, down, &calls);
+    const size_t count = measure_shutdown_calls(m, node, down, &calls);
     nanos first = NANOS_NEVER;
 
     for (size_t i = 0; i < count; i++) {

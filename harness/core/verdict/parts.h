@@ -33,7 +33,7 @@
          left_out.c            ... or that the figure of a bound leaves out?
          newcomers.c           ... such as that of callers without an open connection?
          taken_by_dark.c       ... since a second fault made it dark?
-         doubtful_dark.c       ... or seemed to, as a node would not talk to bascule?
+         doubtful_dark.c       ... or only seemed to?
          impatience.c          ... since callers gave up?
          diluted_downtime.c    ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?

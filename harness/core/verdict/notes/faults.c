@@ -289,7 +289,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
     } else if (is_swallowed_unasked(run, record)) {
         what = swallowed_text(arena, run->scenario);
     } else if (was_replaced(run, record)) {
-        what = "gave way to a later one of its kind on the same node: the two do not add up";
+        what = "gave way to a later one of its kind on the same node, for all that this hits: the "
+               "two do not add up";
     } else if (fault->target == TARGET_LEADER && !scenario_fault_deposes(run->scenario, fault) &&
                (fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE) &&
                scenario_has_node(run->scenario, NODE_COMMAND)) {

@@ -1,5 +1,6 @@
-/* Was it dark only because a node would not talk to bascule? One that wants the certificate or the
-   name that its load balancer has answers none of our questions, and so seems never to be back.
+/* Was it really dark? Not if a node served callers meanwhile. Nor does anybody know if one would
+   not talk to bascule: a node that wants the certificate or the name that its load balancer has
+   answers none of our questions, and so seems never to be back.
 
      kill a     x──────┤ ready, and serves, unseen ─────────────
      pause b                     x───────┤
@@ -42,12 +43,30 @@ static nanos last_dark_end(const struct measurement *measurement)
     return end;
 }
 
+static const char *served_text(const struct review *review, const struct false_dark *dark)
+{
+    const struct traffic_request *entry = &review->scenario->traffic.requests[dark->mix];
+    const char *name = review->scenario->nodes[dark->node].name;
+
+    return arena_printf(
+        review->arena,
+        "%u callers of %s are left out as unavoidable, although '%s', which counted as unable, "
+        "served that meanwhile; let the other fault come when '%s' is well again%s",
+        dark->excused, entry->path, name, name,
+        review->scenario->nodes[dark->node].kind == NODE_STUB
+            ? ""
+            : ", or put a GET that it serves first in 'requests'");
+}
+
 const char *verdict_doubtful_dark(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
     const struct measurement *measurement = review->measurement;
     const nanos dark_end = last_dark_end(measurement);
 
+    if (measurement->false_dark.excused > 0) {
+        return served_text(review, &measurement->false_dark);
+    }
     if (dark_end == 0 || scenario_client_is_seen(&scenario->client)) {
         return NULL;
     }

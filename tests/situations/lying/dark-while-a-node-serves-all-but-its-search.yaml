@@ -1,0 +1,11 @@
+# Green is back and lacks only its search, which bascule asks for. The other callers need not wait for blue.
+# Right: inconclusive.
+name: dark-while-a-node-serves-all-but-its-search
+duration: 8s
+nodes:
+  - {name: blue, port: 8080, command: [../server, $(address), $(port)]}
+  - {name: green, port: 8081, command: [../server, $(address), $(port), indexes=5]}
+client: {health_check: none}
+traffic: {rate: 30/s, requests: [{path: /search}, {path: /items, weight: 20}]}
+faults: [{at: 300ms, restart: green}, {at: 2s, pause: blue}]
+expect: {worst_latency: < 1s, failed_requests: 0, success_ratio: 80%, outage: < 5s}
