@@ -10,8 +10,11 @@ seed: 1
 warmup: 1s
 duration: 9s
 
+client:
+  health_check: none             # A check that fails would tell the client ...
+
 traffic:
-  rate: 0/s                      # A request that fails would tell the client.
+  rate: 0/s                      # ... and so would a request.
   streams:
     - {kind: websocket, path: /ws, count: 10, interval: 100ms}
 

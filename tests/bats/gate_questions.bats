@@ -31,10 +31,20 @@ rewritten() {
         "$root/scenarios/gate/$1.yaml"
 }
 
+# ends_unless_starved SCENARIO STATUS: a client in Node that gets no processor is unwell before any fault.
+ends_unless_starved() {
+    finish "$1" "$2" 3
+    if jq -e "$(words)"' is_busy or any(.reasons[]; .code == "baseline_unhealthy")' "$1.reports/$1.json"; then
+        wait "${pid_of[@]}" 2>/dev/null || true
+        skip "the machine is too busy"
+    fi
+}
+
 # has_missed SCENARIO METRIC
 has_missed() {
-    finish "$1" 1
-    report "$1.reports/$1.json" "any(.expectations[]; .metric == \"$2\" and .verdict == \"fail\")"
+    ends_unless_starved "$1" 1
+    report "$1.reports/$1.json" ".verdict == \"fail\" and
+        any(.expectations[]; .metric == \"$2\" and .verdict == \"fail\")"
 }
 
 @test "gate: no pause of a client's own choice stands in for Retry-After" {
@@ -79,7 +89,7 @@ has_missed() {
     with_bug M22 hedge-spares-writes client.hedge.after=1s
     with_bug M22 post-at-most-once "$patient"
     for name in hedge-spares-writes post-at-most-once; do
-        finish "$name" 3
+        ends_unless_starved "$name" 3
         report "$name.reports/$name.json" 'any(.reasons[]; .code == "not_shown" and (.text | contains("sat out")))'
     done
 }
