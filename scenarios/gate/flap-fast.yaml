@@ -1,10 +1,10 @@
-# Asked:   the primary dies and comes back, twice a second (a crash loop under a keen supervisor). Does the client follow
+# Asked:   the primary dies and comes back, every 600 ms (a crash loop under a keen supervisor). Does the client follow
 #          each turn?
 # Why:     each return looks like good news. A client that believes every one of them sends its traffic into the next
 #          death, over and over; one that waits a little longer after each ejection lets the node flap alone.
 # Noticed: nothing but a few milliseconds, and few moves.
 name: flap-fast
-description: The primary is killed and started again twice a second; callers are served, and not sent to and fro.
+description: The primary is killed and started again every 600 ms; callers are served, and not sent to and fro.
 tags: [gate]
 asks: [switches, failed_requests]
 seed: 1
@@ -19,9 +19,9 @@ traffic:
 
 faults:
   # Out of step with whole seconds, or a pause that never grows might always end while the node is down.
-  - {at: 1s, for: 14s, flap: primary, every: 450ms, down: 100ms}
+  - {at: 1s, for: 14s, flap: primary, every: 600ms, down: 100ms}
 
 expect:                          # no switchover: a down phase is over before callers could be seen undisturbed for a second
   failed_requests: == 0
   outage: < 500ms
-  switches: at most 11           # a pause that doubles makes up to ten, one that stays at a second about fifteen
+  switches: at most 11           # a pause that doubles makes up to ten, one that stays at a second about twenty

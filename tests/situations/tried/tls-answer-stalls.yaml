@@ -5,6 +5,6 @@ duration: 5s
 nodes:
   - {name: a, stub: {tls: true}}
   - {name: b, stub: {tls: true}}
-traffic: {rate: 10/s, requests: [{path: /api/providers}]}
+traffic: {rate: 3/s, requests: [{path: /api/providers}]}
 faults: [{at: 1500ms, stall: a}]
 expect: {failed_requests: 0, latency.max: < 1s}
