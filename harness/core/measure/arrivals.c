@@ -18,7 +18,7 @@ static uint32_t record_of(const struct measure_state *m, uint32_t request)
     return request < m->request_ids ? m->record_of[request] : RECORD_NONE;
 }
 
-struct event_list measure_arrivals_of_callers(const struct measure_state *m)
+static struct event_list list_arrivals(const struct measure_state *m)
 {
     const struct event_list *lists[] = {&m->events[EVENT_EXECUTED], &m->events[EVENT_ARRIVED]};
     size_t most = lists[0]->count + lists[1]->count;
@@ -151,7 +151,8 @@ void measure_arrivals_read(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_EXECUTED];
 
-    if (!measure_arrivals_testify(m)) {
+    m->arrivals = list_arrivals(m);
+    if (scenario_client_is_seen(&m->scenario->client) || !measure_arrivals_testify(m)) {
         return;
     }
     m->attempts = ARENA_ARRAY(m->scratch, struct attempt, list->count + 1);

@@ -19,7 +19,6 @@ struct silence {
     const struct measure_state *m;
     bool *has_told; /* by client */
     size_t clients;
-    struct event_list arrivals; /* of callers' requests at nodes */
 };
 
 static bool is_unable(const struct measure_state *m, uint16_t node, nanos at)
@@ -72,16 +71,15 @@ static bool failed_by_request(const struct silence *silence)
 
 /* Did the client ask the node in turn until it became unable, and no more while it was? Before its
    first request a client counts as being at the first node. */
-static bool has_left(const struct silence *silence, const struct effect *effect, uint16_t client)
+static bool has_left(const struct measure_state *m, const struct effect *effect, uint16_t client)
 {
-    size_t nodes = silence->m->scenario->node_count;
+    size_t nodes = m->scenario->node_count;
     size_t since_there = effect->node == 0 ? 0 : nodes;
     size_t away = 0;
 
-    for (size_t i = 0; i < silence->arrivals.count && silence->arrivals.events[i]->at < effect->to;
-         i++) {
-        const struct event *arrival = silence->arrivals.events[i];
-        if (silence->m->replies[measure_arrived_request(arrival)].client != client) {
+    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < effect->to; i++) {
+        const struct event *arrival = m->arrivals.events[i];
+        if (m->replies[measure_arrived_request(arrival)].client != client) {
             continue;
         }
         if (arrival->at < effect->from) {
@@ -97,12 +95,11 @@ static bool lost_by_node(struct silence *silence)
 {
     const struct measure_state *m = silence->m;
 
-    silence->arrivals = measure_arrivals_of_callers(m);
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
         for (size_t client = 0; client < silence->clients; client++) {
             if (effect->unable && effect->node < m->scenario->node_count &&
-                !silence->has_told[client] && has_left(silence, effect, (uint16_t)client)) {
+                !silence->has_told[client] && has_left(m, effect, (uint16_t)client)) {
                 return true;
             }
         }

@@ -7,6 +7,7 @@
          ├ dark?   x x x x                        ┤     x: one waits for a, and is excused
 
    docs/metrics.md, "Dark time". */
+#include "core/measure/calls.h"
 #include "core/measure/shutdown.h"
 
 enum { SERVED_MIN = 5, EXCUSED_MIN = 3 };
@@ -43,7 +44,7 @@ static nanos well_since(const struct measure_state *m, const struct served_in_da
 {
     struct call_at_node *calls = NULL;
     nanos since = last_ready(m, served->node, served->last_due);
-    const size_t count = measure_shutdown_calls(m, served->node, since, &calls);
+    const size_t count = measure_calls_at(m, served->node, since, &calls);
 
     for (size_t i = 0; i < count; i++) {
         const struct call_at_node *call = &calls[i];

@@ -3,6 +3,7 @@
 
      requests.c           what became of each request, and which of them were disturbed?
        arrivals.c           the same where only the logs of the nodes tell where requests went
+       calls.c              how did they fare at one node?
      faults.c             when did each fault come, take effect and end, and whom did it hit?
        applications.c       which events belong to which down phase of a flap?
        harm.c               which requests can a fault keep from being answered?
@@ -201,6 +202,9 @@ struct measure_state {
     uint32_t *answer_attempt;    /* by record: whose answer the caller got, ATTEMPT_NONE */
     struct attempt *attempts;    /* by id */
     size_t attempt_count;
+    /* The requests of callers that came to nodes while somebody waited for the answer: `executed`
+       events of nodes that keep a log, `arrived` events of others. */
+    struct event_list arrivals;
 
     struct effect *effects;
     size_t effect_count;
@@ -307,15 +311,12 @@ size_t measure_requests_countable(const struct measure_state *m, nanos from, nan
 
 /* ---- arrivals.c ---- */
 
-/* Reads the attempts of a client that the harness cannot look into. */
+/* Lists the arrivals. Of a client that the harness cannot look into they become the attempts. */
 void measure_arrivals_read(struct measure_state *m);
 /* Does every node keep an execution log, and is there any entry in them? */
 bool measure_arrivals_testify(const struct measure_state *m);
 /* Is it known which node served a request? */
 bool measure_arrivals_servers_known(const struct measure_state *m);
-/* The requests of callers that came to nodes while somebody waited for the answer, by time:
-   `executed` events of nodes that keep a log, `arrived` events of others. */
-struct event_list measure_arrivals_of_callers(const struct measure_state *m);
 /* The request of an `executed` or `arrived` event. */
 static inline uint32_t measure_arrived_request(const struct event *event)
 {
@@ -510,7 +511,7 @@ void measure_client_fill(struct measure_state *m);
 /* Did a client program promise to tell its beliefs, have a reason to, and tell none? */
 bool measure_client_kept_silent(const struct measure_state *m);
 void measure_forms_fill(struct measure_state *m);
-void measure_mixups_mark(struct measure_state *m, const struct event_list *arrivals);
+void measure_mixups_mark(struct measure_state *m);
 /* Is that the outline which the scenario gives the request? */
 bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request, uint32_t outline);
 void measure_executions_fill(struct measure_state *m);

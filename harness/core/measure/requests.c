@@ -195,9 +195,8 @@ void measure_requests_read(struct measure_state *m)
     read_ends(m);
     if (scenario_client_is_seen(&m->scenario->client)) {
         read_attempts(m);
-    } else {
-        measure_arrivals_read(m);
     }
+    measure_arrivals_read(m);
 }
 
 /* Does dark time excuse it? One that was never sent, or never ended, must have been in the dark

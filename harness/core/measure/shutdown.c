@@ -1,6 +1,8 @@
 /* When did a program that was told to end cease to serve, and when did it serve again? */
 #include "core/measure/shutdown.h"
 
+#include "core/measure/calls.h"
+
 /* The questions to one node, in order of their start. */
 struct questions {
     const struct event_list *list;
@@ -75,36 +77,6 @@ static nanos first_bad_question(const struct measure_state *m, uint16_t node, na
     return NANOS_NEVER;
 }
 
-/* An attempt that the client or its caller gave up says nothing about the node. */
-static bool did_node_fail(const struct measure_state *m, uint32_t record, enum outcome outcome,
-                          uint16_t status)
-{
-    const struct traffic *traffic = &m->scenario->traffic;
-    uint16_t mix = record == RECORD_NONE ? UINT16_MAX : m->ret->requests[record].mix;
-
-    switch (outcome) {
-    case OUTCOME_ANSWER:
-        return mix < traffic->request_count
-                   ? measure_answers_judge_status(&traffic->requests[mix], status) == SERVICE_FAILED
-                   : status >= 500;
-    case OUTCOME_REFUSED:
-    case OUTCOME_CONNECT_TIMEOUT:
-    case OUTCOME_RESET:
-    case OUTCOME_TRUNCATED:
-    case OUTCOME_TIMEOUT:
-    case OUTCOME_UNFINISHED:
-        return true;
-    case OUTCOME_MOVED:
-    case OUTCOME_BEATEN:
-    case OUTCOME_CANCELLED:
-    case OUTCOME_CLIENT_ERROR:
-    case OUTCOME_UNSENT:
-    case OUTCOMES:
-        break;
-    }
-    return false;
-}
-
 /* When did a request first show the node to be failing? NANOS_NEVER if it did not. */
 static nanos bad_since(const struct measure_state *m, nanos start, nanos end, bool failed,
                        nanos signal)
@@ -123,7 +95,8 @@ static nanos first_bad_attempt(const struct measure_state *m, uint16_t node, nan
     for (size_t i = 0; i < m->attempt_count; i++) {
         const struct attempt *attempt = &m->attempts[i];
         if (attempt->known && attempt->node == node && attempt->purpose != PURPOSE_PROBE) {
-            bool failed = did_node_fail(m, attempt->record, attempt->outcome, attempt->status);
+            bool failed =
+                measure_call_has_failed(m, attempt->record, attempt->outcome, attempt->status);
             first = nanos_min(first, bad_since(m, attempt->start, attempt->end, failed, signal));
         }
     }
@@ -137,7 +110,7 @@ static nanos first_bad_request(const struct measure_state *m, nanos signal)
 
     for (uint32_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        bool failed = did_node_fail(m, i, record->outcome, record->status);
+        bool failed = measure_call_has_failed(m, i, record->outcome, record->status);
         first = nanos_min(first, bad_since(m, record->started, record->ended, failed, signal));
     }
     return first;
@@ -195,54 +168,12 @@ nanos measure_shutdown_onset(const struct measure_state *m, uint16_t node, nanos
     return nanos_min(nanos_min(refused, first_silent_stream(m, node, signal)), exit);
 }
 
-static struct call_at_node call_of(const struct measure_state *m, uint32_t record,
-                                   struct interval time, enum outcome outcome, uint16_t status)
-{
-    return (struct call_at_node){.time = time,
-                                 .record = record,
-                                 .was_served = outcome == OUTCOME_ANSWER && status < 400,
-                                 .has_failed = did_node_fail(m, record, outcome, status)};
-}
-
-size_t measure_shutdown_calls(const struct measure_state *m, uint16_t node, nanos since,
-                              struct call_at_node **ret)
-{
-    const bool is_seen = scenario_client_is_seen(&m->scenario->client);
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
-    bool *came_later = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-    size_t count = 0;
-
-    *ret = ARENA_ARRAY(m->scratch, struct call_at_node,
-                       (is_seen ? m->attempt_count : arrivals.count) + 1);
-    for (size_t i = 0; is_seen && i < m->attempt_count; i++) {
-        const struct attempt *attempt = &m->attempts[i];
-        if (attempt->known && attempt->node == node && attempt->purpose != PURPOSE_PROBE &&
-            attempt->start >= since) {
-            (*ret)[count++] =
-                call_of(m, attempt->record, (struct interval){attempt->start, attempt->end},
-                        attempt->outcome, attempt->status);
-        }
-    }
-    for (size_t i = arrivals.count; !is_seen && i > 0 && arrivals.events[i - 1]->at >= since; i--) {
-        const struct event *arrival = arrivals.events[i - 1];
-        uint32_t request = measure_arrived_request(arrival);
-        if (arrival->node == node && m->record_of[request] != RECORD_NONE) {
-            const struct request_record *record = &m->ret->requests[m->record_of[request]];
-            (*ret)[count++] =
-                call_of(m, m->record_of[request], (struct interval){arrival->at, record->ended},
-                        came_later[request] ? OUTCOME_RESET : record->outcome, record->status);
-        }
-        came_later[request] = true;
-    }
-    return count;
-}
-
 /* A node that drains may say that it is not ready, and serve all the same. Returns when the last
    request came that it served in that time before it failed one, or else the beginning. */
 static nanos last_served(const struct measure_state *m, uint16_t node, struct interval time)
 {
     struct call_at_node *calls = NULL;
-    const size_t count = measure_shutdown_calls(m, node, time.from, &calls);
+    const size_t count = measure_calls_at(m, node, time.from, &calls);
     nanos last = time.from;
 
     for (size_t i = 0; i < count; i++) {
@@ -285,12 +216,11 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
     return ceased ? last_right : NANOS_NEVER;
 }
 
-/* A node may answer nobody but its load balancer. Returns when the first caller was served there.
- */
+/* A node may answer nobody but its load balancer. Returns when it first served a caller. */
 static nanos first_served(const struct measure_state *m, uint16_t node, nanos down)
 {
     struct call_at_node *calls = NULL;
-    const size_t count = measure_shutdown_calls(m, node, down, &calls);
+    const size_t count = measure_calls_at(m, node, down, &calls);
     nanos first = NANOS_NEVER;
 
     for (size_t i = 0; i < count; i++) {

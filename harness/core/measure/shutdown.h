@@ -42,17 +42,4 @@ bool measure_shutdown_lingers(const struct measure_state *m, uint16_t node, nano
 bool measure_shutdown_has_closed(const struct measure_state *m, uint16_t node, nanos from,
                                  nanos to);
 
-/* A caller's request at a node. */
-struct call_at_node {
-    struct interval time;
-    uint32_t record;
-    bool was_served;
-    bool has_failed; /* Neither holds if somebody gave it up. */
-};
-
-/* Returns how many there were since then, in no order. Of a client that nobody looks into, a
-   request was served by the node that it came to last. */
-size_t measure_shutdown_calls(const struct measure_state *m, uint16_t node, nanos since,
-                              struct call_at_node **ret);
-
 #endif

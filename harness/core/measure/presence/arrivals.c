@@ -27,7 +27,7 @@ struct arrival_presence *measure_presence_arrivals_new(struct measure_state *m)
         .presence = {.now = {.at = INT64_MIN},
                      .under_way = ARENA_ARRAY(m->scratch, int64_t, nodes + 1),
                      .last = ARENA_ARRAY(m->scratch, nanos, nodes + 1)},
-        .arrivals = measure_arrivals_of_callers(m),
+        .arrivals = m->arrivals,
         .places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1),
     };
     memset(arrivals->places, 0xff, m->request_ids * sizeof(uint16_t));

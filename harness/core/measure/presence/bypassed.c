@@ -17,15 +17,15 @@ struct entry_reach {
 static const struct entry_reach *count_by_entry(const struct measure_state *m, const bool *reached,
                                                 nanos since)
 {
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
     struct entry_reach *entries =
         ARENA_ARRAY(m->scratch, struct entry_reach, m->scenario->traffic.request_count + 1);
 
-    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < since; i++) {
-        const struct reply *reply = &m->replies[measure_arrived_request(arrivals.events[i])];
+    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < since; i++) {
+        const struct reply *reply = &m->replies[measure_arrived_request(m->arrivals.events[i])];
         struct entry_reach *entry = &entries[reply->mix];
         entry->first = entry->first != NULL ? entry->first : reply;
-        entry->came_again |= arrivals.events[i]->at > nanos_add(entry->first->ended, QUIET_NS / 2);
+        entry->came_again |=
+            m->arrivals.events[i]->at > nanos_add(entry->first->ended, QUIET_NS / 2);
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];

@@ -55,15 +55,14 @@ static void learn(struct usual_form *usual, const struct event *arrival)
     usual->varying |= parts;
 }
 
-static const struct usual_form *find_usual(const struct measure_state *m,
-                                           const struct event_list *arrivals, nanos until)
+static const struct usual_form *find_usual(const struct measure_state *m, nanos until)
 {
     size_t count = m->scenario->traffic.request_count;
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
-    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < until; i++) {
-        if (measure_arrived_form(arrivals->events[i]) != REQUEST_FORM_UNKNOWN) {
-            learn(&all[mix_of(m, arrivals->events[i])], arrivals->events[i]);
+    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < until; i++) {
+        if (measure_arrived_form(m->arrivals.events[i]) != REQUEST_FORM_UNKNOWN) {
+            learn(&all[mix_of(m, m->arrivals.events[i])], m->arrivals.events[i]);
         }
     }
     for (size_t mix = 0; mix < count; mix++) { /* Only an outline that came again is a habit. */
@@ -121,13 +120,13 @@ static bool is_unusual(const struct usual_form *usual, const struct event *arriv
 
 /* The last arrival of a request is the one that was answered. If the rate rose before anything was
    usual, the time up to the fault is the next best witness. */
-static void mark_altered(struct measure_state *m, const struct event_list *arrivals)
+static void mark_altered(struct measure_state *m)
 {
-    const struct usual_form *calm = find_usual(m, arrivals, m->ret->usual_until);
-    const struct usual_form *whole = find_usual(m, arrivals, m->ret->first_fault);
+    const struct usual_form *calm = find_usual(m, m->ret->usual_until);
+    const struct usual_form *whole = find_usual(m, m->ret->first_fault);
 
-    for (size_t i = 0; i < arrivals->count; i++) {
-        const struct event *arrival = arrivals->events[i];
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        const struct event *arrival = m->arrivals.events[i];
         uint32_t record = m->record_of[measure_arrived_request(arrival)];
         if (record != RECORD_NONE && measure_arrived_form(arrival) != REQUEST_FORM_UNKNOWN) {
             uint16_t mix = mix_of(m, arrival);
@@ -139,29 +138,28 @@ static void mark_altered(struct measure_state *m, const struct event_list *arriv
     }
 }
 
-static bool is_form_of_single_write(const struct measure_state *m,
-                                    const struct event_list *arrivals, uint64_t form)
+static bool is_form_of_single_write(const struct measure_state *m, uint64_t form)
 {
-    for (size_t i = 0; i < arrivals->count; i++) {
-        if (((measure_arrived_form(arrivals->events[i]) ^ form) & REQUEST_FORM_OUTLINE) == 0) {
-            return !m->scenario->traffic.requests[mix_of(m, arrivals->events[i])].idempotent;
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        if (((measure_arrived_form(m->arrivals.events[i]) ^ form) & REQUEST_FORM_OUTLINE) == 0) {
+            return !m->scenario->traffic.requests[mix_of(m, m->arrivals.events[i])].idempotent;
         }
     }
     return false;
 }
 
 /* Nodes may pass writes on to each other without a number. They did so before the fault, too. */
-static uint64_t count_unnumbered(const struct measure_state *m, const struct event_list *arrivals)
+static uint64_t count_unnumbered(const struct measure_state *m)
 {
     const struct event_list *writes = &m->events[EVENT_UNNUMBERED];
     uint64_t count = 0;
 
-    if (arrivals->count == 0) { /* No request kept its number, so these are the callers' own. */
+    if (m->arrivals.count == 0) { /* No request kept its number, so these are the callers' own. */
         return measure_has_single_writes(&m->scenario->traffic) ? writes->count : 0;
     }
     for (size_t i = 0; i < writes->count; i++) {
         const struct event *write = writes->events[i];
-        if (!is_form_of_single_write(m, arrivals, write->arrived.form)) {
+        if (!is_form_of_single_write(m, write->arrived.form)) {
             continue;
         }
         if (write->at < m->ret->first_fault && !measure_arrivals_testify(m)) {
@@ -175,9 +173,8 @@ static uint64_t count_unnumbered(const struct measure_state *m, const struct eve
 void measure_forms_fill(struct measure_state *m)
 {
     if (!scenario_client_is_seen(&m->scenario->client)) {
-        const struct event_list arrivals = measure_arrivals_of_callers(m);
-        mark_altered(m, &arrivals);
-        measure_mixups_mark(m, &arrivals);
-        m->ret->unnumbered_writes = count_unnumbered(m, &arrivals);
+        mark_altered(m);
+        measure_mixups_mark(m);
+        m->ret->unnumbered_writes = count_unnumbered(m);
     }
 }

@@ -154,11 +154,10 @@ static void mark_suspects(struct measure_state *m, const bool *reached, bool wit
 /* An answer that is reset midway fails its caller, or is asked for again. */
 static void mark_unnoticed_resets(struct measure_state *m, const struct fault_record *fault)
 {
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
     bool *was_there = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
 
-    for (size_t i = 0; i < arrivals.count; i++) {
-        const struct event *arrival = arrivals.events[i];
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        const struct event *arrival = m->arrivals.events[i];
         uint32_t record = m->record_of[measure_arrived_request(arrival)];
         if (record == RECORD_NONE) {
             continue;

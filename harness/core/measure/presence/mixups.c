@@ -21,15 +21,14 @@ static const struct traffic_request *entry_of(const struct measure_state *m,
     return &m->scenario->traffic.requests[m->replies[measure_arrived_request(arrival)].mix];
 }
 
-static const uint8_t *compare_digits(const struct measure_state *m,
-                                     const struct event_list *arrivals)
+static const uint8_t *compare_digits(const struct measure_state *m)
 {
-    uint8_t *all = ARENA_ARRAY(m->scratch, uint8_t, arrivals->count + 1);
+    uint8_t *all = ARENA_ARRAY(m->scratch, uint8_t, m->arrivals.count + 1);
 
-    for (size_t i = 0; i < arrivals->count; i++) {
-        uint64_t form = measure_arrived_form(arrivals->events[i]);
-        const char *path = entry_of(m, arrivals->events[i])->path;
-        if (measure_forms_is_as_written(m, measure_arrived_request(arrivals->events[i]),
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        uint64_t form = measure_arrived_form(m->arrivals.events[i]);
+        const char *path = entry_of(m, m->arrivals.events[i])->path;
+        if (measure_forms_is_as_written(m, measure_arrived_request(m->arrivals.events[i]),
                                         form & REQUEST_FORM_OUTLINE)) {
             all[i] = (form & REQUEST_FORM_DIGITS) == request_digits_add(0, path, strlen(path))
                          ? AS_WRITTEN
@@ -57,23 +56,22 @@ static bool may_share_a_body(const struct measure_state *m, const struct event *
 
 /* A client may write JSON in its own way, so a body belongs to the request that first brought it.
  */
-static const uint8_t *compare_bodies(const struct measure_state *m,
-                                     const struct event_list *arrivals)
+static const uint8_t *compare_bodies(const struct measure_state *m)
 {
-    uint8_t *all = ARENA_ARRAY(m->scratch, uint8_t, arrivals->count + 1);
-    int64_t *hashes = ARENA_ARRAY(m->scratch, int64_t, arrivals->count + 1);
+    uint8_t *all = ARENA_ARRAY(m->scratch, uint8_t, m->arrivals.count + 1);
+    int64_t *hashes = ARENA_ARRAY(m->scratch, int64_t, m->arrivals.count + 1);
     size_t count = 0;
 
-    for (size_t i = 0; i < arrivals->count; i++) {
-        if (shows_its_body(m, arrivals->events[i])) {
-            hashes[count++] = (int64_t)arrivals->events[i]->executed.body_hash;
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        if (shows_its_body(m, m->arrivals.events[i])) {
+            hashes[count++] = (int64_t)m->arrivals.events[i]->executed.body_hash;
         }
     }
     stats_sort(hashes, count);
 
     const struct event **owners = ARENA_ARRAY(m->scratch, const struct event *, count + 1);
-    for (size_t i = 0; i < arrivals->count; i++) {
-        const struct event *arrival = arrivals->events[i];
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        const struct event *arrival = m->arrivals.events[i];
         if (shows_its_body(m, arrival)) {
             size_t place = stats_below(hashes, count, (int64_t)arrival->executed.body_hash);
             owners[place] = owners[place] != NULL ? owners[place] : arrival;
@@ -83,16 +81,15 @@ static const uint8_t *compare_bodies(const struct measure_state *m,
     return all;
 }
 
-static void mark_if_new(struct measure_state *m, const struct event_list *arrivals,
-                        const uint8_t *likenesses)
+static void mark_if_new(struct measure_state *m, const uint8_t *likenesses)
 {
     /* For each entry, the worst before the fault. */
     uint8_t *usual = ARENA_ARRAY(m->scratch, uint8_t, m->scenario->traffic.request_count + 1);
 
-    for (size_t i = 0; i < arrivals->count; i++) {
-        uint32_t request = measure_arrived_request(arrivals->events[i]);
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        uint32_t request = measure_arrived_request(m->arrivals.events[i]);
         uint16_t mix = m->replies[request].mix;
-        if (arrivals->events[i]->at < m->ret->usual_until) {
+        if (m->arrivals.events[i]->at < m->ret->usual_until) {
             usual[mix] = likenesses[i] > usual[mix] ? likenesses[i] : usual[mix];
         } else if (likenesses[i] == MIXED_UP && usual[mix] == AS_WRITTEN &&
                    m->record_of[request] != RECORD_NONE) {
@@ -101,8 +98,8 @@ static void mark_if_new(struct measure_state *m, const struct event_list *arriva
     }
 }
 
-void measure_mixups_mark(struct measure_state *m, const struct event_list *arrivals)
+void measure_mixups_mark(struct measure_state *m)
 {
-    mark_if_new(m, arrivals, compare_digits(m, arrivals));
-    mark_if_new(m, arrivals, compare_bodies(m, arrivals));
+    mark_if_new(m, compare_digits(m));
+    mark_if_new(m, compare_bodies(m));
 }

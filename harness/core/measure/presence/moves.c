@@ -90,17 +90,16 @@ static bool has_somebody_stayed(const struct measure_state *m, uint16_t left, st
     if (measure_presence_has_fed_stream(m, left, lately)) {
         return true;
     }
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
     bool *is_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count);
     struct recurrence returns = {.count = 0};
-    for (size_t i = 0; i < arrivals.count; i++) {
-        if (arrivals.events[i]->node == left && arrivals.events[i]->at >= late.from &&
-            arrivals.events[i]->at < late.to) {
-            measure_recurrence_add(m, &returns, arrivals.events[i]->at);
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        if (m->arrivals.events[i]->node == left && m->arrivals.events[i]->at >= late.from &&
+            m->arrivals.events[i]->at < late.to) {
+            measure_recurrence_add(m, &returns, m->arrivals.events[i]->at);
         }
     }
-    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at >= late.from; i--) {
-        const struct event *event = arrivals.events[i - 1];
+    for (size_t i = m->arrivals.count; i > 0 && m->arrivals.events[i - 1]->at >= late.from; i--) {
+        const struct event *event = m->arrivals.events[i - 1];
         uint16_t mix = m->replies[measure_arrived_request(event)].mix;
         if (event->at >= late.to) {
             continue;
@@ -132,8 +131,8 @@ static bool is_anybody_behind(const struct measure_state *m, const struct host *
    requests lose their numbers, any bytes count. */
 static nanos time_to_follow(const struct measure_state *m, uint16_t home, struct interval time)
 {
-    const struct event_list numbered = measure_arrivals_of_callers(m);
-    const struct event_list arrivals = numbered.count > 0 ? numbered : m->events[EVENT_CALLED];
+    const struct event_list arrivals =
+        m->arrivals.count > 0 ? m->arrivals : m->events[EVENT_CALLED];
 
     for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < time.to; i++) {
         const struct event *event = arrivals.events[i];
@@ -186,7 +185,6 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
 {
     const struct host *host = m->scenario->faults[move->fault].parameters.host;
     const struct interval time = {moved, next_move(m, host, moved)};
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
 
     if (time.from >= time.to || home_of(m, host, moved) == node ||
         led_there_until(m, host, node, moved) == LONG_AGO) {
@@ -199,9 +197,9 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
     if (fed != LONG_AGO) {
         move->streams_stayed = nanos_max(move->streams_stayed, fed - from);
     }
-    for (size_t i = arrivals.count; i > 0 && arrivals.events[i - 1]->at > nanos_max(from, moved);
-         i--) {
-        const struct event *event = arrivals.events[i - 1];
+    for (size_t i = m->arrivals.count;
+         i > 0 && m->arrivals.events[i - 1]->at > nanos_max(from, moved); i--) {
+        const struct event *event = m->arrivals.events[i - 1];
         if (event->node == node && event->at < time.to &&
             confounded_until(m, node, (struct interval){nanos_min(from, moved), event->at}) <
                 event->at) {

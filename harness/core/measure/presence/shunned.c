@@ -32,8 +32,7 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
         }
         return true;
     }
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
-    if (has_arrival(&arrivals, node, from, to)) {
+    if (has_arrival(&m->arrivals, node, from, to)) {
         return false;
     }
     /* A node is not watched if what came to it could not be read, so callers were there. */
@@ -43,7 +42,7 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
         return has_arrival(calls, node, INT64_MIN, NANOS_NEVER) &&
                !has_arrival(calls, node, from, to);
     }
-    bool came_elsewhere = arrivals.count > 0;
+    bool came_elsewhere = m->arrivals.count > 0;
     for (size_t i = 0; i < m->scenario->node_count; i++) {
         came_elsewhere |= !watched[i];
     }
@@ -216,7 +215,6 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
 static bool is_order_shunned(const struct measure_state *m, const struct fault_record *order)
 {
     const struct fault *fault = &m->scenario->faults[order->fault];
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
     size_t entries = m->scenario->traffic.request_count;
     size_t *elsewhere = ARENA_ARRAY(m->scratch, size_t, entries + 1);
     bool *has_come = ARENA_ARRAY(m->scratch, bool, entries + 1);
@@ -228,8 +226,8 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
     nanos until = measure_well_until(m->ret, fault->nodes[0]);
     nanos lately = nanos_max(nanos_min(until, m->ret->traffic_end) - QUIET_NS,
                              nanos_add(order->applied, QUIET_NS));
-    for (size_t i = 0; i < arrivals.count && arrivals.events[i]->at < until; i++) {
-        const struct event *event = arrivals.events[i];
+    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < until; i++) {
+        const struct event *event = m->arrivals.events[i];
         uint16_t mix = m->replies[measure_arrived_request(event)].mix;
         if (event->at >= order->applied) {
             has_come[mix] |= event->node == fault->nodes[0];

@@ -34,19 +34,20 @@ static const bool *find_turned_away(const struct measure_state *m)
 }
 
 /* Returns the places by outline. */
-static const uint8_t *learn_places(const struct measure_state *m, const struct event_list *arrivals)
+static const uint8_t *learn_places(const struct measure_state *m)
 {
     const bool *turned_away = find_turned_away(m);
     uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
     uint16_t *nodes = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     uint8_t *places = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
 
-    for (size_t i = 0; i < arrivals->count && arrivals->events[i]->at < m->ret->usual_until; i++) {
-        uint32_t request = measure_arrived_request(arrivals->events[i]);
-        uint32_t outline = measure_arrived_form(arrivals->events[i]) & REQUEST_FORM_OUTLINE;
+    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < m->ret->usual_until;
+         i++) {
+        uint32_t request = measure_arrived_request(m->arrivals.events[i]);
+        uint32_t outline = measure_arrived_form(m->arrivals.events[i]) & REQUEST_FORM_OUTLINE;
         if (firsts[request] == REQUEST_FORM_UNKNOWN) {
             firsts[request] = outline;
-            nodes[request] = arrivals->events[i]->node;
+            nodes[request] = m->arrivals.events[i]->node;
         }
         if (outline == REQUEST_FORM_UNKNOWN || outline == firsts[request] || turned_away[request]) {
             continue;
@@ -54,7 +55,8 @@ static const uint8_t *learn_places(const struct measure_state *m, const struct e
         if (!measure_forms_is_as_written(m, request, firsts[request])) {
             places[firsts[request]] |= CAME_ASIDE;
             places[outline] |= CAME_ITSELF;
-        } else if (arrivals->events[i]->node == nodes[request]) { /* Elsewhere it may be a hedge. */
+        } else if (m->arrivals.events[i]->node ==
+                   nodes[request]) { /* Elsewhere it may be a hedge. */
             places[outline] |= CAME_ASIDE;
         }
     }
@@ -66,14 +68,13 @@ void measure_presence_drop_side_questions(const struct measure_state *m, bool *r
     if (scenario_client_is_seen(&m->scenario->client)) {
         return;
     }
-    const struct event_list arrivals = measure_arrivals_of_callers(m);
-    const uint8_t *places = learn_places(m, &arrivals);
+    const uint8_t *places = learn_places(m);
     bool *came_aside = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     bool *came_itself = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
-    for (size_t i = 0; i < arrivals.count; i++) {
-        uint32_t request = measure_arrived_request(arrivals.events[i]);
-        uint32_t outline = measure_arrived_form(arrivals.events[i]) & REQUEST_FORM_OUTLINE;
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        uint32_t request = measure_arrived_request(m->arrivals.events[i]);
+        uint32_t outline = measure_arrived_form(m->arrivals.events[i]) & REQUEST_FORM_OUTLINE;
         bool is_aside =
             places[outline] == CAME_ASIDE && !measure_forms_is_as_written(m, request, outline);
         (is_aside ? came_aside : came_itself)[request] = true;

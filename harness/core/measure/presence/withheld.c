@@ -92,7 +92,7 @@ void measure_presence_drop_abandoned(const struct measure_state *m, bool *reache
     }
     const struct event_list *left = measure_group_events(m, *all, m->request_ids, request_of);
     const struct event_list *came =
-        measure_group_events(m, measure_arrivals_of_callers(m), m->request_ids, request_of);
+        measure_group_events(m, m->arrivals, m->request_ids, request_of);
     for (size_t request = 0; request < m->request_ids; request++) {
         bool was_awaited = left[request].count == 0;
         for (size_t i = 0; !was_awaited && i < came[request].count; i++) {
