@@ -31,7 +31,9 @@ function kindsOf(download) {
 export class Downloads {
     endedAt = 0;
     /** @type {Set<object>} Downloads, and loads without a head that will be some. */ #open = new Set();
-    /** So many more links were clicked than downloads have begun. */ #unanswered = 0;
+    /** So many more links were clicked than their downloads have begun. */ #unanswered = 0;
+    /** @type {Set<string>} The addresses that were loaded as documents, which may turn out to be files. */
+    #loads = new Set();
     /** @type {Set<string>} Those from which servers have sent files. */ #routes = new Set();
     /** @type {Map<string, number>} by kind */ #smallest = new Map();
     #isRehearsing;
@@ -50,6 +52,7 @@ export class Downloads {
 
     forget() {
         this.#open.clear();
+        this.#loads.clear();
         this.#unanswered = 0;
     }
 
@@ -58,6 +61,9 @@ export class Downloads {
         await context.exposeFunction(BINDING, () => this.#unanswered++);
         await context.addInitScript(announceLinks, BINDING);
         context.on('request', (request) => {
+            if (request.isNavigationRequest()) {
+                this.#loads.add(request.url());
+            }
             if (request.isNavigationRequest() && this.#routes.has(routeOf(request.url()))) {
                 this.#open.add(request);
             }
@@ -67,11 +73,18 @@ export class Downloads {
         context.on('page', (page) => page.on('download', (download) => this.#follow(download)));
     }
 
+    /** The browser turns a link into a load if it is redirected to another origin.
+     * @param {import('playwright-core').Download} download */
+    #isOfLink(download) {
+        const isForeign = !download.page().url().startsWith(`${new URL(download.url()).origin}/`);
+        return !this.#loads.delete(download.url()) || (isForeign && this.#unanswered > 0);
+    }
+
     /** @param {import('playwright-core').Download} download */
     async #follow(download) {
         if (download.url().startsWith('http')) {
             this.#routes.add(routeOf(download.url()));
-            this.#unanswered--;
+            this.#unanswered -= Number(this.#isOfLink(download));
         }
         this.#open.add(download);
         const failure = await this.#judge(download);

@@ -218,12 +218,17 @@ CONF
 
 @test "page: a download is waited for before its head has come, by a link and in a frame" {
     local way
-    for way in link frame; do
+    for way in link frame both; do
         relayed "/shop.html?$way" 'return 502' 'see: Thanks' pause
         report "$result" '.verdict == "fail" and (.reasons | tostring | contains("people wait for a download"))'
         relayed "/shop.html?$way" 'proxy_pass http://127.0.0.1:8081' 'see: Thanks'
         report "$result" '.verdict == "pass"'
     done
+}
+
+@test "page: a link that is led to a file of another origin has had its download" {
+    relayed '/shop.html?link' "return 302 http://127.0.0.1:$web_port/shop.html?as=attachment" 'see: Thanks'
+    report "$result" '.verdict == "pass"'
 }
 
 @test "page: a small file does not vouch for a large one, and the page is not said to show that" {
@@ -252,6 +257,21 @@ YAML
     judge it.yaml
     skip_if_busy
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("given up by the page"))'
+}
+
+@test "page: one id of a path may be left unread where another is read whole" {
+    page "open: '/shop.html?unread', see: Thanks, every: 100ms" <<'YAML'
+duration: 6s
+nodes:
+  - {name: primary, stub: &quotes {routes: [{get: /port, body: {}}, {get: "/quotes/{id}", body: {price: 42}}]}}
+  - {name: backup, stub: *quotes}
+traffic: {slow: 1500ms}
+faults: [{at: 2s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
 }
 
 emptied() { # emptied QUERY
