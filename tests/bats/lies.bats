@@ -38,6 +38,13 @@ has_note() { # has_note REPORT WORDS
     grep -q "redirects to 'green' count as failed" "out/$name.json"
 }
 
+@test "lies: no bound is advised for a node that will not talk to us" {
+    local name=dark-only-since-a-node-talks-to-its-balancer-alone
+    sed "s|, outage: < 3s||; s|\.\./|$situations/|" "$situations/lying/$name.yaml" >it.yaml
+    run -3 bascule run --isolate=auto --seed 1 -o out it.yaml
+    report "out/$name.json" 'is_busy or (.reasons | tostring | contains("served none of") and (contains("outage") | not))'
+}
+
 # Each asks the nodes as it should, and tells truly what its callers got.
 @test "lies: a client whose callers get something else keeps no scenario of the gate" {
     local says verdicts isolate=auto is_timed=false

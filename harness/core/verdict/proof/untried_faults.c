@@ -294,12 +294,16 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                             record->twin);
     }
     const struct fault *before = unable_standby(review, record);
-    return before == NULL ? NULL
-                          : arena_printf(review->arena,
-                                         "the node of '%s' had not answered right again, so that "
-                                         "none was left to switch to; if it is a standby, add to "
-                                         "expect: 'outage: < 5s'",
-                                         before->id);
+    if (before == NULL) {
+        return NULL;
+    }
+    const char *doubt = verdict_doubtful_dark(review); /* No bound would settle that one. */
+    return doubt != NULL ? doubt
+                         : arena_printf(review->arena,
+                                        "the node of '%s' had not answered right again, so that "
+                                        "none was left to switch to; if it is a standby, add to "
+                                        "expect: 'outage: < 5s'",
+                                        before->id);
 }
 
 const char *verdict_unfelt_fault(const struct review *review)
