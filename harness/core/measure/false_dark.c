@@ -10,7 +10,7 @@
 #include "core/measure/calls.h"
 #include "core/measure/shutdown.h"
 
-enum { SERVED_MIN = 5, EXCUSED_MIN = 3 };
+enum { SERVED_MIN = 5 };
 
 /* So near to its ends dark time is not exact. */
 #define EDGE (250 * NANOS_PER_MS)
@@ -77,7 +77,7 @@ static void count_excused(struct measure_state *m, const struct served_in_dark *
         excused += record->unavoidable && !was_harmed[i] && record->mix == served->mix &&
                    record->due > since && record->ended > served->dark->from;
     }
-    if (excused >= EXCUSED_MIN) {
+    if (excused > 0) {
         m->ret->false_dark = (struct false_dark){excused, served->node, served->mix};
     }
 }

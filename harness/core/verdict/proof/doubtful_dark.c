@@ -50,9 +50,10 @@ static const char *served_text(const struct review *review, const struct false_d
 
     return arena_printf(
         review->arena,
-        "%u callers of %s are left out as unavoidable, although '%s', which counted as unable, "
+        "%u caller%s of %s %s left out as unavoidable, although '%s', which counted as unable, "
         "served that meanwhile; let the other fault come when '%s' is well again%s",
-        dark->excused, entry->path, name, name,
+        dark->excused, dark->excused == 1 ? "" : "s", entry->path,
+        dark->excused == 1 ? "is" : "are", name, name,
         review->scenario->nodes[dark->node].kind == NODE_STUB
             ? ""
             : ", or put a GET that it serves first in 'requests'");
