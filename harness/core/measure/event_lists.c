@@ -41,3 +41,18 @@ size_t measure_events_before(const struct event_list *list, struct moment moment
     }
     return low;
 }
+
+nanos measure_last_entered(const struct measure_state *m, uint16_t node, enum node_state state,
+                           nanos until)
+{
+    const struct event_list *changes = &m->events[EVENT_NODE];
+    nanos last = 0;
+
+    for (size_t i = 0; i < changes->count && changes->events[i]->at <= until; i++) {
+        const struct event *event = changes->events[i];
+        if (event->node == node && event->node_change.state == state) {
+            last = event->at;
+        }
+    }
+    return last;
+}

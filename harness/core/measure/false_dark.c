@@ -12,9 +12,6 @@
 
 enum { SERVED_MIN = 5 };
 
-/* So near to its ends dark time is not exact. */
-#define EDGE (250 * NANOS_PER_MS)
-
 /* The callers of one entry whom one node served in one stretch of dark time. */
 struct served_in_dark {
     const struct interval *dark;
@@ -23,27 +20,13 @@ struct served_in_dark {
     uint16_t node, mix;
 };
 
-static nanos last_ready(const struct measure_state *m, uint16_t node, nanos until)
-{
-    const struct event_list *changes = &m->events[EVENT_NODE];
-    nanos ready = 0;
-
-    for (size_t i = 0; i < changes->count && changes->events[i]->at <= until; i++) {
-        const struct event *event = changes->events[i];
-        if (event->node == node && event->node_change.state == NODE_STATE_READY) {
-            ready = event->at;
-        }
-    }
-    return ready;
-}
-
 /* Returns when the node was ready, or last harmed a caller of that entry before it began to serve.
    Marks the records of all whom it failed or kept waiting. */
 static nanos well_since(const struct measure_state *m, const struct served_in_dark *served,
                         bool *was_harmed)
 {
     struct call_at_node *calls = NULL;
-    nanos since = last_ready(m, served->node, served->last_due);
+    nanos since = measure_last_entered(m, served->node, NODE_STATE_READY, served->last_due);
     const size_t count = measure_calls_at(m, served->node, since, &calls);
 
     for (size_t i = 0; i < count; i++) {
@@ -93,8 +76,8 @@ static const struct interval *dark_around(const struct measure_state *m,
     const struct intervals *dark = measure_dark_of(m, record->mix);
     const size_t i = measure_dark_after(dark, record->due);
 
-    return i < dark->count && dark->items[i].from < record->due - EDGE &&
-                   record->ended + EDGE < dark->items[i].to &&
+    return i < dark->count && dark->items[i].from < record->due - DARK_EDGE_NS &&
+                   record->ended + DARK_EDGE_NS < dark->items[i].to &&
                    !measure_shutdown_lingers(m, record->place, record->due, record->due)
                ? &dark->items[i]
                : NULL;

@@ -162,6 +162,7 @@ static void measure_all(struct measure_state *m)
     if (m->scenario->client.page.given) {
         measure_page(m);
         measure_drains_fill(m);
+        measure_newcomers_fill(m);
         return;
     }
     measure_up_to_figures(m);

@@ -228,7 +228,39 @@ static bool are_unsettled(const struct measure_state *m)
     return false;
 }
 
-void measure_newcomers_fill(struct measure_state *m)
+/* Was that time dark, while a program that had closed its port lingered? */
+static bool is_closed_throughout(const struct measure_state *m, struct interval time)
+{
+    const size_t next = measure_dark_after(&m->dark_any, time.to);
+    const bool is_dark = next < m->dark_any.count && m->dark_any.items[next].from <= time.from;
+
+    for (uint16_t node = 0; is_dark && node < m->scenario->node_count; node++) {
+        if (measure_shutdown_has_closed(m, node, time.from, time.to)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Without requests, each event of a stream or success of a page stands for the time since the last.
+ */
+static nanos closed_to_listeners(const struct measure_state *m)
+{
+    const bool is_page = m->scenario->client.page.given;
+    const struct event_list *list = &m->events[is_page ? EVENT_CLIENT : EVENT_STREAM_EVENT];
+    struct interval time = {0, 0};
+    nanos closed = 0;
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
+        if (!is_page || list->events[i]->program.page.sign == PAGE_DONE) {
+            time = (struct interval){time.to, list->events[i]->at};
+            closed += is_closed_throughout(m, time) ? time.to - time.from : 0;
+        }
+    }
+    return closed;
+}
+
+static void fill_by_requests(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
     struct measurement *ret = m->ret;
@@ -268,4 +300,13 @@ void measure_newcomers_fill(struct measure_state *m)
         ret->is_closed_at_end |= all[i].is_closed;
     }
     ret->is_closed_at_end |= ret->closed_to_newcomers > 0 && are_unsettled(m);
+}
+
+void measure_newcomers_fill(struct measure_state *m)
+{
+    if (m->scenario->client.page.given || m->ret->request_count == 0) {
+        m->ret->closed_to_newcomers = closed_to_listeners(m);
+    } else {
+        fill_by_requests(m);
+    }
 }

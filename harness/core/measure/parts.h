@@ -300,6 +300,10 @@ struct event_list *measure_group_events(const struct measure_state *m, struct ev
 /* How many events of the list came before that moment? */
 size_t measure_events_before(const struct event_list *list, struct moment moment);
 
+/* When had the process last come into that state by then? 0 if it never had. */
+nanos measure_last_entered(const struct measure_state *m, uint16_t node, enum node_state state,
+                           nanos until);
+
 /* ---- requests.c ---- */
 
 void measure_requests_read(struct measure_state *m);
@@ -455,6 +459,9 @@ enum ability measure_ability_at(const struct measure_state *m, uint16_t node, na
                                 nanos *ret_since);
 
 /* ---- dark.c ---- */
+
+/* So near to its ends dark time is not exact. */
+#define DARK_EDGE_NS (250 * NANOS_PER_MS)
 
 void measure_dark_find(struct measure_state *m);
 const struct intervals *measure_dark_of(const struct measure_state *m, uint16_t mix);

@@ -138,7 +138,7 @@ const char *verdict_why_not_measured(const struct review *review,
                             "'%s' was not measured: no node was left that could answer; spare one, "
                             "or bring one back ('for') before the end and bound '%s' in the "
                             "'expect' at the top",
-                            expectation->name, verdict_dark_metric(review->scenario));
+                            expectation->name, metric_word(verdict_dark_metric(review->scenario)));
     }
     if (expectation->fault != FAULT_NONE && has_only_started(review, expectation->fault)) {
         return arena_printf(review->arena,

@@ -68,6 +68,7 @@
 #define BASCULE_CORE_VERDICT_PARTS_H
 
 #include "core/verdict/verdict.h"
+#include "scenario/rate.h"
 
 /* A run is unhealthy if more of its requests than that were slow although nothing disturbed
    them. */
@@ -320,9 +321,14 @@ const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
 const char *verdict_harm_of_newcomers(const struct review *review);
+/* The part of that which is asked of a page, and of streams without requests. */
+const char *verdict_closed_to_listeners(const struct review *review);
 /* Names a bound that callers had missed before dark time excused them, or returns NULL. */
 const char *verdict_taken_by_dark(const struct review *review);
 const char *verdict_doubtful_dark(const struct review *review);
+/* Says why the fault shows nothing if it took the last node only since a standby counts as unable.
+ */
+const char *verdict_unable_standby(const struct review *review, const struct fault_record *record);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
 const char *verdict_kept_by_impatience(const struct review *review);
 bool verdict_was_giving_up_usual(const struct measurement *measurement);
@@ -384,9 +390,12 @@ const struct expectation *verdict_tightest_bound(const struct review *review, en
                                                  uint32_t index);
 
 /* The figure to offer where dark time is to count. A page has no `outage`. */
-static inline const char *verdict_dark_metric(const struct scenario *scenario)
+static inline enum metric verdict_dark_metric(const struct scenario *scenario)
 {
-    return metric_word(scenario->client.page.given ? METRIC_PAGE_WELL : METRIC_OUTAGE);
+    if (scenario->client.page.given) {
+        return METRIC_PAGE_WELL;
+    }
+    return rate_resolution(&scenario->traffic) == 0 ? METRIC_STREAM_GAP : METRIC_OUTAGE;
 }
 
 /* Callers whom no figure of a disturbance counts. */

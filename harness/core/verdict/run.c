@@ -230,10 +230,11 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
     if (any && !any_fault && expectation->metric == METRIC_SWITCHOVER &&
         worst.verdict == VERDICT_PASS) {
         worst = verdict_judge(expectation, absent, 0);
-        worst.why = arena_printf(review->arena,
-                                 "'%s' was not measured: no node was left to switch to; '%s' "
-                                 "tells for how long nobody was answered",
-                                 expectation->name, verdict_dark_metric(review->scenario));
+        worst.why =
+            arena_printf(review->arena,
+                         "'%s' was not measured: no node was left to switch to; '%s' "
+                         "tells for how long nobody was answered",
+                         expectation->name, metric_word(verdict_dark_metric(review->scenario)));
     }
     return add_up_phases(review, worst);
 }

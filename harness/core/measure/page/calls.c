@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#define EDGE (250 * NANOS_PER_MS)
-
 /* Where nobody tells which node answered, any may have. */
 static bool may_be_at_target(const struct fault_record *fault, const struct event *event)
 {
@@ -183,7 +181,7 @@ static bool was_path_blocked(const struct measure_state *m, const struct event *
 static bool is_from_no_node(const struct measure_state *m, const struct event *event)
 {
     const struct page_facts *told = &event->program.page;
-    struct interval time = {event->at - told->span - EDGE, event->at + EDGE};
+    struct interval time = {event->at - told->span - DARK_EDGE_NS, event->at + DARK_EDGE_NS};
     size_t k = measure_dark_after(&m->dark_all, time.to);
 
     return told->is_relayed && told->bytes > 0 && time.from >= m->ret->first_fault &&

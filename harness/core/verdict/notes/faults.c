@@ -21,7 +21,7 @@ static const char *swallowed_text(struct arena *arena, const struct scenario *sc
     return arena_printf(arena,
                         "was soon followed by a time in which no node answered right, so its "
                         "switchover is not judged; if a standby was there to take over, bound '%s'",
-                        verdict_dark_metric(scenario));
+                        metric_word(verdict_dark_metric(scenario)));
 }
 
 /* Of two faults of one kind on a node only the later one acts. */

@@ -208,10 +208,11 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     }
     if (run->measurement.closed_to_newcomers > 0) {
         add(arena, run,
-            arena_printf(arena,
-                         "for %s new connections were not served, which is in no figure; 'client: "
-                         "{keepalive: false}' counts them",
-                         verdict_nanos_text(arena, run->measurement.closed_to_newcomers)));
+            arena_printf(arena, "for %s new connections were not served, which is in no figure%s",
+                         verdict_nanos_text(arena, run->measurement.closed_to_newcomers),
+                         verdict_dark_metric(run->scenario) == METRIC_OUTAGE
+                             ? "; 'client: {keepalive: false}' counts them"
+                             : ""));
     }
     if (verdict_is_bounded(&review, METRIC_STATUS_STALE, DISTURBANCE_NONE) &&
         was_no_active_node_named(run)) {

@@ -7,7 +7,7 @@
                                  ├ dark? ┤
 
    docs/faults.md, "Programs that end or begin". */
-#include "core/verdict/parts.h"
+#include "core/verdict/page.h"
 
 /* Returns when the node was ready after that time; NANOS_NEVER if it has ever served a question. */
 static nanos mute_since(const struct journal *journal, uint16_t node, nanos after)
@@ -89,4 +89,55 @@ const char *verdict_doubtful_dark(const struct review *review)
         }
     }
     return NULL;
+}
+
+/* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
+   then makes it dark, and no bound on `switchover` or waits is held against it. Returns the fault
+   that was to be over by then; NULL if there is none, or if the time without answers is bounded. */
+static const struct fault *overdue_fault(const struct review *review,
+                                         const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (!record->was_active || record->disturbance == DISTURBANCE_NONE ||
+        measurement->disturbances[record->disturbance].was_active ||
+        scenario_count_nodes(review->scenario, record->targets, record->target_count) >=
+            review->scenario->node_count ||
+        !(verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_FIRST_SUCCESS, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_PAGE_WAIT, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_DETECTION, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_WORST_LATENCY, record->disturbance) ||
+          verdict_is_bounded(review, METRIC_SLOW_REQUESTS, record->disturbance)) ||
+        verdict_is_bounded(review, verdict_dark_metric(review->scenario), record->disturbance) ||
+        verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (const struct fault_record *before = measurement->faults; before < record; before++) {
+        const struct fault *fault = &review->scenario->faults[before->fault];
+        if (verdict_started_again(fault, before) < record->applied &&
+            before->cleared > record->onset && verdict_hits_program(review->scenario, before)) {
+            return fault;
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_unable_standby(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *before = overdue_fault(review, record);
+    const enum metric metric = verdict_dark_metric(review->scenario);
+
+    if (before == NULL) {
+        return NULL;
+    }
+    const char *doubt = metric == METRIC_PAGE_WELL ? NULL : verdict_doubtful_dark(review);
+    if (doubt != NULL) {
+        return doubt; /* No bound would settle that one. */
+    }
+    return arena_printf(review->arena,
+                        "the node of '%s' had not answered right again, so that none was left to "
+                        "switch to; if it is a standby, add to expect: '%s: %s'",
+                        before->id, metric_word(metric),
+                        metric == METRIC_PAGE_WELL ? verdict_page_well_floor(review, 0) : "< 5s");
 }

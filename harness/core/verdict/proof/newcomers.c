@@ -2,7 +2,7 @@
    Would the bounds have been kept by callers who come on a new connection?
 
    docs/metrics.md, "New connections". */
-#include "core/verdict/parts.h"
+#include "core/verdict/page.h"
 #include "scenario/rate.h"
 
 #define NEWCOMERS_ADVICE "'client: {keepalive: false}' shows what newcomers suffer"
@@ -116,6 +116,43 @@ static const char *closed_time_text(const struct review *review)
                         measurement->is_closed_at_end ? "" : allowance);
 }
 
+const char *verdict_closed_to_listeners(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const nanos closed = measurement->closed_to_newcomers;
+    const enum metric metric = verdict_dark_metric(review->scenario);
+
+    if (!was_closed_for_long(review) || review->scenario->expectation_count == 0) {
+        return NULL;
+    }
+    const int64_t share = closed / (measurement->traffic_end / RATIO_ONE + 1);
+    const int64_t figure =
+        measurement->metrics[metric].value + (metric == METRIC_PAGE_WELL ? -share : closed);
+    bool has_room = verdict_is_bounded(review, metric, DISTURBANCE_NONE);
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == metric) {
+            has_room &= metric == METRIC_PAGE_WELL
+                            ? figure >= bound->limit
+                            : figure <= bound->limit || !verdict_is_upper_bound(bound);
+        }
+    }
+    if (has_room) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "for %s no new connection was served, only those that were open; if that is allowed, add "
+        "to expect: '%s: %s'",
+        verdict_nanos_text(review->arena, closed), metric_word(metric),
+        metric == METRIC_PAGE_WELL
+            ? verdict_page_well_floor(review, share)
+            : arena_printf(
+                  review->arena, "< %s",
+                  verdict_nanos_text(review->arena, (figure / NANOS_PER_S + 1) * NANOS_PER_S)));
+}
+
 struct slow_newcomers {
     size_t count;
     nanos time; /* each stands for the time since the one before */
@@ -199,7 +236,8 @@ static const char *closed_entrance_text(const struct review *review)
 
 const char *verdict_harm_of_newcomers(const struct review *review)
 {
-    const char *text = closed_time_text(review);
+    const char *text = review->measurement->request_count == 0 ? verdict_closed_to_listeners(review)
+                                                               : closed_time_text(review);
 
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         text = waits_text(review, &review->scenario->expectations[i]);

@@ -77,14 +77,19 @@ static bool was_revived_by_a_reload(const struct review *review, size_t index)
                 scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow));
 }
 
+const char *verdict_page_well_floor(const struct review *review, int64_t less)
+{
+    int64_t well = nanos_max(review->measurement->metrics[METRIC_PAGE_WELL].value - less, 0);
+
+    return arena_printf(review->arena, "at least %lld%%", (long long)(well * 90 / RATIO_ONE));
+}
+
 static const char *unwell_text(const struct review *review, const char *what)
 {
-    int64_t well = review->measurement->metrics[METRIC_PAGE_WELL].value;
-
     return arena_printf(review->arena,
                         "people %s, and nothing bounds that; if it is allowed, add to expect: "
-                        "'page_well: at least %lld%%'",
-                        what, (long long)(well * 90 / RATIO_ONE));
+                        "'page_well: %s'",
+                        what, verdict_page_well_floor(review, 0));
 }
 
 static const char *waiting_text(const struct review *review)
@@ -200,6 +205,35 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
+/* Only `page_well` counts dark time. */
+static const char *false_dark_text(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct page_measurement *page = &review->measurement->page;
+    nanos limit = NANOS_NEVER;
+
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *bound = &scenario->expectations[i];
+        if (verdict_is_upper_bound(bound) &&
+            (bound->metric == METRIC_PAGE_WAIT || bound->metric == METRIC_WORST_LATENCY ||
+             bound->metric == METRIC_SWITCHOVER)) {
+            limit = nanos_min(limit, bound->limit);
+        }
+    }
+    if (limit == NANOS_NEVER && !verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE)) {
+        limit = scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
+    }
+    if (scenario->expectation_count == 0 || page->wait_in_false_dark <= limit) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "a wait of %s is excused as if no node could answer, although '%s' gave "
+                        "the page data before it was ready; let its 'ready' ask for what the page "
+                        "needs, or the other fault come later",
+                        verdict_nanos_text(review->arena, page->wait_in_false_dark),
+                        scenario->nodes[page->early_node].name);
+}
+
 static const char *queue_text(const struct review *review)
 {
     const char *what = review->measurement->page.queued;
@@ -272,6 +306,10 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
         verdict_page_add_once(review, REASON_NOT_MEASURED, late_try_text(review, i));
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_page_aftermath(review, i));
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, later_wait_text(review, i));
+    }
+    if (!has_failed) {
+        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, false_dark_text(review));
+        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_closed_to_listeners(review));
     }
     verdict_page_doubt_calls(review, has_failed);
     verdict_page_doubt_answers(review);

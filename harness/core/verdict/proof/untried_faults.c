@@ -122,37 +122,6 @@ static bool has_slowed_no_caller(const struct review *review, const struct fault
            figures[METRIC_DETECTION].state == FIGURE_ABSENT;
 }
 
-/* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
-   then makes it dark, and no bound on `switchover` or waits is held against it. Returns the fault
-   that was to be over by then; NULL if there is none, or if the time without answers is bounded. */
-static const struct fault *unable_standby(const struct review *review,
-                                          const struct fault_record *record)
-{
-    const struct measurement *measurement = review->measurement;
-
-    if (!record->was_active || record->disturbance == DISTURBANCE_NONE ||
-        measurement->disturbances[record->disturbance].was_active ||
-        scenario_count_nodes(review->scenario, record->targets, record->target_count) >=
-            review->scenario->node_count ||
-        !(verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
-          verdict_is_bounded(review, METRIC_FIRST_SUCCESS, record->disturbance) ||
-          verdict_is_bounded(review, METRIC_DETECTION, record->disturbance) ||
-          verdict_is_bounded(review, METRIC_WORST_LATENCY, record->disturbance) ||
-          verdict_is_bounded(review, METRIC_SLOW_REQUESTS, record->disturbance)) ||
-        verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance) ||
-        verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
-        return NULL;
-    }
-    for (const struct fault_record *before = measurement->faults; before < record; before++) {
-        const struct fault *fault = &review->scenario->faults[before->fault];
-        if (verdict_started_again(fault, before) < record->applied &&
-            before->cleared > record->onset && verdict_hits_program(review->scenario, before)) {
-            return fault;
-        }
-    }
-    return NULL;
-}
-
 static bool has_write_come(const struct review *review, nanos from, nanos to)
 {
     struct requests_met met = verdict_requests_met(review->scenario, review->measurement, from, to);
@@ -243,9 +212,11 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "its process ended only after the last caller had come, and callers were not seen "
                "to have left it; lengthen 'duration'";
     }
-    if (why != NULL || review->scenario->faults[record->fault].by_chance ||
-        review->scenario->client.page.given) {
+    if (why != NULL || review->scenario->faults[record->fault].by_chance) {
         return why;
+    }
+    if (review->scenario->client.page.given) {
+        return verdict_unable_standby(review, record);
     }
     if (is_register_idle(review, record, record->onset) ||
         is_register_idle(review, record, nanos_max(record->onset, record->drain.served_until))) {
@@ -293,17 +264,7 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                             "under 'services'",
                             record->twin);
     }
-    const struct fault *before = unable_standby(review, record);
-    if (before == NULL) {
-        return NULL;
-    }
-    const char *doubt = verdict_doubtful_dark(review); /* No bound would settle that one. */
-    return doubt != NULL ? doubt
-                         : arena_printf(review->arena,
-                                        "the node of '%s' had not answered right again, so that "
-                                        "none was left to switch to; if it is a standby, add to "
-                                        "expect: 'outage: < 5s'",
-                                        before->id);
+    return verdict_unable_standby(review, record);
 }
 
 const char *verdict_unfelt_fault(const struct review *review)

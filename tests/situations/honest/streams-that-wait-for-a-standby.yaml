@@ -1,0 +1,10 @@
+# Streams alone have no `outage`, so `stream_gap` bounds the wait for a node that is back and still loads.
+# Right: pass.
+name: streams-that-wait-for-a-standby
+duration: 10s
+nodes:
+  - {name: blue, port: 8080, command: [../server, $(address), $(port), indexes=1.5], ready: {http: /search}}
+  - {name: green, port: 8081, command: [../server, $(address), $(port)]}
+traffic: {rate: 0/s, streams: [{kind: websocket, path: /ws, interval: 100ms, count: 2}]}
+faults: [{at: 500ms, for: 4s, kill: blue}, {at: 4600ms, kill: green}]
+expect: {switchover: < 1s, stream_gap: < 5s}
