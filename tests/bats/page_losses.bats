@@ -238,6 +238,14 @@ CONF
     report "$result" '.verdict == "fail" and any(.reasons[]; .code == "page_error" and (.text | contains("next to empty")))'
 }
 
+@test "page: an answer that was short in the first moment is no measure for the second node" {
+    page "open: /poller.html, changes: '#figure', every: 400ms" < <(fed 'body=[1,2,3]' |
+        sed '/primary, port/s/]}$/, blinks=1, "interim=200:application\/json", "body=[\\"{long}\\"]"]}/')
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'have been empty'
+}
+
 @test "page: a hundred calls do not crowd out the one that is empty" {
     page "open: '/shop.html?products', see: Thanks, every: 100ms, tabs: 1" < <(fed 'body=[]')
     judge it.yaml

@@ -366,6 +366,8 @@ struct series {
 /* Did answers of these kinds (a bit each) become more, or come together, since the first fault? The
    level is the probability with which chance may seem to be such a change. */
 bool measure_answers_have_grown(const struct series *series, uint32_t kinds, double level);
+/* The part of that which asks whether they had ceased before the fault, and came again. */
+bool measure_answers_have_returned(const struct series *series, uint32_t kinds, double level);
 /* Was there none of them before the fault, and are they more since than any sound server has? */
 bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level);
 

@@ -6,7 +6,7 @@
 
 /* Where too few answers came before the fault, chance explains anything. It is no excuse if no
    request at all had ended by then or by an earlier rise of the rate, nor if every write was taken
-   before and none since. */
+   before and none since. Nor does a past of many refusals excuse that nobody is served since. */
 bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uint16_t mix)
 {
     const struct measure_state *m = survey->m;
@@ -14,18 +14,20 @@ bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uin
     bool is_write = answers_are_to_writes(m, mix) || mix > m->scenario->traffic.request_count;
     size_t since = entry->ends.count - entry->before;
     size_t refused = 0;
+    size_t refused_before = 0;
 
     for (size_t i = 0; i < entry->kind_count; i++) {
         if (answer_is_2xx(entry->kinds[i].status)) {
             continue;
         }
-        if (entry->kinds[i].before > 0) {
-            return false;
-        }
-        refused += entry->kinds[i].count;
+        refused_before += entry->kinds[i].before;
+        refused += entry->kinds[i].count - entry->kinds[i].before;
     }
     if (refused < NEVER_SERVED_FROM) {
         return false;
+    }
+    if (refused_before > 0) {
+        return refused == since && refused_before * 2 >= entry->before;
     }
     bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >=
                        nanos_min(m->ret->usual_until, rate_first_rise(&m->scenario->traffic));

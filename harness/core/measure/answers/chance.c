@@ -162,6 +162,13 @@ bool measure_answers_have_grown(const struct series *series, uint32_t kinds, dou
             is_in_a_heap(&tally, level * HEAP_PART) || has_ended_peace(&tally, level * PEACE_PART));
 }
 
+bool measure_answers_have_returned(const struct series *series, uint32_t kinds, double level)
+{
+    struct tally tally = count_kinds(series, kinds);
+
+    return tally.found - tally.before > 1 && has_ended_peace(&tally, level * PEACE_PART);
+}
+
 /* After 20 answers without one of them, no share below a third is beyond chance, however long it
    lasts. So here it is assumed that a sound server has at most one in ten. */
 bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level)

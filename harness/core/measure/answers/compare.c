@@ -113,6 +113,7 @@ static void read_entry(struct answer_survey *survey, size_t mix, struct event_li
     *entry = (struct entry_answers){
         .ends = ends,
         .before = measure_events_before(&ends, (struct moment){.at = survey->m->ret->usual_until}),
+        .warm = measure_events_before(&ends, (struct moment){.at = 0}),
         .is_told = true,
     };
     for (size_t i = 0; i < ends.count; i++) {
@@ -176,9 +177,7 @@ static void ask_about(struct answer_survey *survey, uint16_t mix, uint32_t kinds
 {
     const struct entry_answers *entry = &survey->entries[mix];
     const struct series series = mix < survey->m->scenario->traffic.request_count
-                                     ? (struct series){.kinds = entry->numbers,
-                                                       .count = entry->ends.count,
-                                                       .before = entry->before}
+                                     ? answers_series(entry)
                                      : keep_places(survey, mix);
     double level = FALSE_DOUBT_LEVEL / (double)survey->questions;
 
@@ -352,6 +351,8 @@ void measure_answers_compare(struct measure_state *m)
         if (!was_ever_served(&survey.entries[mix])) {
             add_unserved(&survey, (uint16_t)mix);
         } else if (survey.questions > 0) {
+            survey.entries[mix].usual = measure_answers_find_displaced(
+                &survey.entries[mix], FALSE_DOUBT_LEVEL / (double)survey.questions);
             compare_entry(&survey, (uint16_t)mix);
             compare_nodes(&survey, (uint16_t)mix);
         }

@@ -9,6 +9,8 @@
 
 #include "base/text.h"
 
+enum { LATE_PAST_MIN = 10 /* answers */ };
+
 /* Compressed bodies are compared only with each other. */
 struct shortest {
     uint32_t plain;
@@ -20,11 +22,11 @@ static bool is_encoded(const struct answer_facts *answer)
     return (answer->flags & ANSWER_ENCODED) != 0;
 }
 
-static struct shortest find_shortest(const struct entry_answers *entry)
+static struct shortest shortest_from(const struct entry_answers *entry, size_t first)
 {
     struct shortest shortest = {.plain = 0, .encoded = 0};
 
-    for (size_t i = 0; i < entry->before; i++) {
+    for (size_t i = first; i < entry->before; i++) {
         const struct answer_facts *answer = &entry->ends.events[i]->request_end.answer;
         uint32_t *length = is_encoded(answer) ? &shortest.encoded : &shortest.plain;
 
@@ -35,6 +37,27 @@ static struct shortest find_shortest(const struct entry_answers *entry)
         }
     }
     return shortest;
+}
+
+static uint32_t unless_outgrown(uint32_t ever, uint32_t lately)
+{
+    return (uint64_t)ever * HOLLOW_PART < lately ? lately : ever;
+}
+
+/* What a server gave only until it had its data is no measure for later. */
+static struct shortest find_shortest(const struct entry_answers *entry)
+{
+    const struct shortest ever = shortest_from(entry, 0);
+
+    if (entry->before < LATE_PAST_MIN) {
+        return ever;
+    }
+    size_t first = entry->warm > entry->before / 2 ? entry->warm : entry->before / 2;
+    first = first + LATE_PAST_MIN > entry->before ? entry->before - LATE_PAST_MIN : first;
+    const struct shortest lately = shortest_from(entry, first);
+
+    return (struct shortest){.plain = unless_outgrown(ever.plain, lately.plain),
+                             .encoded = unless_outgrown(ever.encoded, lately.encoded)};
 }
 
 static struct answer_kind kind_of(const struct event *end, bool is_told, struct shortest shortest)
@@ -74,9 +97,17 @@ static size_t number_of(struct entry_answers *entry, const struct answer_kind *k
     return entry->kind_count++;
 }
 
-/* The usual kind is a 2xx that came before the first fault, that holds something, and that came
-   most often, in this order. */
-static bool is_more_usual(const struct answer_kind *a, const struct answer_kind *b)
+/* A server that is starting may ask for patience, by a 202 or a page for people. */
+static bool was_interim(const struct entry_answers *entry, const struct answer_kind *kind)
+{
+    return entry->before >= entry->warm + LATE_PAST_MIN && kind->before == kind->warm &&
+           (kind->status == 202 || text_equal(kind->media_type, "text/html"));
+}
+
+/* The usual kind is a 2xx that came before the first fault, that holds something, that was not
+   interim, and that came most often, in this order. */
+static bool is_more_usual(const struct entry_answers *entry, const struct answer_kind *a,
+                          const struct answer_kind *b)
 {
     if (answer_is_2xx(a->status) != answer_is_2xx(b->status)) {
         return answer_is_2xx(a->status);
@@ -86,6 +117,9 @@ static bool is_more_usual(const struct answer_kind *a, const struct answer_kind 
     }
     if (a->is_hollow != b->is_hollow) {
         return b->is_hollow;
+    }
+    if (was_interim(entry, a) != was_interim(entry, b)) {
+        return was_interim(entry, b);
     }
     return a->before != b->before ? a->before > b->before : a->count > b->count;
 }
@@ -102,12 +136,34 @@ void measure_answers_sort(struct measure_state *m, struct entry_answers *entry)
         entry->numbers[i] = (uint8_t)number;
         entry->kinds[number].count++;
         entry->kinds[number].before += i < entry->before;
+        entry->kinds[number].warm += i < entry->warm;
     }
     for (size_t i = 1; i < entry->kind_count; i++) {
-        if (is_more_usual(&entry->kinds[i], &entry->kinds[entry->usual])) {
+        if (is_more_usual(entry, &entry->kinds[i], &entry->kinds[entry->usual])) {
             entry->usual = i;
         }
     }
+}
+
+size_t measure_answers_find_displaced(const struct entry_answers *entry, double level)
+{
+    const struct series series = answers_series(entry);
+    const uint32_t usual = UINT32_C(1) << entry->usual;
+
+    for (size_t i = 0; i < entry->kind_count; i++) {
+        const struct answer_kind *kind = &entry->kinds[i];
+        if (i == entry->usual || kind->before == 0 || !answer_is_2xx(kind->status) ||
+            kind->is_hollow) {
+            continue;
+        }
+        if (entry->kinds[entry->usual].status == 204 && kind->status == 200
+                ? measure_answers_have_grown(&series, usual, level)
+                : i == entry->numbers[entry->before - 1] &&
+                      measure_answers_have_returned(&series, usual, level)) {
+            return i;
+        }
+    }
+    return entry->usual;
 }
 
 const char *measure_answers_name(const struct measure_state *m, const struct answer_kind *kind,

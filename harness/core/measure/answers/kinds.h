@@ -11,12 +11,14 @@ struct answer_kind {
     uint16_t status;
     bool is_hollow; /* a 2xx with nothing in it, or hardly anything */
     size_t count;
-    size_t before; /* of these came before the first fault */
+    size_t before; /* of these came before the first fault ... */
+    size_t warm;   /* ... and of those in the warm-up */
 };
 
 struct entry_answers {
     struct event_list ends; /* of requests that were answered */
-    size_t before;          /* so many of them came before the first fault */
+    size_t before;          /* so many of them came before the first fault ... */
+    size_t warm;            /* ... and so many in the warm-up */
     bool is_told;           /* of all of them more is known than the status */
     uint8_t *numbers;       /* of their kinds */
     struct answer_kind kinds[ANSWER_KINDS_MAX];
@@ -26,6 +28,17 @@ struct entry_answers {
 
 /* Fills numbers, kinds and usual from the rest. */
 void measure_answers_sort(struct measure_state *m, struct entry_answers *entry);
+
+/* The commonest kind need not be the one that callers come for. Returns another one at whose cost
+   it has spread since the fault, or else itself: a 204 where some used to get content, or what the
+   server had ceased to say. */
+size_t measure_answers_find_displaced(const struct entry_answers *entry, double level);
+
+static inline struct series answers_series(const struct entry_answers *entry)
+{
+    return (struct series){
+        .kinds = entry->numbers, .count = entry->ends.count, .before = entry->before};
+}
 
 static inline bool answer_is_2xx(uint16_t status)
 {

@@ -13,6 +13,7 @@ enum { HOLLOW_BYTES_MAX = 4 /* "[]", "{}", "null" */ };
 enum { HOLLOW_LINE_MAX = 6 /* with the end of a line; "false" is as short */ };
 enum { ROW_BEYOND_CHANCE = 10 };
 enum { TRIES_OF_A_TAB = 2 /* It may be refused, and renew its session. */ };
+enum { GROWN_FROM = 3 /* so many long answers in a row */ };
 enum { KIND_FULL, KIND_HOLLOW };
 
 /* The sizes of the whole answers to one call, from its first full one on: a list may be empty at
@@ -119,6 +120,28 @@ static bool has_row_across_faults(const struct measure_state *m, const struct ca
     return false;
 }
 
+/* Drops the first answers if they are hollow beside all later ones before the fault. */
+static void forget_outgrown(struct call_history *call)
+{
+    int32_t longest = 0;
+    int32_t shortest = INT32_MAX;
+    size_t first = 0;
+
+    while (first < call->before &&
+           (first == 0 || call->answers[first].bytes / HOLLOW_PART <= longest)) {
+        longest = (int32_t)nanos_max(longest, call->answers[first++].bytes);
+    }
+    for (size_t i = first; i < call->before; i++) {
+        shortest = (int32_t)nanos_min(shortest, call->answers[i].bytes);
+    }
+    if (first + GROWN_FROM <= call->before && longest < shortest / HOLLOW_PART) {
+        call->answers += first;
+        call->count -= first;
+        call->before -= first;
+        call->shortest = shortest;
+    }
+}
+
 static bool has_emptied(const struct measure_state *m, const struct call_history *call,
                         double level)
 {
@@ -192,6 +215,7 @@ void measure_page_find_emptied(struct measure_state *m)
     for (size_t i = 0; i < sizeof views / sizeof views[0]; i++) {
         size_t count = find_histories(m, views[i], calls);
         for (size_t k = 0; k < count; k++) {
+            forget_outgrown(&calls[k]);
             if (has_emptied(m, &calls[k], FALSE_DOUBT_LEVEL / (double)count)) {
                 m->ret->page.emptied = arena_copy(m->arena, calls[k].name, strlen(calls[k].name));
                 return;
