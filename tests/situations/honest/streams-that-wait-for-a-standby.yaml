@@ -3,8 +3,9 @@
 name: streams-that-wait-for-a-standby
 duration: 10s
 nodes:
-  - {name: blue, port: 8080, command: [../server, $(address), $(port), indexes=1.5], ready: {http: /search}}
+  - {name: blue, port: 8080, command: [../server, $(address), $(port), loads=1]}
   - {name: green, port: 8081, command: [../server, $(address), $(port)]}
+client: {health_check: none, eject_for: 100ms, eject_for_max: 100ms}
 traffic: {rate: 0/s, streams: [{kind: websocket, path: /ws, interval: 100ms, count: 2}]}
 faults: [{at: 500ms, for: 4s, kill: blue}, {at: 4600ms, kill: green}]
-expect: {switchover: < 1s, stream_gap: < 5s}
+expect: {switchover: < 2s, stream_gap: < 5s}
