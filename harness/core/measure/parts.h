@@ -412,6 +412,9 @@ struct interval measure_streams_find_hiccup(const struct measure_state *m,
 /* Returns the length of that time of the past, without the hiccup. */
 nanos measure_streams_usual_gap(const struct caller *caller, nanos from, nanos to);
 
+/* Returns the caller without the messages that came while its server was still starting. */
+struct caller measure_streams_after_start_up(const struct measure_state *m, struct caller caller);
+
 void measure_streams_read(struct measure_state *m);
 /* Finds the silences that lasted too long. The requests have to be classified. */
 void measure_streams_classify(struct measure_state *m);

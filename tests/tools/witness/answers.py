@@ -150,8 +150,8 @@ def plainly_short(run: Run, requests: list[Request]) -> set[int]:
     first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
     told = [r for r in requests if r.success and r.facts.get("length") is not None]
     usual = defaultdict(list)
-    for request in told:
-        if request.ended < first_fault:
+    for request in sorted(told, key=lambda r: r.ended)[::-1]:
+        if request.ended < first_fault and (request.ended >= 0 or len(usual[request.mix]) < 10):
             usual[request.mix].append(request.facts["length"])
     below = {mix: 2 * min(lengths) - max(lengths) - min(lengths) // 50 - 2
              for mix, lengths in usual.items() if len(lengths) >= 10}

@@ -275,7 +275,8 @@ static bool may_have_proxy(const struct scenario *scenario)
            scenario->process_count > scenario->node_count;
 }
 
-/* Returns them by entry, or NULL if they are not needed. */
+/* Returns them by entry, or NULL if they are not needed. A server may answer otherwise while it
+   starts, so the warm-up only makes up the number. */
 static const struct usual_lengths *find_usual_lengths(const struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -285,9 +286,11 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
     }
     struct usual_lengths *all =
         ARENA_ARRAY(m->scratch, struct usual_lengths, m->scenario->traffic.request_count + 1);
-    for (size_t i = 0; i < ends->count && ends->events[i]->at < m->ret->first_fault; i++) {
-        const struct event *end = ends->events[i];
-        if (has_length(m, end)) {
+    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault}); i > 0;
+         i--) {
+        const struct event *end = ends->events[i - 1];
+        if (has_length(m, end) &&
+            (end->at >= 0 || all[m->replies[end->request_end.request].mix].count < LENGTHS_MIN)) {
             struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
             uint32_t length = end->request_end.answer.length;
             usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;

@@ -55,12 +55,13 @@ static void learn(struct usual_form *usual, const struct event *arrival)
     usual->varying |= parts;
 }
 
-static const struct usual_form *find_usual(const struct measure_state *m, nanos until)
+static const struct usual_form *find_usual(const struct measure_state *m, nanos from, nanos until)
 {
     size_t count = m->scenario->traffic.request_count;
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
-    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < until; i++) {
+    for (size_t i = measure_events_before(&m->arrivals, (struct moment){.at = from});
+         i < m->arrivals.count && m->arrivals.events[i]->at < until; i++) {
         if (measure_arrived_form(m->arrivals.events[i]) != REQUEST_FORM_UNKNOWN) {
             learn(&all[mix_of(m, m->arrivals.events[i])], m->arrivals.events[i]);
         }
@@ -119,11 +120,13 @@ static bool is_unusual(const struct usual_form *usual, const struct event *arriv
 }
 
 /* The last arrival of a request is the one that was answered. If the rate rose before anything was
-   usual, the time up to the fault is the next best witness. */
+   usual, the time up to the fault is the next best witness. A way round a node that was still
+   starting is no habit. */
 static void mark_altered(struct measure_state *m)
 {
-    const struct usual_form *calm = find_usual(m, m->ret->usual_until);
-    const struct usual_form *whole = find_usual(m, m->ret->first_fault);
+    const struct usual_form *calm = find_usual(m, INT64_MIN, m->ret->usual_until);
+    const struct usual_form *warm = find_usual(m, 0, m->ret->usual_until);
+    const struct usual_form *whole = find_usual(m, INT64_MIN, m->ret->first_fault);
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
         const struct event *arrival = m->arrivals.events[i];
@@ -132,7 +135,8 @@ static void mark_altered(struct measure_state *m)
             uint16_t mix = mix_of(m, arrival);
             m->ret->requests[record].altered =
                 calm[mix].count > 1
-                    ? is_unusual(&calm[mix], arrival)
+                    ? is_unusual(&calm[mix], arrival) ||
+                          (warm[mix].count >= QUIET_REQUESTS && is_unusual(&warm[mix], arrival))
                     : has_lost_a_part(m, &calm[mix], arrival) || is_unusual(&whole[mix], arrival);
         }
     }

@@ -140,13 +140,14 @@ static bool heartbeats_repeat(const struct measure_state *m, const struct event_
 
 /* Do heartbeats count on in a row, where none had a number before the first fault? They may be
    errors in the place of events. */
-static bool heartbeats_stand_in(const struct measure_state *m, const struct event_list *all)
+static bool heartbeats_stand_in(const struct measure_state *m, const struct caller *caller)
 {
+    const struct event_list all = measure_streams_after_start_up(m, *caller).messages;
     uint64_t last = 0;
     size_t row = 0;
 
-    for (size_t i = 0; i < all->count && row < REGULAR_EVENTS; i++) {
-        const struct event *event = all->events[i];
+    for (size_t i = 0; i < all.count && row < REGULAR_EVENTS; i++) {
+        const struct event *event = all.events[i];
         if (event->stream.number == 0) {
             continue;
         }
@@ -177,7 +178,7 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
     find_lasting_damage(m, &caller->messages, do_heartbeats_count);
     m->ret->streams.has_stand_ins |= events.span - events.distinct >= REGULAR_EVENTS &&
                                      !m->scenario->traffic.streams[caller->entry].takes_any_kind &&
-                                     heartbeats_stand_in(m, &caller->messages);
+                                     heartbeats_stand_in(m, caller);
     tally->any = true;
     tally->lost += all.span - all.distinct;
     tally->duplicated += events.count - events.distinct;
