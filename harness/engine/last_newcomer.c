@@ -141,19 +141,22 @@ static void follow_caller(struct engine *engine, const struct last_caller *last,
     }
     struct event first = try_to_get_in(engine, last, entrance, true);
     bool is_over = first.asked.right || first.asked.outcome == OUTCOME_UNSENT ||
-                   !measure_newcomer_would_move(scenario, &first);
+                   !(scenario->client.page.given || measure_newcomer_would_move(scenario, &first));
     for (uint16_t node = 0; !is_over && node < scenario->node_count; node++) {
         is_over = node != entrance && !is_kept_from_callers(engine, node) &&
                   try_to_get_in(engine, last, node, false).asked.right;
     }
 }
 
-/* Returns the node that sent the last event of a stream, or NODE_NONE. */
+/* Returns the node that sent the last event of a stream, or itself the last data to a page; or
+   NODE_NONE. */
 static uint16_t find_last_feeder(const struct journal *journal)
 {
     for (size_t i = journal->count; i > 0; i--) {
         const struct event *event = journal_at(journal, i - 1);
-        if (event->kind == EVENT_STREAM_EVENT) {
+        if (event->kind == EVENT_STREAM_EVENT ||
+            (event->kind == EVENT_CLIENT && event->program.page.sign == PAGE_DATA &&
+             !event->program.page.is_relayed)) {
             return event->node;
         }
     }
@@ -164,13 +167,17 @@ void engine_last_newcomer(struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
 
-    if (engine->ops->try_connection == NULL || !scenario->client.keepalive) {
+    if (engine->ops->try_connection == NULL) {
         return;
     }
-    if (scenario_request_count(scenario) == 0 && scenario_client_is_seen(&scenario->client)) {
+    if (scenario->client.page.given ||
+        (scenario_request_count(scenario) == 0 && scenario_client_is_seen(&scenario->client))) {
         follow_caller(engine, &(struct last_caller){.was_answered = true},
                       find_last_feeder(engine->settings->journal));
         return;
+    }
+    if (!scenario->client.keepalive) {
+        return; /* Each caller was a newcomer. */
     }
     if (!scenario_names_nodes(&scenario->traffic)) {
         follow_caller(engine, &engine->last_callers[0], find_entrance(engine));

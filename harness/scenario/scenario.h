@@ -362,6 +362,12 @@ static inline bool scenario_holds_bytes_back(const struct scenario *scenario)
            scenario_has_fault(scenario, FAULT_DELAY) ||
            scenario_has_fault(scenario, FAULT_THROTTLE);
 }
+/* Does it cut answers only after more bytes than an event may have? */
+static inline bool scenario_fault_cuts_late(const struct fault *fault)
+{
+    return (fault->kind == FAULT_STALL || fault->kind == FAULT_TRUNCATE) &&
+           fault->parameters.after_bytes > 1;
+}
 
 /* Is it a partition, or loss between nodes? */
 bool scenario_fault_is_between_nodes(const struct fault *fault);

@@ -163,6 +163,7 @@ static void measure_all(struct measure_state *m)
         measure_page(m);
         measure_drains_fill(m);
         measure_newcomers_fill(m);
+        measure_entrance_fill(m);
         return;
     }
     measure_up_to_figures(m);

@@ -118,7 +118,9 @@ struct fault_record {
     const uint16_t *targets;
     size_t target_count;
     nanos planned;
-    nanos hold;           /* its `for`; NANOS_NEVER: it has none, or one that means "to the end" */
+    nanos hold; /* its `for`; NANOS_NEVER: it has none, or one that means "to the end" */
+    /* The most by which an event was late meanwhile; NANOS_NEVER: a stream ended or began anew. */
+    nanos stream_hold_up;
     nanos followed_after; /* of a name's move: until all callers had followed; 0: not seen */
     nanos streams_stayed; /* likewise: until the last event from a node that it had left */
     nanos applied;        /* to the first of its targets; NANOS_NEVER: to none */

@@ -321,8 +321,6 @@ const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
 const char *verdict_harm_of_newcomers(const struct review *review);
-/* The part of that which is asked of a page, and of streams without requests. */
-const char *verdict_closed_to_listeners(const struct review *review);
 /* Names a bound that callers had missed before dark time excused them, or returns NULL. */
 const char *verdict_taken_by_dark(const struct review *review);
 const char *verdict_doubtful_dark(const struct review *review);

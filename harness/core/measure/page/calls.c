@@ -3,6 +3,7 @@
 #include "base/search.h"
 #include "base/text.h"
 #include "core/measure/page/parts.h"
+#include "core/measure/presence/presence.h"
 
 #include <string.h>
 
@@ -48,6 +49,22 @@ static bool spreads_calls(const struct measure_state *m, bool is_relayed)
     return false;
 }
 
+/* A stream that was open all along shows nothing by events that came before their cut, or that were
+   not due until the fault was over. */
+static bool has_passed_by(const struct measure_state *m, const struct fault_record *fault,
+                          const struct event *event, nanos last_data)
+{
+    const struct page_facts *told = &event->program.page;
+    const struct page_settings *page = &m->scenario->client.page;
+
+    if (page->changes == NULL || told->sign != PAGE_DATA || told->bytes >= 0 ||
+        event->at - told->span >= fault->applied) {
+        return false;
+    }
+    return scenario_fault_cuts_late(&m->scenario->faults[fault->fault]) ||
+           nanos_min(nanos_add(last_data, page->every), event->at - DARK_EDGE_NS) > fault->cleared;
+}
+
 /* A call that always goes to another node does not try the fault, nor one that goes there by turns.
    A page that spreads its calls may learn of the fault by a health check, which fails without
    the name of a node. A proxy that spreads them may pass over a node unseen, once it has been its
@@ -58,6 +75,7 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
     struct call_names theirs = {.count = 0}; /* those that its targets have answered */
     bool is_spread = spreads_calls(m, false);
     size_t turns_of_others = spreads_calls(m, true) ? m->scenario->node_count - 1 : 0;
+    nanos last_data = 0;
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
@@ -69,10 +87,13 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
         }
         bool is_theirs = measure_page_find_call(&theirs, told->text) < theirs.count;
         if (event->at >= fault->applied && event->at - told->span < fault->cleared &&
+            !has_passed_by(m, fault, event, last_data) &&
             (may_be_at_target(fault, event) ||
              (!is_spread && (is_theirs || theirs.count == 0) && turns_of_others-- == 0))) {
             return true;
         }
+        last_data =
+            told->sign == PAGE_DATA && may_be_at_target(fault, event) ? event->at : last_data;
         if (told->sign == PAGE_DATA && !is_theirs && theirs.count < PAGE_CALLS_MAX &&
             may_be_at_target(fault, event)) {
             theirs.items[theirs.count++] = told->text;
@@ -128,17 +149,20 @@ bool measure_page_has_spared_writes(const struct measure_state *m, const struct 
 
 /* A new version or an emptied node is tried by data from it, which behind a proxy any may be; a
    disk by a write. */
-bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault)
+bool measure_page_has_shunned(const struct measure_state *m, struct fault_record *fault)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     const struct fault *written = &m->scenario->faults[fault->fault];
     bool is_renewed = written->kind == FAULT_UPGRADE || written->parameters.data == DATA_LOST;
+    const nanos until = written->kind == FAULT_UPGRADE && fault->target_count > 0
+                            ? measure_presence_time_of_version(m, fault).to
+                            : NANOS_NEVER;
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
         nanos begun = event->at - told->span;
-        bool tries_node = told->sign == PAGE_DATA && event->at >= fault->cleared &&
+        bool tries_node = told->sign == PAGE_DATA && event->at >= fault->cleared && begun < until &&
                           may_be_at_target(fault, event);
         bool tries_disk = (told->sign == PAGE_DATA || told->sign == PAGE_FAILED) &&
                           event->at >= fault->applied && begun < fault->cleared &&

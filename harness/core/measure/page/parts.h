@@ -35,7 +35,7 @@ struct call_names {
 /* Returns their count if it is not among them. */
 size_t measure_page_find_call(const struct call_names *names, const char *call);
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);
-bool measure_page_has_shunned(const struct measure_state *m, const struct fault_record *fault);
+bool measure_page_has_shunned(const struct measure_state *m, struct fault_record *fault);
 bool measure_page_has_spared_writes(const struct measure_state *m,
                                     const struct fault_record *fault);
 bool measure_page_ends_in_failure(const struct measure_state *m);

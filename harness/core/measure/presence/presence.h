@@ -97,4 +97,9 @@ bool measure_streams_met(const struct measure_state *m, const struct fault_recor
                          nanos from, nanos to);
 bool measure_streams_look_for_nodes(const struct measure_state *m, nanos at);
 
+/* A version lasts until the next turn of its node. Marks a second turn of one upgrade as the way
+   back. */
+struct interval measure_presence_time_of_version(const struct measure_state *m,
+                                                 struct fault_record *turn);
+
 #endif

@@ -165,9 +165,8 @@ static bool has_starved_streams(const struct measure_state *m, uint16_t node, st
             (!scenario_client_is_seen(&m->scenario->client) && was_stream_driven_off(m, time)));
 }
 
-/* A version lasts until the next turn of its node. A second turn of one upgrade is the way back. */
-static struct interval find_time_of_version(const struct measure_state *m,
-                                            struct fault_record *turn)
+struct interval measure_presence_time_of_version(const struct measure_state *m,
+                                                 struct fault_record *turn)
 {
     struct interval time = {turn->cleared, NANOS_NEVER};
 
@@ -185,7 +184,7 @@ static struct interval find_time_of_version(const struct measure_state *m,
 /* Who came to the version of that turn? A request may have, if nobody knows where it went. */
 static void find_callers_of_version(struct measure_state *m, struct fault_record *turn)
 {
-    struct interval time = find_time_of_version(m, turn);
+    struct interval time = measure_presence_time_of_version(m, turn);
     uint16_t node = turn->targets[0];
     bool is_service = node >= m->scenario->node_count;
     bool has_fed = is_service || measure_presence_has_fed_stream(m, node, time);

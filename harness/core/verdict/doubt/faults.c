@@ -58,6 +58,13 @@ static const char *nobody_came_text(const struct review *review, const struct fa
                             "longer, and let the run last until a wait would be overdue",
                             fault->id);
     }
+    if (review->measurement->request_count == 0 && review->scenario->traffic.stream_count > 0 &&
+        !scenario_judges_streams(review->scenario)) {
+        return arena_printf(review->arena,
+                            "fault '%s' could meet only streams, and none is bounded; add to "
+                            "expect: 'stream_gap: < 5s'",
+                            fault->id);
+    }
     return arena_printf(review->arena,
                         "no request met fault '%s': hold it longer, raise the rate, or aim it at a "
                         "node that callers ask",

@@ -116,13 +116,18 @@ static const char *closed_time_text(const struct review *review)
                         measurement->is_closed_at_end ? "" : allowance);
 }
 
-const char *verdict_closed_to_listeners(const struct review *review)
+static bool has_only_listeners(const struct review *review)
+{
+    return review->scenario->client.page.given || review->measurement->request_count == 0;
+}
+
+static const char *listeners_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     const nanos closed = measurement->closed_to_newcomers;
     const enum metric metric = verdict_dark_metric(review->scenario);
 
-    if (!was_closed_for_long(review) || review->scenario->expectation_count == 0) {
+    if (!was_closed_for_long(review)) {
         return NULL;
     }
     const int64_t share = closed / (measurement->traffic_end / RATIO_ONE + 1);
@@ -229,15 +234,17 @@ static const char *closed_entrance_text(const struct review *review)
     }
     return arena_printf(
         review->arena,
-        "at the end '%s' served only the connections that were open (a new one: %s); 'client: "
-        "{keepalive: false}' shows since when, and what newcomers suffer",
-        measurement->closed_entrance, measurement->newcomer_outcome);
+        "at the end '%s' served only the connections that were open (a new one: %s); %s",
+        measurement->closed_entrance, measurement->newcomer_outcome,
+        has_only_listeners(review)
+            ? "see in its log why"
+            : "'client: {keepalive: false}' shows since when, and what newcomers suffer");
 }
 
 const char *verdict_harm_of_newcomers(const struct review *review)
 {
-    const char *text = review->measurement->request_count == 0 ? verdict_closed_to_listeners(review)
-                                                               : closed_time_text(review);
+    const char *text =
+        has_only_listeners(review) ? listeners_text(review) : closed_time_text(review);
 
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         text = waits_text(review, &review->scenario->expectations[i]);

@@ -51,10 +51,12 @@ void verdict_page_doubt_calls(const struct review *review, bool has_failed)
     for (uint32_t i = 0; unasked == NULL && i < scenario->fault_count; i++) {
         if (!(scenario->faults[i].by_chance && has_chance_hit) &&
             lies_between_calls(measurement, i, false)) {
-            unasked = arena_printf(review->arena,
-                                   "no call of the page met fault '%s'; hold it for "
-                                   "longer than the page waits between two calls to its node",
-                                   scenario->faults[i].id);
+            unasked = arena_printf(
+                review->arena,
+                "no call of the page met fault '%s'; hold it for "
+                "longer than the page waits between two calls to its node, or two events%s",
+                scenario->faults[i].id,
+                scenario_fault_cuts_late(&scenario->faults[i]) ? ", or lower 'after_bytes'" : "");
         } else if (!has_failed && scenario->expectation_count > 0 &&
                    !(scenario->faults[i].by_chance && has_any_write_met) &&
                    lies_between_calls(measurement, i, true)) {

@@ -223,7 +223,7 @@ static const char *false_dark_text(const struct review *review)
     if (limit == NANOS_NEVER && !verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE)) {
         limit = scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
     }
-    if (scenario->expectation_count == 0 || page->wait_in_false_dark <= limit) {
+    if (page->wait_in_false_dark <= limit) {
         return NULL;
     }
     return arena_printf(review->arena,
@@ -307,9 +307,9 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_page_aftermath(review, i));
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, later_wait_text(review, i));
     }
-    if (!has_failed) {
+    if (!has_failed && review->scenario->expectation_count > 0) {
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, false_dark_text(review));
-        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_closed_to_listeners(review));
+        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_harm_of_newcomers(review));
     }
     verdict_page_doubt_calls(review, has_failed);
     verdict_page_doubt_answers(review);

@@ -117,9 +117,19 @@ static bool has_slowed_no_caller(const struct review *review, const struct fault
     }
     const struct figure *figures = review->measurement->disturbances[record->disturbance].figures;
     struct requests_met met = verdict_met_by(review, record);
-    return met.any && !met.stumbled &&
-           met.longest < fault->parameters.by - fault->parameters.jitter &&
-           figures[METRIC_DETECTION].state == FIGURE_ABSENT;
+    const nanos least = fault->parameters.by - fault->parameters.jitter;
+    bool were_spared = review->measurement->request_count == 0
+                           ? record->stream_hold_up < least / 2
+                           : met.any && !met.stumbled && met.longest < least;
+    return were_spared && figures[METRIC_DETECTION].state == FIGURE_ABSENT;
+}
+
+/* Each event is a hit, long before a stream has had `after_bytes`. */
+static bool has_cut_no_stream(const struct review *review, const struct fault_record *record)
+{
+    return scenario_fault_cuts_late(&review->scenario->faults[record->fault]) &&
+           record->met_stream && !record->fell_between_events &&
+           scenario_judges_streams(review->scenario) && record->stream_hold_up <= QUIET_NS / 2;
 }
 
 static bool has_write_come(const struct review *review, nanos from, nanos to)
@@ -233,6 +243,9 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     if (have_streams_missed_it(review, record)) {
         return "no event was due while it held, and no request came; hold it for longer than the "
                "streams' 'interval'";
+    }
+    if (has_cut_no_stream(review, record)) {
+        return "no stream was cut while it held; lower 'after_bytes', or hold it longer";
     }
     if (has_borrowed_times(review, record)) {
         return "it met only streams, and only requests are bounded; hit a node that these ask, or "

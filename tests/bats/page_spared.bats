@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Dark time is in no wait of a page. What may hide in it?
+# Pages that are well since a fault has passed them by, their connection was open, or dark time is in no wait.
 
 # shellcheck source=tests/bats/your_page.bash
 source "$BATS_TEST_DIRNAME/your_page.bash"
@@ -56,4 +56,41 @@ YAML
     says inconclusive 'no new connection was served'
     closing 40%
     says pass
+}
+
+@test "page: nor is it if no node takes a newcomer in the end" {
+    page "open: /ticker.html, changes: '#figure', every: 400ms, tabs: 1" < <(fed seats=yes)
+    says inconclusive "at the end 'backup' served only the connections that were open"
+}
+
+@test "page: a stream that never reaches its cut has not met it" {
+    page "open: /patient.html, changes: '#figure', every: 1s" <<'YAML'
+duration: 5s
+faults: [{at: 1s, for: 3s, stall: primary, after_bytes: 100KiB}]
+expect: {page_well: 100%}
+YAML
+    says inconclusive "or lower 'after_bytes'"
+}
+
+@test "page: nor has one that had no event due" {
+    page "open: /patient.html, changes: '#figure', every: 3s, tabs: 1" <<YAML
+duration: 9s
+nodes:
+  - {name: first, port: 8080, command: [$python, $root/tests/situations/server, \$(address), \$(port), ticks=3]}
+  - {name: second, port: 8081}
+faults: [{at: 4s, for: 200ms, pause: first}, {at: 5500ms, for: 200ms, pause: first}] # One may meet an event, not both.
+expect: {page_well: 100%}
+YAML
+    says inconclusive 'no call of the page met fault'
+}
+
+@test "page: the way back of an upgrade has to give it data, too" {
+    local server="$python, $root/tests/situations/server, \$(address), \$(port)"
+    page "open: /poller.html, changes: '#figure', every: 400ms" <<YAML
+duration: 7s
+nodes: [{name: primary, port: 8080, command: [$server, moody=second], env: {MOOD: $PWD/mood}}, {name: backup, port: 8081}]
+faults: [{at: 1s, upgrade: primary, to: {command: [$server]}, each: 2s, back: true}]
+expect: {page_well: 100%}
+YAML
+    says inconclusive 'after the way back'
 }
