@@ -7,8 +7,8 @@
      GET /seats    200 200 200 200 200 ┤ fault ├ 404 404 404 404 404 404 404    no seats any more
                    200 200 404 200 200 ┤ fault ├ 200 200 200 404 200 200 200    fine
 
-   The answers to each entry of the mix are sorted into kinds (kinds.c). The usual kind is the 2xx
-   that callers got most often before the first fault, the warm-up included. Of all others it is
+   The answers to each entry of the mix are sorted into kinds (kinds.c). The usual kind is, as a
+   rule, the 2xx that callers got most often before the first fault. Of all others it is
    asked whether they became more frequent than chance explains (chance.c). The measurements only
    tell so; the verdict looks whether the scenario allows it.
 

@@ -205,7 +205,7 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
-/* Only `page_well` counts dark time. */
+/* Would a wait have been too long with the dark time that was none? */
 static const char *false_dark_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
