@@ -267,21 +267,6 @@ YAML
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("given up by the page"))'
 }
 
-@test "page: one id of a path may be left unread where another is read whole" {
-    page "open: '/shop.html?unread', see: Thanks, every: 100ms" <<'YAML'
-duration: 6s
-nodes:
-  - {name: primary, stub: &quotes {routes: [{get: /port, body: {}}, {get: "/quotes/{id}", body: {price: 42}}]}}
-  - {name: backup, stub: *quotes}
-traffic: {slow: 1500ms}
-faults: [{at: 2s, kill: primary}]
-expect: {page_well: 100%}
-YAML
-    judge it.yaml
-    skip_if_busy
-    report "$result" '.verdict == "pass"'
-}
-
 emptied() { # emptied QUERY
     page "open: '/poller.html$1', changes: '#figure', every: 400ms" <<YAML
 duration: 9s

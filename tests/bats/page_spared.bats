@@ -6,9 +6,10 @@ source "$BATS_TEST_DIRNAME/your_page.bash"
 
 # says VERDICT [TEXT]
 says() {
+    local is_right=".verdict == \"$1\" and (.reasons | tostring | contains(\"${2:-}\"))"
     judge it.yaml
-    skip_if_busy
-    report "$result" ".verdict == \"$1\" and (.reasons | tostring | contains(\"${2:-}\"))"
+    jq -e "$is_right" "$result" >/dev/null || skip_if_busy
+    report "$result" "$is_right"
 }
 
 # unready QUERY HABIT EXPECT: the first node is away for 3 s, while the second is back and not ready.

@@ -1,7 +1,7 @@
 # The wire is thin, and the load balancer waits for each answer.
 # Right: pass.
 name: direct-answers-awaited-under-a-throttle
-duration: 2s
+duration: 3s # In the last 2 s the step of the throttle would be most of the way to a growing queue.
 nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
