@@ -415,6 +415,9 @@ nanos measure_streams_usual_gap(const struct caller *caller, nanos from, nanos t
 /* Returns the caller without the messages that came while its server was still starting. */
 struct caller measure_streams_after_start_up(const struct measure_state *m, struct caller caller);
 
+/* Holds the kinds, errors and substance of messages against the past that is left then. */
+void measure_streams_compare_messages(const struct measure_state *m);
+
 void measure_streams_read(struct measure_state *m);
 /* Finds the silences that lasted too long. The requests have to be classified. */
 void measure_streams_classify(struct measure_state *m);

@@ -97,11 +97,12 @@ static size_t number_of(struct entry_answers *entry, const struct answer_kind *k
     return entry->kind_count++;
 }
 
-/* A server that is starting may ask for patience, by a 202 or a page for people. */
+/* A server that is starting may ask for patience, by a 202. A page with 200 may as well be the last
+   right answer of a server that has gone bad. */
 static bool was_interim(const struct entry_answers *entry, const struct answer_kind *kind)
 {
     return entry->before >= entry->warm + LATE_PAST_MIN && kind->before == kind->warm &&
-           (kind->status == 202 || text_equal(kind->media_type, "text/html"));
+           kind->status == 202;
 }
 
 /* The usual kind is a 2xx that came before the first fault, that holds something, that was not

@@ -63,3 +63,16 @@ struct caller measure_streams_after_start_up(const struct measure_state *m, stru
     }
     return caller;
 }
+
+void measure_streams_compare_messages(const struct measure_state *m)
+{
+    struct measure_state started = *m;
+
+    started.callers = ARENA_ARRAY(m->scratch, struct caller, m->caller_count + 1);
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        started.callers[i] = measure_streams_after_start_up(m, m->callers[i]);
+    }
+    measure_stream_kinds_fill(&started);
+    measure_stream_errors_fill(&started);
+    measure_stream_substance_fill(&started);
+}

@@ -228,23 +228,10 @@ static void find_struck(struct measure_state *m, uint32_t index)
     }
 }
 
-static void compare_messages(const struct measure_state *m)
-{
-    struct measure_state started = *m;
-
-    started.callers = ARENA_ARRAY(m->scratch, struct caller, m->caller_count + 1);
-    for (uint32_t i = 0; i < m->caller_count; i++) {
-        started.callers[i] = measure_streams_after_start_up(m, m->callers[i]);
-    }
-    measure_stream_kinds_fill(&started);
-    measure_stream_errors_fill(&started);
-    measure_stream_substance_fill(&started);
-}
-
 void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
-    compare_messages(m);
+    measure_streams_compare_messages(m);
     measure_stream_pauses_fill(m);
     if (scenario_client_is_external(&m->scenario->client)) {
         measure_stream_sources_fill(m);

@@ -132,6 +132,15 @@ static bool has_cut_no_stream(const struct review *review, const struct fault_re
            scenario_judges_streams(review->scenario) && record->stream_hold_up <= QUIET_NS / 2;
 }
 
+/* The streams that bascule itself closes when traffic ends are hits as well. */
+static bool has_held_no_close(const struct review *review, const struct fault_record *record)
+{
+    return review->scenario->faults[record->fault].kind == FAULT_SLOW_CLOSE && record->met_stream &&
+           record->cleared >= review->measurement->traffic_end &&
+           record->hits <= scenario_stream_callers(&review->scenario->traffic) &&
+           record->stream_hold_up <= QUIET_NS / 2;
+}
+
 static bool has_write_come(const struct review *review, nanos from, nanos to)
 {
     struct requests_met met = verdict_requests_met(review->scenario, review->measurement, from, to);
@@ -214,6 +223,27 @@ static bool has_borrowed_times(const struct review *review, const struct fault_r
            !has_any_met_requests(review->measurement);
 }
 
+static const char *why_streams_show_nothing(const struct review *review,
+                                            const struct fault_record *record)
+{
+    if (have_streams_missed_it(review, record)) {
+        return "no event was due while it held, and no request came; hold it for longer than the "
+               "streams' 'interval'";
+    }
+    if (has_cut_no_stream(review, record)) {
+        return "no stream was cut while it held; lower 'after_bytes', or hold it longer";
+    }
+    if (has_borrowed_times(review, record)) {
+        return "it met only streams, and only requests are bounded; hit a node that these ask, or "
+               "add to expect: 'stream_gap: < 5s'";
+    }
+    if (has_held_no_close(review, record)) {
+        return "no connection ended before the run did; kill its node meanwhile, or send requests "
+               "with 'keepalive: false'";
+    }
+    return NULL;
+}
+
 static const char *why_unfelt(const struct review *review, const struct fault_record *record)
 {
     const char *why = verdict_why_kind_is_unfelt(review, record);
@@ -240,16 +270,9 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "no request came while it held; hold it longer, let it come sooner, or raise the "
                "rate";
     }
-    if (have_streams_missed_it(review, record)) {
-        return "no event was due while it held, and no request came; hold it for longer than the "
-               "streams' 'interval'";
-    }
-    if (has_cut_no_stream(review, record)) {
-        return "no stream was cut while it held; lower 'after_bytes', or hold it longer";
-    }
-    if (has_borrowed_times(review, record)) {
-        return "it met only streams, and only requests are bounded; hit a node that these ask, or "
-               "add to expect: 'stream_gap: < 5s'";
+    why = why_streams_show_nothing(review, record);
+    if (why != NULL) {
+        return why;
     }
     if (were_all_unused(review, record)) {
         return "it hit all nodes, and no request of the run had reached any; see that the client's "
