@@ -46,6 +46,9 @@ static uint8_t *await_nodes(struct engine *engine)
            engine->signal == 0) {
         engine_wait_once(engine, limit);
     }
+    if (scenario_has_fault(engine->scenario, FAULT_RUN)) {
+        return states; /* An operation may have started a server in the place of any that ended. */
+    }
     for (size_t i = 0; i < journal->count; i++) {
         const struct event *event = journal_at(journal, i);
         if (event->kind == EVENT_NODE && event->node < nodes) {

@@ -48,6 +48,11 @@ struct right_answer {
                              (neither null, false, 0 nor empty); NULL */
 };
 
+static inline bool scenario_right_reads_body(const struct right_answer *right)
+{
+    return right->has != NULL || right->field != NULL;
+}
+
 /* What an entry of the mix does for the register. */
 enum register_role {
     REGISTER_NO_ROLE,

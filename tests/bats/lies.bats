@@ -593,3 +593,16 @@ YAML
     run -3 bascule simulate --seed 1 --report -o out reads.yaml
     report "out/$name.json" '.reasons[0].text | startswith("each GET /api/raft/status under the fault")'
 }
+
+@test "lies: a fault that could meet only streams asks for the bound that then fails" {
+    scenario mute <<'YAML'
+duration: 10s
+traffic: {rate: 0/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+client: {profile: none}
+faults: [{at: 2s, for: 4s, pause: primary}]
+expect: {relapses: 0}
+YAML
+    run -3 bascule simulate --seed 1 --report -o out mute.yaml
+    report out/mute.json '.reasons | tostring | test("could meet only streams.*stream_gap")'
+    run -1 bascule simulate --seed 1 --set expect.stream_gap=3s mute.yaml
+}

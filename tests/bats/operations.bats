@@ -119,13 +119,38 @@ operation() { # operation KEYS [LINE]...
     report reports/op.json '[.. | strings | select(test("not ready again"))] == []'
 }
 
+@test "operations: a server that one has started in the place of a node is asked for the register" {
+    local store=$root/tests/register/server
+    scenario op <<YAML
+duration: 3s
+nodes:
+  - {name: a, port: $((port + 1)), command: [$store, \$(port), kept, none]}
+  - {name: b, port: $((port + 2)), command: [$store, \$(port), kept, none]}
+client: {health_check: none}
+traffic: {rate: 20/s, slow: 3s}
+register:
+  write: {put: /v/\$(key), body: {value: \$(value)}}
+  read: {get: /v/\$(key), field: value}
+  headers: {Authorization: open sesame}
+faults:
+  - {at: 500ms, kill: b}
+  - {at: 1s, settle: 1s, run: [sh, -c, '$store $((port + 2)) empty none >b.out 2>&1 & echo \$! >b.pid']}
+expect: {lost: 0}
+YAML
+    run bascule run --journal op.yaml
+    report reports/op.json '.verdict != "pass" and .runs[-1].metrics.lost > 0'
+    witness_agrees op
+}
+
 @test "operations: what cannot be is refused" {
     operation 'run: [touch, started]'
     run -2 bascule run --repeat 2 op.yaml
     run -2 bascule run --set repeat=2 op.yaml
     [[ $output == *"add 'undo"* ]]
-    run -2 bascule run --set 'expect={switchover: < 5s}' op.yaml
-    [[ $output == *"bound 'downtime'"* ]]
+    for bound in 'switchover: < 5s' 'status_stale: < 3s' 'wrong_ejections: 0'; do
+        run -2 bascule run --set "expect={$bound}" op.yaml
+        [[ $output == *"bound 'downtime'"* ]]
+    done
     run -2 bascule run --set 'traffic.requests=[{path: /, node: a}]' op.yaml
     [[ $output == *"profile: none"* ]]
     operation 'run: [./missing.sh]'

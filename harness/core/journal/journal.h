@@ -174,7 +174,8 @@ static inline bool answer_needs_location(uint16_t status)
 struct overheard_body {
     uint64_t hash;
     uint32_t length;
-    bool may_go_on; /* both may be only of its beginning */
+    bool may_go_on;     /* both may be only of its beginning */
+    bool is_open_ended; /* its head has neither a length nor chunks */
 };
 
 enum page_sign {

@@ -195,6 +195,19 @@ static nanos first_dark(const struct intervals *dark, const struct disturbance *
                                                                      : NANOS_NEVER;
 }
 
+/* All until an operation is over is its disturbance, other faults and dark time too. */
+static bool is_operating(const struct measure_state *m, const uint32_t *faults, size_t count,
+                         nanos at)
+{
+    for (size_t i = 0; i < count; i++) {
+        const struct fault_record *fault = &m->ret->faults[faults[i]];
+        if (m->scenario->faults[fault->fault].kind == FAULT_RUN && at < fault->cleared) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* If it soon became dark for everybody, nobody could show to have recovered: the recovery that
    follows is judged instead. If it was dark only for some callers, the others are judged, provided
    that any of them was disturbed. */
@@ -203,7 +216,8 @@ static bool is_swallowed(const struct measure_state *m, const struct disturbance
 {
     nanos from = first_dark(&m->dark_all, disturbance);
 
-    if (disturbance->recovered) {
+    if (disturbance->recovered ||
+        is_operating(m, disturbance->faults, disturbance->fault_count, disturbance->onset)) {
         return false;
     }
     if (measure_carried(m, disturbance->onset) != NULL) {
@@ -305,11 +319,7 @@ static bool joins_running(const struct measure_state *m, const struct running *r
         return false;
     }
     for (size_t i = 0; i < running->fault_count; i++) {
-        const struct fault_record *fault = &m->ret->faults[running->faults[i]];
-        if (m->scenario->faults[fault->fault].kind == FAULT_RUN && opening.at < fault->cleared) {
-            return true; /* All until an operation is over is its disturbance. */
-        }
-        has_met_callers = has_met_callers || fault->was_active;
+        has_met_callers |= m->ret->faults[running->faults[i]].was_active;
     }
     struct recovery recovery = measure_quiet_judge(m, running->onset, opening.at, true);
     return !recovery.recovered && (has_met_callers || recovery.last_end > running->onset);
@@ -341,7 +351,12 @@ static void take_opening(struct measure_state *m, struct running *running,
 {
     if (running->is_open) {
         nanos end = natural_end(m, running);
-        if (joins_running(m, running, opening, end)) {
+        bool is_amid_operation =
+            opening.at < end && is_operating(m, running->faults, running->fault_count, opening.at);
+        if (is_amid_operation && opening.fault == FAULT_NONE) {
+            return;
+        }
+        if (is_amid_operation || joins_running(m, running, opening, end)) {
             add_fault(m, running, opening.fault);
             let_last_lead(m, running);
             return;

@@ -185,7 +185,8 @@ static void measure_all(struct measure_state *m)
     measure_timeline_fill(m);
     measure_alerts_fill(m);
     measure_status_fill(m);
-    if (scenario_may_drown(m->scenario)) { /* These two take a node without a fault for well. */
+    /* These two take a node that is no target of a fault for well. */
+    if (scenario_may_drown(m->scenario) || scenario_has_fault(m->scenario, FAULT_RUN)) {
         m->ret->metrics[METRIC_WRONG_EJECTIONS] = m->ret->metrics[METRIC_STATUS_STALE] =
             (struct figure){.state = FIGURE_ABSENT};
     }

@@ -486,6 +486,13 @@ const struct fault_record *measure_last_fault(const struct measurement *measurem
 uint32_t measure_series_of(const struct scenario *scenario, const struct measurement *measurement,
                            const struct fault_record *record);
 
+/* Does the answer to a question of bascule show that the node serves, even if it was not right? */
+static inline bool measure_is_sign_of_service(const struct event *question)
+{
+    return question->asked.right ||
+           (question->asked.outcome == OUTCOME_ANSWER && question->asked.status < 500);
+}
+
 /* Returns when a fault first weighed on that node, or NANOS_NEVER. */
 static inline nanos measure_well_until(const struct measurement *measurement, uint16_t node)
 {

@@ -37,12 +37,10 @@ static struct questions questions_to(const struct measure_state *m, uint16_t nod
 }
 
 /* If no question ever got a right answer, it may have been the wrong question: perhaps one has to
-   log in first. Then any answer below 500 shows that the node serves. */
+   log in first. */
 static bool is_right(const struct questions *questions, const struct event *event)
 {
-    return event->asked.right ||
-           (!questions->ever_right && event->asked.outcome == OUTCOME_ANSWER &&
-            event->asked.status < 500);
+    return questions->ever_right ? event->asked.right : measure_is_sign_of_service(event);
 }
 
 bool measure_shutdown_since(const struct measure_state *m, uint16_t node, nanos from)

@@ -484,6 +484,9 @@ static void add_replied(struct text *line, const struct event *event)
     if (event->arrived.body.may_go_on) {
         add_bool(line, "may_go_on", true);
     }
+    if (event->arrived.body.is_open_ended) {
+        add_bool(line, "open_ended", true);
+    }
     if (event->arrived.body.hash != 0) {
         add_hash(line, "body_hash", event->arrived.body.hash);
     }

@@ -56,6 +56,9 @@ static bool can_do_without_requests(const struct scenario *scenario, enum metric
 
 static bool needs_onset(enum metric metric)
 {
+    if (metric == METRIC_STATUS_STALE || metric == METRIC_WRONG_EJECTIONS) {
+        return true;
+    }
     return metric_scope(metric) == METRIC_SCOPE_DISTURBANCE && metric != METRIC_OUTAGE &&
            metric != METRIC_WORST_LATENCY && metric != METRIC_SLOW_REQUESTS;
 }

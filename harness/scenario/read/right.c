@@ -132,7 +132,7 @@ void check_right(struct reader *reader, const struct yaml_value *value,
 {
     const struct right_answer *right = &request->right;
     const char *key = right->has != NULL ? "has" : "field";
-    if (right->has == NULL && right->field == NULL) {
+    if (!scenario_right_reads_body(right)) {
         return;
     }
     const struct yaml_value *part = value->kind == VALUE_MAP ? yaml_value_get(value, key) : value;

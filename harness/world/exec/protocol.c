@@ -61,8 +61,7 @@ struct http_client_body exec_protocol_request(struct arena *arena,
     const char *body = request->body == NULL
                            ? ""
                            : arena_printf(arena, ",\"body\":%s", quoted(arena, request->body));
-    bool wants_body =
-        request->right.has != NULL || request->right.field != NULL || request->field != NULL;
+    bool wants_body = scenario_right_reads_body(&request->right) || request->field != NULL;
     return http_client_body_cut(
         arena,
         arena_printf(arena,

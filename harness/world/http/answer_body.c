@@ -14,7 +14,7 @@ enum {
 
 void answer_body_begin(struct answer_body *body, const struct right_answer *right)
 {
-    bool is_asked_for = right != NULL && (right->has != NULL || right->field != NULL);
+    bool is_asked_for = right != NULL && scenario_right_reads_body(right);
 
     body->right = is_asked_for ? right : NULL;
     body->length = 0;

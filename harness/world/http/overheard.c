@@ -53,7 +53,9 @@ struct overheard_body overheard_read_body(const char *bytes, size_t size)
         return read_first_chunk(body, body + seen);
     }
     if (told == NULL) {
-        return body_of(body, seen, true);
+        struct overheard_body beginning = body_of(body, seen, true);
+        beginning.is_open_ended = true;
+        return beginning;
     }
     unsigned long long length = strtoull(told + sizeof name - 1, NULL, 10);
     return length <= seen

@@ -3,7 +3,7 @@
 name: streams-that-wait-for-a-standby
 duration: 10s
 nodes:
-  - {name: blue, port: 8080, command: [../server, $(address), $(port), loads=1]}
+  - {name: blue, port: 8080, command: [../server, $(address), $(port), loads=1], ready: {http: /items}}
   - {name: green, port: 8081, command: [../server, $(address), $(port)]}
 client: {health_check: none, eject_for: 100ms, eject_for_max: 100ms}
 traffic: {rate: 0/s, streams: [{kind: websocket, path: /ws, interval: 100ms, count: 2}]}

@@ -26,13 +26,17 @@ def judge_status(entry: Event, status: int) -> str:
     return ANSWERED if right is None and 400 <= status < 500 else FAILED
 
 
+def reads_body(entry: Event) -> bool:
+    right = entry.get("right") or {}
+    return right.get("has") is not None or right.get("field") is not None
+
+
 def judge_one(entry: Event, request: Request) -> str:
     """With what somebody saw of the body, where that is asked for."""
     if request.outcome != "answer":
         return FAILED
     verdict = judge_status(entry, request.status)
-    right = entry.get("right")
-    if verdict != RIGHT or not right or (right["has"] is None and right["field"] is None):
+    if verdict != RIGHT or not reads_body(entry):
         return verdict
     told = request.facts.get("body_right")
     return UNJUDGED if told is None else RIGHT if told else FAILED
@@ -143,16 +147,33 @@ def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
     return places
 
 
-def plainly_short(run: Run, requests: list[Request]) -> set[int]:
-    """Answers that a proxy may have ended properly although they were cut."""
-    if run.has_logs:
-        return set()
+def usual_lengths(run: Run, requests: list[Request]) -> tuple[list[Request], dict[int, list[int]]]:
+    """The successes that tell their length, and by entry the lengths before the first fault."""
     first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
     told = [r for r in requests if r.success and r.facts.get("length") is not None]
     usual = defaultdict(list)
     for request in sorted(told, key=lambda r: r.ended)[::-1]:
         if request.ended < first_fault and (request.ended >= 0 or len(usual[request.mix]) < 10):
             usual[request.mix].append(request.facts["length"])
+    return told, usual
+
+
+def like_parts(run: Run, requests: list[Request]) -> set[int]:
+    """Answers with a proper end, of which neither length nor content would show that they were cut."""
+    told, usual = usual_lengths(run, requests)
+    steady = {mix for mix, lengths in usual.items()
+              if len(lengths) >= 10 and max(lengths) - min(lengths) <= min(lengths) // 50 + 2}
+    return {r.number for r in told
+            if r.mix not in steady and not r.facts.get("open_ended")
+            and not reads_body(run.scenario["requests"][r.mix])
+            and r.facts.get("media_type") != "application/json"}
+
+
+def plainly_short(run: Run, requests: list[Request]) -> set[int]:
+    """Answers that a proxy may have ended properly although they were cut."""
+    if run.has_logs:
+        return set()
+    told, usual = usual_lengths(run, requests)
     below = {mix: 2 * min(lengths) - max(lengths) - min(lengths) // 50 - 2
              for mix, lengths in usual.items() if len(lengths) >= 10}
     announced = {event["request"]: event.get("length") for event in run.events["replied"]
@@ -178,8 +199,11 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     got the same body whole. Where nobody knows who served, nobody knows whether it was cut."""
     short = plainly_short(run, requests)
     has_proxy = not run.looked_into or len(run.processes) > len(run.nodes)
-    open_ended = [r for r in requests
-                  if r.success and (r.facts.get("open_ended") or (has_proxy and r.number in short))]
+    heads = {event["request"]: event for event in run.events["replied"]}
+    left_open = {number for number, head in heads.items() if "open_ended" in head and head["status"] == 200}
+    parts = (left_open & like_parts(run, requests)) - short
+    passed_on = short | parts if has_proxy else set()
+    open_ended = [r for r in requests if r.success and (r.facts.get("open_ended") or r.number in passed_on)]
     if not open_ended:
         return
     cut_off, ending, places = cuts(run, effects), endings(run, effects), last_places(run, requests)
@@ -197,16 +221,16 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         through = ((run.scenario["profile"] == "direct" or request.number in short)
                    and any(node >= len(run.nodes) for node in hit))
         may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
-        operated = (request.number in short and request.facts.get("open_ended")
+        operated = (request.number in short and (request.facts.get("open_ended") or request.number in left_open)
                     and is_in_operation(run, start, request.ended))
         if place in hit or through or operated:
-            doubtful[request.number] = FAILED
+            doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
     sure = [r for r in requests
             if r.success and r.number not in doubtful and r.facts.get("length") is not None]
     for request in open_ended:  # suspected for its length alone, and others were as long
-        if not request.facts.get("open_ended") and any(
+        if request.number in short and not request.facts.get("open_ended") and any(
                 abs(r.facts["length"] - request.facts["length"]) <= request.facts["length"] // 50 + 2
                 for r in sure if r.mix == request.mix):
             doubtful.pop(request.number, None)

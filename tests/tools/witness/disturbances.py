@@ -199,13 +199,17 @@ def openings(scene: Scene) -> list[tuple[int, Fault | None]]:
     return [(time, fault) for time, _, fault in sorted(found, key=lambda opening: opening[:2])]
 
 
+def is_operating(disturbance: Disturbance, at: int) -> bool:
+    return any(fault.kind == "run" and at < fault.cleared for fault in disturbance.faults)
+
+
 def is_swallowed(scene: Scene, disturbance: Disturbance) -> bool:
     """Dark before there was time to recover: the recovery that follows is judged instead. Where it
     was dark for some callers alone, the others are judged, if any of them was disturbed."""
     dark, any_dark = ([start for start, end in intervals
                        if end > disturbance.onset and start < disturbance.end]
                       for intervals in (scene.dark, scene.any_dark))
-    if disturbance.recovery.recovered:
+    if disturbance.recovery.recovered or is_operating(disturbance, disturbance.onset):
         return False
     if dark:
         return not is_quiet(scene, disturbance.onset, dark[0])
@@ -223,9 +227,10 @@ def find_disturbances(scene: Scene) -> list[Disturbance]:
 
     for onset, fault in openings(scene):
         running = found[-1] if found and found[-1].end >= onset else None
+        if running and not fault and onset < running.end and is_operating(running, onset):
+            continue
         if running and fault and onset < running.end and (
-                any(f.kind == "run" and onset < f.cleared for f in running.faults)
-                or has_to_recover(scene, running, onset)):
+                is_operating(running, onset) or has_to_recover(scene, running, onset)):
             join(running, fault, scene.run.traffic_end)
             let_last_lead(scene, running)
             continue

@@ -57,6 +57,11 @@ class Run:
         return node < len(self.nodes) and self.scenario["node_kinds"][node] == "stub"
 
     @property
+    def may_ail_unseen(self) -> bool:
+        """A stub may drown in its load, and an operation may hit any node."""
+        return bool(self.scenario.get("may_drown")) or any(f["kind"] == "run" for f in self.scenario["faults"])
+
+    @property
     def has_logs(self) -> bool:
         """Does every node keep an execution log, and is there any entry?"""
         return bool(self.events["executed"]) and all(map(self.keeps_log, range(len(self.nodes))))

@@ -55,7 +55,7 @@ class Measured:
                 | beliefs.figures(run, requests, self.states, self.effects)
                 | streams.metrics(run, self.scene.callers)
                 | {"status_stale": status.stale(run, truth, self.all_requests)}
-                | dict.fromkeys(("status_stale", "wrong_ejections") if run.scenario.get("may_drown") else ()))
+                | dict.fromkeys(("status_stale", "wrong_ejections") if run.may_ail_unseen else ()))
 
     def undisturbed(self) -> Event:
         """What a run without faults is held to."""

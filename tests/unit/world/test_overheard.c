@@ -40,3 +40,9 @@ TEST(what_is_cut_compressed_or_absurd_tells_nothing)
     check(CHUNKED "4\r\nabc", 0, 0, false);
     check(CHUNKED "ffffffffffffffffff\r\nabc", 0, 0, false);
 }
+
+TEST(a_head_alone_tells_that_its_body_is_open_ended)
+{
+    assert_true(overheard_read_body(HEAD "\r\n", strlen(HEAD "\r\n")).is_open_ended);
+    assert_false(overheard_read_body(CHUNKED, strlen(CHUNKED)).is_open_ended);
+}

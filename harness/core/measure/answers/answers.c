@@ -26,7 +26,7 @@ enum service measure_answers_judge_status(const struct traffic_request *entry, u
 static enum service judge_answer(const struct measure_state *m, const struct event *end)
 {
     const struct traffic_request *entry = entry_of(m, m->replies[end->request_end.request].mix);
-    bool asks_for_body = entry->right.has != NULL || entry->right.field != NULL;
+    bool asks_for_body = scenario_right_reads_body(&entry->right);
     enum body_judgement body = end->request_end.answer.body;
 
     if (end->request_end.outcome == OUTCOME_CANCELLED) {

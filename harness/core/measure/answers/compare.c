@@ -56,7 +56,7 @@ static bool is_left_to_us(const struct measure_state *m, uint16_t mix, uint16_t 
     for (uint8_t i = 0; i < right->status_count; i++) {
         served += answer_is_2xx(right->statuses[i]);
     }
-    return right->has == NULL && right->field == NULL && answer_is_2xx(status) &&
+    return !scenario_right_reads_body(right) && answer_is_2xx(status) &&
            (served <= 1 || status == m->compared_statuses[mix]);
 }
 

@@ -10,8 +10,8 @@
    A proxy that got such a part passes it on with a proper end, as nginx does by default. So behind
    one the same holds for an answer that is plainly shorter than those before the first fault, also
    if its node only fell silent. One that is both, short and without a length, has failed at any
-   moment of an operation. */
-#include "core/measure/parts.h"
+   moment of an operation. Where lengths vary, nobody knows whether it is whole. */
+#include "core/measure/answers/lengths.h"
 
 #include "core/stats.h"
 
@@ -20,9 +20,6 @@
 
 /* The end of a process is seen a little later than that of its connections. */
 #define SEEN_WITHIN_NS (10 * NANOS_PER_MS)
-
-/* So many answers tell how long those of an entry are. */
-#define LENGTHS_MIN 10
 
 enum cut_kind {
     CUT_SURE,
@@ -258,64 +255,6 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
     }
 }
 
-/* Of the answers that served the callers of an entry before the first fault. */
-struct usual_lengths {
-    uint32_t least, most;
-    size_t count;
-};
-
-static bool has_length(const struct measure_state *m, const struct event *end)
-{
-    return (end->request_end.answer.flags & ANSWER_TOLD) != 0 && measure_answers_served(m, end);
-}
-
-static bool may_have_proxy(const struct scenario *scenario)
-{
-    return !scenario_client_is_seen(&scenario->client) ||
-           scenario->process_count > scenario->node_count;
-}
-
-/* Returns them by entry, or NULL if they are not needed. A server may answer otherwise while it
-   starts, so the warm-up only makes up the number. */
-static const struct usual_lengths *find_usual_lengths(const struct measure_state *m)
-{
-    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-
-    if (!may_have_proxy(m->scenario) && !scenario_has_fault(m->scenario, FAULT_RUN)) {
-        return NULL;
-    }
-    struct usual_lengths *all =
-        ARENA_ARRAY(m->scratch, struct usual_lengths, m->scenario->traffic.request_count + 1);
-    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault}); i > 0;
-         i--) {
-        const struct event *end = ends->events[i - 1];
-        if (has_length(m, end) &&
-            (end->at >= 0 || all[m->replies[end->request_end.request].mix].count < LENGTHS_MIN)) {
-            struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
-            uint32_t length = end->request_end.answer.length;
-            usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
-            usual->most = length > usual->most ? length : usual->most;
-        }
-    }
-    return all;
-}
-
-/* Is it farther below the shortest usual one than that is below the longest? The log of a stub
-   knows better what it sent. */
-static bool is_plainly_short(const struct measure_state *m, const struct usual_lengths *all,
-                             const struct event *end)
-{
-    if (!has_length(m, end) || measure_arrivals_testify(m)) {
-        return false;
-    }
-    const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
-    uint64_t length = end->request_end.answer.length;
-
-    /* Nor is one short that is only a digit or a letter shorter. */
-    return usual->count >= LENGTHS_MIN &&
-           length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
-}
-
 /* Did an answer of that entry which nothing can have cut have about the same length? */
 static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
                            const struct event *end)
@@ -326,7 +265,8 @@ static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *other = ends->events[i];
-        if (has_length(m, other) && judged[other->request_end.request] == SERVICE_RIGHT &&
+        if (measure_answers_has_length(m, other) &&
+            judged[other->request_end.request] == SERVICE_RIGHT &&
             m->replies[other->request_end.request].mix == mix &&
             llabs(other->request_end.answer.length - length) <= length / 50 + 2) {
             return true;
@@ -337,14 +277,17 @@ static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
 
 /* A list may shrink while the run goes on, so an answer that is suspected only for its length is
    whole if it has such a twin. That a standby answers shorter still excuses no half. */
-static void acquit_usual_ones(const struct measure_state *m, uint8_t *judged)
+static void acquit_usual_ones(const struct measure_state *m, const struct length_signs *signs,
+                              uint8_t *judged)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     const uint8_t *before = memcpy(arena_alloc(m->scratch, m->request_ids), judged, m->request_ids);
 
-    for (size_t i = 0; i < ends->count; i++) {
+    for (size_t i = 0; signs != NULL && i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        if (has_length(m, end) && judged[end->request_end.request] != SERVICE_RIGHT &&
+        if (measure_answers_has_length(m, end) &&
+            judged[end->request_end.request] != SERVICE_RIGHT &&
+            signs[end->request_end.request].is_short &&
             (end->request_end.answer.flags & ANSWER_OPEN_ENDED) == 0 &&
             has_whole_twin(m, before, end)) {
             judged[end->request_end.request] = SERVICE_RIGHT;
@@ -365,37 +308,22 @@ static bool is_in_operation(const struct measure_state *m, const struct event *e
     return false;
 }
 
-/* By request: the length that the last node to answer was seen to announce; 0: none. */
-static const uint32_t *find_announced_lengths(const struct measure_state *m)
-{
-    const struct event_list *replied = &m->events[EVENT_REPLIED];
-    uint32_t *lengths = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
-
-    for (size_t i = 0; i < replied->count; i++) {
-        const struct event *event = replied->events[i];
-        if (event->arrived.request < m->request_ids && !event->arrived.body.may_go_on) {
-            lengths[event->arrived.request] = event->arrived.body.length;
-        }
-    }
-    return lengths;
-}
-
 void measure_answers_judge_cut(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const struct usual_lengths *usual = find_usual_lengths(m);
-    const uint32_t *announced = usual != NULL ? find_announced_lengths(m) : NULL;
+    const struct length_signs *all = measure_answers_weigh_lengths(m);
     struct search search;
     uint8_t *judged = NULL; /* by request, once one is in doubt */
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        bool is_short = usual != NULL && is_plainly_short(m, usual, end) &&
-                        (end->request_end.answer.length == 0 ||
-                         end->request_end.answer.length != announced[end->request_end.request]);
-        bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
-        if (!(is_open || (is_short && may_have_proxy(m->scenario))) ||
-            !measure_answers_served(m, end)) {
+        const bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
+        if ((!is_open && all == NULL) || !measure_answers_served(m, end)) {
+            continue;
+        }
+        const struct length_signs signs =
+            all != NULL ? all[end->request_end.request] : (struct length_signs){.announced = 0};
+        if (!is_open && !signs.is_short && !signs.may_be_part) {
             continue;
         }
         if (judged == NULL) {
@@ -403,12 +331,15 @@ void measure_answers_judge_cut(struct measure_state *m)
             judged = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
             memset(judged, SERVICE_RIGHT, m->request_ids);
         }
-        judged[end->request_end.request] = is_open && is_short && is_in_operation(m, end)
-                                               ? SERVICE_FAILED
-                                               : (uint8_t)judge_ending(&search, end, is_short);
+        const enum service service =
+            (is_open || signs.left_open) && signs.is_short && is_in_operation(m, end)
+                ? SERVICE_FAILED
+                : judge_ending(&search, end, signs.is_short);
+        judged[end->request_end.request] =
+            (uint8_t)(signs.may_be_part && service == SERVICE_FAILED ? SERVICE_UNJUDGED : service);
     }
     if (judged != NULL) {
-        acquit_usual_ones(m, judged);
+        acquit_usual_ones(m, all, judged);
         fail_cut_answers(m, judged);
     }
 }

@@ -177,9 +177,11 @@ const char *verdict_why_unjudged(const struct review *review)
         "'%s': %s",
         (unsigned long long)measurement->unjudged_answers,
         entry_name(review, measurement->unjudged_mix),
-        review->scenario->traffic.requests[measurement->unjudged_mix].right.given
+        scenario_right_reads_body(
+            &review->scenario->traffic.requests[measurement->unjudged_mix].right)
             ? "nobody told what their bodies hold, or they came compressed"
-            : "they tell no length or are too short, and connections were cut meanwhile");
+            : "they tell no length or are too short, and connections were cut "
+              "meanwhile; let the nodes send a length, or chunks, which need HTTP/1.1");
 }
 
 bool verdict_find_wrong_answers(const struct review *review)

@@ -18,8 +18,7 @@ static nanos mute_since(const struct journal *journal, uint16_t node, nanos afte
     for (size_t i = 0; i < journal->count; i++) {
         const struct event *event = journal_at(journal, i);
         if (event->node == node && event->kind == EVENT_ASKED) {
-            if (event->asked.right ||
-                (event->asked.outcome == OUTCOME_ANSWER && event->asked.status < 500)) {
+            if (measure_is_sign_of_service(event)) {
                 return NANOS_NEVER;
             }
             was_asked = true;

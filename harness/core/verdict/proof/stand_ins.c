@@ -8,9 +8,7 @@
    it. */
 static bool knows_body(const struct review *review, uint16_t mix)
 {
-    const struct right_answer *right = &review->scenario->traffic.requests[mix].right;
-
-    return right->has != NULL || right->field != NULL;
+    return scenario_right_reads_body(&review->scenario->traffic.requests[mix].right);
 }
 
 static bool is_of_no_node(const struct measurement *measurement,

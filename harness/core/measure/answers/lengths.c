@@ -1,0 +1,116 @@
+#include "core/measure/answers/lengths.h"
+
+#include "base/text.h"
+
+/* So many answers tell how long those of an entry are. */
+#define LENGTHS_MIN 10
+
+/* Of the answers that served the callers of an entry before the first fault. */
+struct usual_lengths {
+    uint32_t least, most;
+    size_t count;
+};
+
+bool measure_answers_has_length(const struct measure_state *m, const struct event *end)
+{
+    return (end->request_end.answer.flags & ANSWER_TOLD) != 0 && measure_answers_served(m, end);
+}
+
+static bool may_have_proxy(const struct scenario *scenario)
+{
+    return !scenario_client_is_seen(&scenario->client) ||
+           scenario->process_count > scenario->node_count;
+}
+
+/* Returns them by entry. A server may answer otherwise while it starts, so the warm-up only
+   makes up the number. */
+static const struct usual_lengths *find_usual_lengths(const struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+
+    struct usual_lengths *all =
+        ARENA_ARRAY(m->scratch, struct usual_lengths, m->scenario->traffic.request_count + 1);
+    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault}); i > 0;
+         i--) {
+        const struct event *end = ends->events[i - 1];
+        if (measure_answers_has_length(m, end) &&
+            (end->at >= 0 || all[m->replies[end->request_end.request].mix].count < LENGTHS_MIN)) {
+            struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
+            uint32_t length = end->request_end.answer.length;
+            usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
+            usual->most = length > usual->most ? length : usual->most;
+        }
+    }
+    return all;
+}
+
+/* Is it farther below the shortest usual one than that is below the longest? The log of a stub
+   knows better what it sent. */
+static bool is_plainly_short(const struct measure_state *m, const struct usual_lengths *all,
+                             const struct event *end)
+{
+    if (measure_arrivals_testify(m)) {
+        return false;
+    }
+    const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
+    uint64_t length = end->request_end.answer.length;
+
+    /* Nor is one short that is only a digit or a letter shorter. */
+    return usual->count >= LENGTHS_MIN &&
+           length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
+}
+
+/* JSON that breaks off is found as such, and `right` may ask for the end of any other body. */
+static bool would_part_look_whole(const struct measure_state *m, const struct usual_lengths *all,
+                                  const struct event *end)
+{
+    const uint16_t mix = m->replies[end->request_end.request].mix;
+    const struct usual_lengths *usual = &all[mix];
+
+    return (usual->count < LENGTHS_MIN || usual->most - usual->least > usual->least / 50 + 2) &&
+           !scenario_right_reads_body(&m->scenario->traffic.requests[mix].right) &&
+           !text_equal(end->request_end.answer.media_type, "application/json");
+}
+
+static struct length_signs *read_heads(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    struct length_signs *all = ARENA_ARRAY(m->scratch, struct length_signs, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        const struct overheard_body *body = &event->arrived.body;
+        if (event->arrived.request < m->request_ids) {
+            struct length_signs *signs = &all[event->arrived.request];
+            signs->announced = body->may_go_on ? signs->announced : body->length;
+            signs->left_open = body->is_open_ended && event->arrived.status == 200;
+        }
+    }
+    return all;
+}
+
+const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const bool has_proxy = may_have_proxy(m->scenario);
+
+    if (!has_proxy && !scenario_has_fault(m->scenario, FAULT_RUN)) {
+        return NULL;
+    }
+    const struct usual_lengths *usual = find_usual_lengths(m);
+    struct length_signs *all = read_heads(m);
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (!measure_answers_has_length(m, end)) {
+            continue;
+        }
+        const uint32_t length = end->request_end.answer.length;
+        const bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
+        struct length_signs *signs = &all[end->request_end.request];
+        signs->is_short = (is_open || has_proxy) && is_plainly_short(m, usual, end) &&
+                          (length == 0 || length != signs->announced);
+        signs->may_be_part = has_proxy && signs->left_open && !is_open && !signs->is_short &&
+                             would_part_look_whole(m, usual, end);
+    }
+    return all;
+}

@@ -1,0 +1,19 @@
+/* What does its length say of whether an answer is whole? */
+#ifndef BASCULE_CORE_MEASURE_ANSWERS_LENGTHS_H
+#define BASCULE_CORE_MEASURE_ANSWERS_LENGTHS_H
+
+#include "core/measure/parts.h"
+
+struct length_signs {
+    uint32_t announced; /* by the last node to answer; 0: that was not seen */
+    bool left_open;     /* it left that node without a length or chunks */
+    bool is_short;      /* plainly, beside those before the first fault */
+    bool may_be_part; /* it left open and got a proper end, and neither length nor content tells */
+};
+
+/* Returns them by request, or NULL where callers see for themselves how each answer ends. */
+const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m);
+
+bool measure_answers_has_length(const struct measure_state *m, const struct event *end);
+
+#endif
