@@ -606,3 +606,29 @@ YAML
     report out/mute.json '.reasons | tostring | test("could meet only streams.*stream_gap")'
     run -1 bascule simulate --seed 1 --set expect.stream_gap=3s mute.yaml
 }
+
+@test "lies: a pass tells of the errors that bascule's questions took from callers" {
+    scenario spared <<YAML
+duration: 4s
+nodes: [$(server_at a 8080), $(server_at b 8081)]
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
+faults: [{at: 500ms, restart: b}]
+expect: {failed_requests: 0}
+YAML
+    sed -i "s/(port)'/&, fails=5/2" spared.yaml
+    bascule run --isolate=auto -o out spared.yaml || true
+    has_note out/spared.json "failed 5 of bascule's own requests"
+}
+
+@test "lies: a node that speaks no HTTP is told where it belongs" {
+    scenario mute <<YAML
+duration: 4s
+nodes: [$(server_at a 8080), {name: b, port: 8081, command: [$situations/database, \$(address), \$(port)]}]
+client: {health_check: none}
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
+faults: [{at: 500ms, restart: b}]
+expect: {failed_requests: 0}
+YAML
+    bascule run --isolate=auto -o out mute.yaml || true
+    has_note out/mute.json 'if it speaks no HTTP'
+}

@@ -172,6 +172,17 @@ static nanos newcomer_patience(const struct asked_node *asked, const struct scen
     return asked->quickest == 0 ? most : nanos_min(most, slow + 2 * asked->quickest);
 }
 
+/* In step with the callers, newcomers might take every turn of one backend behind a round-robin
+   balancer. With the golden section of a request on top they are in step with no number of these.
+ */
+static nanos newcomer_interval(const struct traffic *traffic)
+{
+    const nanos spacing = nanos_max(rate_resolution(traffic), 1);
+    const nanos section = spacing / 1000 * 382;
+
+    return nanos_max((NEWCOMER_INTERVAL - section) / spacing, 1) * spacing + section;
+}
+
 static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
 {
     struct asked_node *asked = &ability->nodes[node];
@@ -191,8 +202,7 @@ static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
         return;
     }
     if (asked->stage == ABILITY_WATCHED) {
-        nanos spacing = rate_resolution(&ability->settings.scenario->traffic);
-        asked->next = now + nanos_max(NEWCOMER_INTERVAL, spacing);
+        asked->next = now + newcomer_interval(&ability->settings.scenario->traffic);
         ask(ability, node, &asked->question, newcomer_patience(asked, ability->settings.scenario),
             now);
     } else {

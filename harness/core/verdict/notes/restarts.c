@@ -30,6 +30,33 @@ static void note_cold_starts(struct arena *arena, const struct journal *journal,
     }
 }
 
+/* A 503 asks for time. Other errors may be those of the first requests, whenever these come. */
+static void note_first_errors(struct arena *arena, const struct journal *journal,
+                              struct run_result *run, uint16_t node)
+{
+    bool is_back = false;
+    size_t errors = 0;
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->node == node && event->kind == EVENT_NODE) {
+            is_back = event->at > 0 && (is_back || event->node_change.state == NODE_STATE_EXITED);
+        } else if (event->node == node && event->kind == EVENT_ASKED && is_back) {
+            errors += event->asked.status >= 500 && event->asked.status != 503;
+            is_back = !event->asked.right;
+        }
+    }
+    if (errors > 0) {
+        reason_list_add(
+            &run->notes, arena, REASONS, "fault",
+            arena_printf(arena,
+                         "'%s' was started again and failed %zu of bascule's own requests; if it "
+                         "fails its first ones whenever they come, that spared callers; to see it, "
+                         "put its health check first in 'traffic.requests'",
+                         run->scenario->nodes[node].name, errors));
+    }
+}
+
 /* Did the node hang up on several questions since it was last ready, and never answer one? */
 static bool has_only_hung_up(const struct journal *journal, uint16_t node)
 {
@@ -44,7 +71,8 @@ static bool has_only_hung_up(const struct journal *journal, uint16_t node)
             if (event->asked.right || event->asked.outcome == OUTCOME_ANSWER) {
                 return false;
             }
-            hung_up += event->asked.outcome == OUTCOME_RESET;
+            hung_up +=
+                event->asked.outcome == OUTCOME_RESET || event->asked.outcome == OUTCOME_TRUNCATED;
         }
     }
     return hung_up >= HUNG_UP_QUESTIONS;
@@ -64,7 +92,9 @@ static void note_other_protocol(struct arena *arena, const struct journal *journ
                     arena_printf(
                         arena,
                         "'%s' took connections again, but hung up on each of bascule's own "
-                        "requests; if it speaks TLS, its 'url' has to begin with https://",
+                        "requests; if it speaks TLS, its 'url' has to begin with https://; if it "
+                        "speaks no HTTP, list it under 'services', and what callers ask under "
+                        "'nodes'",
                         run->scenario->nodes[record->targets[k]].name));
                 return;
             }
@@ -115,6 +145,12 @@ void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run)
 {
     note_cold_starts(arena, journal, run);
+    for (uint16_t node = 0; run->verdict == VERDICT_PASS && node < run->scenario->node_count;
+         node++) {
+        if (run->scenario->nodes[node].kind != NODE_STUB) {
+            note_first_errors(arena, journal, run, node);
+        }
+    }
     note_other_protocol(arena, journal, run);
     note_harm_at_exit(arena, run);
     for (size_t i = 0; run->verdict == VERDICT_PASS && i < run->measurement.fault_count; i++) {

@@ -5,7 +5,8 @@
 
    Or on the node of another fault, which the one that is meant has joined? Or on one of several
    nodes, while another never came back? Or on a later fault, which drove callers back? Or
-   on the faults after which it was quick? Or on an instance of the client that had never left?
+   on the faults after which it was quick? Or on an instance of the client that had never left? Or
+   on a node that counted as able only once they were back?
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
@@ -84,6 +85,41 @@ static bool is_of_those_who_stayed(const struct review *review, const struct fau
     return false;
 }
 
+/* Returns when the node, started anew, first showed a question that it serves; or NANOS_NEVER. */
+static nanos first_sign_of(const struct journal *journal, uint16_t node, nanos ended)
+{
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->kind == EVENT_ASKED && event->node == node && event->at > ended &&
+            measure_is_sign_of_service(event)) {
+            return event->asked.right ? NANOS_NEVER : event->at;
+        }
+    }
+    return NANOS_NEVER;
+}
+
+/* What bascule asks for may be missing until a caller has written it. The clock then starts when it
+   should stop. Returns for how long callers had stayed away from such a node, or 0. */
+static nanos wait_before_able(const struct review *review, const struct fault_record *fault)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos longest = 0;
+
+    for (size_t k = 0; verdict_hits_program(review->scenario, fault) && k < fault->target_count;
+         k++) {
+        const nanos sign = first_sign_of(review->journal, fault->targets[k], fault->effective);
+        for (size_t i = measure_requests_first_due(measurement, sign);
+             i < measurement->request_count && measurement->requests[i].due < fault->cleared; i++) {
+            if (measurement->requests[i].node == fault->targets[k] &&
+                measurement->requests[i].success) {
+                longest = nanos_max(longest, measurement->requests[i].due - sign);
+                break;
+            }
+        }
+    }
+    return longest;
+}
+
 static const char *unearned_text(const struct review *review, const struct expectation *bound,
                                  uint32_t judged)
 {
@@ -103,6 +139,14 @@ static const char *unearned_text(const struct review *review, const struct expec
                 "'%s' may be no choice of the client: after '%s' callers came back "
                 "only when their other node, or a service, was hit; let that come later",
                 bound->name, fault->id);
+        }
+        const nanos wait = wait_before_able(review, record);
+        if (wait > bound->limit) {
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out %s in which the node of '%s' answered, but the first GET of the "
+                "mix not rightly until callers were back; put a GET first that is always right",
+                bound->name, verdict_nanos_text(review->arena, wait), fault->id);
         }
         if (is_of_those_who_stayed(review, record, bound->limit)) {
             return arena_printf(review->arena,
