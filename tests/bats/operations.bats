@@ -142,6 +142,23 @@ YAML
     witness_agrees op
 }
 
+@test "operations: such a server has to take the last newcomer" {
+    local server=$root/tests/situations/server
+    scenario op <<YAML
+duration: 3s
+nodes: [{name: a, port: $((port + 1)), command: [$server, \$(address), \$(port)]}]
+client: {profile: none}
+traffic: {rate: 5/s, slow: 3s, requests: [{path: /items}]}
+faults:
+  - {at: 500ms, kill: a}
+  - {at: 700ms, settle: 4s, within: 15s,
+     run: [sh, -c, '$server 127.0.0.1 $((port + 1)) fills=refusing >a.out 2>&1 & echo \$! >a.pid']}
+expect: {downtime: < 5s}
+YAML
+    run ! bascule run op.yaml
+    report reports/op.json 'is_busy or .verdict == "fail" or (.reasons | tostring | contains("served only the connections"))'
+}
+
 @test "operations: what cannot be is refused" {
     operation 'run: [touch, started]'
     run -2 bascule run --repeat 2 op.yaml

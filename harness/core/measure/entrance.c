@@ -5,26 +5,30 @@
 static bool could_serve(const struct measure_state *m, uint16_t node, nanos until)
 {
     const struct event_list *changes = &m->events[EVENT_NODE];
-    bool has_exited = false;
+    nanos exited = NANOS_NEVER;
     nanos since = 0;
 
     for (size_t i = 0; i < changes->count && changes->events[i]->at <= until; i++) {
         if (changes->events[i]->node == node) {
-            has_exited = changes->events[i]->node_change.state == NODE_STATE_EXITED;
+            exited = changes->events[i]->node_change.state == NODE_STATE_EXITED
+                         ? changes->events[i]->at
+                         : NANOS_NEVER;
         }
     }
-    if (has_exited) {
-        return false;
-    }
-    /* One that has room for a single caller never looks ready, and serves that one all the same. */
     size_t count = m->ret->request_count;
     while (scenario_names_nodes(&m->scenario->traffic) && count > 0 &&
            m->ret->requests[count - 1].node != node) {
         count--;
     }
+    const nanos served = count > 0 && m->ret->requests[count - 1].success
+                             ? m->ret->requests[count - 1].due
+                             : INT64_MIN;
+    if (exited != NANOS_NEVER) {
+        return served > exited; /* An operation may have started a server in its place. */
+    }
+    /* One that has room for a single caller never looks ready, and serves that one all the same. */
     return measure_ability_at(m, node, m->ret->traffic_end - 1, &since) != ABILITY_UNABLE ||
-           (count > 0 && m->ret->requests[count - 1].success &&
-            m->ret->requests[count - 1].due > since);
+           served > since;
 }
 
 /* The first try of a newcomer goes where callers were served, and its tries end with one that gets

@@ -52,9 +52,13 @@ def judge(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     judge_cut(run, requests, attempts, effects)
 
 
+def first_fault_of(run: Run) -> int:
+    return int(min((event["at"] for event in run.events["fault_applied"]), default=NEVER))
+
+
 def judge_unclosed(run: Run, requests: list[Request]) -> None:
     """JSON that breaks off has failed, unless all of its entry did before the first fault."""
-    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    first_fault = first_fault_of(run)
     past = {(r.mix, "unclosed" in r.facts) for r in requests if r.success and r.ended < first_fault}
     for request in requests:
         is_dialect = (request.mix, True) in past and (request.mix, False) not in past
@@ -149,7 +153,7 @@ def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
 
 def usual_lengths(run: Run, requests: list[Request]) -> tuple[list[Request], dict[int, list[int]]]:
     """The successes that tell their length, and by entry the lengths before the first fault."""
-    first_fault = min((event["at"] for event in run.events["fault_applied"]), default=NEVER)
+    first_fault = first_fault_of(run)
     told = [r for r in requests if r.success and r.facts.get("length") is not None]
     usual = defaultdict(list)
     for request in sorted(told, key=lambda r: r.ended)[::-1]:
@@ -166,7 +170,7 @@ def like_parts(run: Run, requests: list[Request]) -> set[int]:
     return {r.number for r in told
             if r.mix not in steady and not r.facts.get("open_ended")
             and not reads_body(run.scenario["requests"][r.mix])
-            and r.facts.get("media_type") != "application/json"}
+            and (r.facts["length"] == 0 or r.facts.get("media_type") != "application/json")}
 
 
 def plainly_short(run: Run, requests: list[Request]) -> set[int]:
@@ -191,6 +195,13 @@ def is_in_operation(run: Run, start: int, end: int) -> bool:
     cleared = {event["fault"]: event["at"] for event in run.events["fault_cleared"]}
     return any(run.scenario["faults"][event["fault"]]["kind"] == "run" and event["at"] <= end
                and start <= cleared.get(event["fault"], NEVER) for event in run.events["fault_applied"])
+
+
+def copies_of(run: Run, requests: list[Request], part: Request) -> list[Request]:
+    """The successes since the first fault that a cache may have copied from this one."""
+    since = first_fault_of(run)
+    return [r for r in requests if r.success and r.ended >= since and (r.mix, r.told) == (part.mix, part.told)
+            and r.facts.get("length") == part.facts.get("length") is not None]
 
 
 def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
@@ -221,12 +232,17 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         through = ((run.scenario["profile"] == "direct" or request.number in short)
                    and any(node >= len(run.nodes) for node in hit))
         may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
-        operated = (request.number in short and (request.facts.get("open_ended") or request.number in left_open)
-                    and is_in_operation(run, start, request.ended))
+        operated = (request.number in short and is_in_operation(run, start, request.ended)
+                    and (request.facts.get("open_ended") or request.number in left_open))
         if place in hit or through or operated:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
+    for part in [r for r in open_ended if r.number in doubtful and r.number in left_open]:
+        for copy in copies_of(run, requests, part):
+            if copy.number not in heads and doubtful.get(copy.number) != FAILED:
+                doubtful[copy.number] = doubtful[part.number]
+                open_ended.append(copy)
     sure = [r for r in requests
             if r.success and r.number not in doubtful and r.facts.get("length") is not None]
     for request in open_ended:  # suspected for its length alone, and others were as long

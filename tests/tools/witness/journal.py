@@ -59,7 +59,8 @@ class Run:
     @property
     def may_ail_unseen(self) -> bool:
         """A stub may drown in its load, and an operation may hit any node."""
-        return bool(self.scenario.get("may_drown")) or any(f["kind"] == "run" for f in self.scenario["faults"])
+        has_operation = any(fault["kind"] == "run" for fault in self.scenario["faults"])
+        return has_operation or bool(self.scenario.get("may_drown"))
 
     @property
     def has_logs(self) -> bool:

@@ -275,6 +275,25 @@ static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
     return false;
 }
 
+/* A cache may keep a part. Its copies fare as that does, and so cannot vouch for it. */
+static void suspect_copies(const struct measure_state *m, const struct length_signs *signs,
+                           const struct event *part, uint8_t *judged)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const uint32_t original = part->request_end.request;
+
+    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault});
+         i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        const uint32_t request = end->request_end.request;
+        if (measure_answers_has_length(m, end) && !signs[request].was_seen &&
+            judged[request] != SERVICE_FAILED && key_of(m, request) == key_of(m, original) &&
+            end->request_end.answer.length == part->request_end.answer.length) {
+            judged[request] = judged[original];
+        }
+    }
+}
+
 /* A list may shrink while the run goes on, so an answer that is suspected only for its length is
    whole if it has such a twin. That a standby answers shorter still excuses no half. */
 static void acquit_usual_ones(const struct measure_state *m, const struct length_signs *signs,
@@ -337,6 +356,13 @@ void measure_answers_judge_cut(struct measure_state *m)
                 : judge_ending(&search, end, signs.is_short);
         judged[end->request_end.request] =
             (uint8_t)(signs.may_be_part && service == SERVICE_FAILED ? SERVICE_UNJUDGED : service);
+    }
+    for (size_t i = 0; judged != NULL && all != NULL && i < ends->count; i++) {
+        const uint32_t request = ends->events[i]->request_end.request;
+        if (measure_answers_has_length(m, ends->events[i]) && all[request].left_open &&
+            judged[request] != SERVICE_RIGHT) {
+            suspect_copies(m, all, ends->events[i], judged);
+        }
     }
     if (judged != NULL) {
         acquit_usual_ones(m, all, judged);

@@ -60,7 +60,7 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
            length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
 }
 
-/* JSON that breaks off is found as such, and `right` may ask for the end of any other body. */
+/* JSON that has begun is seen to break off, and `right` may ask for the end of any other body. */
 static bool would_part_look_whole(const struct measure_state *m, const struct usual_lengths *all,
                                   const struct event *end)
 {
@@ -69,7 +69,8 @@ static bool would_part_look_whole(const struct measure_state *m, const struct us
 
     return (usual->count < LENGTHS_MIN || usual->most - usual->least > usual->least / 50 + 2) &&
            !scenario_right_reads_body(&m->scenario->traffic.requests[mix].right) &&
-           !text_equal(end->request_end.answer.media_type, "application/json");
+           (end->request_end.answer.length == 0 ||
+            !text_equal(end->request_end.answer.media_type, "application/json"));
 }
 
 static struct length_signs *read_heads(const struct measure_state *m)
@@ -83,6 +84,7 @@ static struct length_signs *read_heads(const struct measure_state *m)
         if (event->arrived.request < m->request_ids) {
             struct length_signs *signs = &all[event->arrived.request];
             signs->announced = body->may_go_on ? signs->announced : body->length;
+            signs->was_seen = true;
             signs->left_open = body->is_open_ended && event->arrived.status == 200;
         }
     }

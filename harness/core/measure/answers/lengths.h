@@ -6,6 +6,7 @@
 
 struct length_signs {
     uint32_t announced; /* by the last node to answer; 0: that was not seen */
+    bool was_seen;      /* to leave a node */
     bool left_open;     /* it left that node without a length or chunks */
     bool is_short;      /* plainly, beside those before the first fault */
     bool may_be_part; /* it left open and got a proper end, and neither length nor content tells */
