@@ -626,7 +626,7 @@ duration: 4s
 nodes: [$(server_at a 8080), {name: b, port: 8081, command: [$situations/database, \$(address), \$(port)]}]
 client: {health_check: none}
 traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
-faults: [{at: 500ms, restart: b}]
+faults: [{at: 500ms, upgrade: b, each: 1s, to: {command: [$situations/database, \$(address), \$(port), forks]}}]
 expect: {failed_requests: 0}
 YAML
     bascule run --isolate=auto -o out mute.yaml || true

@@ -195,19 +195,6 @@ static nanos first_dark(const struct intervals *dark, const struct disturbance *
                                                                      : NANOS_NEVER;
 }
 
-/* All until an operation is over is its disturbance, other faults and dark time too. */
-static bool is_operating(const struct measure_state *m, const uint32_t *faults, size_t count,
-                         nanos at)
-{
-    for (size_t i = 0; i < count; i++) {
-        const struct fault_record *fault = &m->ret->faults[faults[i]];
-        if (m->scenario->faults[fault->fault].kind == FAULT_RUN && at < fault->cleared) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* If it soon became dark for everybody, nobody could show to have recovered: the recovery that
    follows is judged instead. If it was dark only for some callers, the others are judged, provided
    that any of them was disturbed. */
@@ -216,8 +203,7 @@ static bool is_swallowed(const struct measure_state *m, const struct disturbance
 {
     nanos from = first_dark(&m->dark_all, disturbance);
 
-    if (disturbance->recovered ||
-        is_operating(m, disturbance->faults, disturbance->fault_count, disturbance->onset)) {
+    if (disturbance->recovered) {
         return false;
     }
     if (measure_carried(m, disturbance->onset) != NULL) {
@@ -346,13 +332,24 @@ static void let_last_lead(const struct measure_state *m, struct running *running
     }
 }
 
+/* All until an operation is over is its disturbance, other faults and dark time too. */
+static bool is_operating(const struct measure_state *m, const struct running *running, nanos at)
+{
+    for (size_t i = 0; i < running->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[running->faults[i]];
+        if (m->scenario->faults[fault->fault].kind == FAULT_RUN && at < fault->cleared) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void take_opening(struct measure_state *m, struct running *running,
                          struct opening_event opening)
 {
     if (running->is_open) {
         nanos end = natural_end(m, running);
-        bool is_amid_operation =
-            opening.at < end && is_operating(m, running->faults, running->fault_count, opening.at);
+        bool is_amid_operation = opening.at < end && is_operating(m, running, opening.at);
         if (is_amid_operation && opening.fault == FAULT_NONE) {
             return;
         }

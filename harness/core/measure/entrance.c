@@ -24,7 +24,8 @@ static bool could_serve(const struct measure_state *m, uint16_t node, nanos unti
                              ? m->ret->requests[count - 1].due
                              : INT64_MIN;
     if (exited != NANOS_NEVER) {
-        return served > exited; /* An operation may have started a server in its place. */
+        /* An operation may have started a server in its place. */
+        return served > exited && scenario_has_fault(m->scenario, FAULT_RUN);
     }
     /* One that has room for a single caller never looks ready, and serves that one all the same. */
     return measure_ability_at(m, node, m->ret->traffic_end - 1, &since) != ABILITY_UNABLE ||

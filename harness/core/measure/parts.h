@@ -10,7 +10,8 @@
        shutdown.c           when did a program cease to serve that was told to end?
      ability.c            when was each node able, impaired or unable?
      answers/answers.c    was a caller served?
-       answers/cut.c        did it end where its connection was cut? lengths.c: is it too short?
+       answers/cut.c        did it end where its connection was cut?
+       answers/lengths.c    does its length tell?
        answers/damage.c     did callers take for good what a fault had changed?
      streams/             was a stream silent, late or moved, and were its events lost or false?
      recurrence.c         does a loss go on to the end?

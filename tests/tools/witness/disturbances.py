@@ -209,7 +209,7 @@ def is_swallowed(scene: Scene, disturbance: Disturbance) -> bool:
     dark, any_dark = ([start for start, end in intervals
                        if end > disturbance.onset and start < disturbance.end]
                       for intervals in (scene.dark, scene.any_dark))
-    if disturbance.recovery.recovered or is_operating(disturbance, disturbance.onset):
+    if disturbance.recovery.recovered:
         return False
     if dark:
         return not is_quiet(scene, disturbance.onset, dark[0])

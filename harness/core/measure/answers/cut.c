@@ -217,6 +217,13 @@ static int64_t key_of(const struct measure_state *m, uint32_t request)
     return (int64_t)(m->replies[request].body_hash ^ (m->replies[request].mix + 1) * odd);
 }
 
+static bool has_key(const int64_t *sorted, size_t count, int64_t key)
+{
+    size_t place = stats_below(sorted, count, key);
+
+    return place < count && sorted[place] == key;
+}
+
 /* The keys of all answers that cannot have been cut, sorted. */
 static int64_t *collect_whole(const struct measure_state *m, const uint8_t *judged,
                               size_t *ret_count)
@@ -245,9 +252,7 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
         if (judged[request] == SERVICE_RIGHT) {
             continue;
         }
-        int64_t key = key_of(m, request);
-        size_t place = stats_below(whole, count, key);
-        if (!m->replies[request].has_body_hash || place == count || whole[place] != key) {
+        if (!m->replies[request].has_body_hash || !has_key(whole, count, key_of(m, request))) {
             m->replies[request].service = judged[request];
             m->ret->cut_answers +=
                 judged[request] == SERVICE_FAILED && m->record_of[request] != RECORD_NONE;
@@ -277,19 +282,29 @@ static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
 
 /* A cache may keep a part. Its copies fare as that does, and so cannot vouch for it. */
 static void suspect_copies(const struct measure_state *m, const struct length_signs *signs,
-                           const struct event *part, uint8_t *judged)
+                           enum service fate, uint8_t *judged)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const uint32_t original = part->request_end.request;
+    int64_t *parts = ARENA_ARRAY(m->scratch, int64_t, ends->count + 1);
+    size_t count = 0;
 
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        const uint32_t request = end->request_end.request;
+        if (measure_answers_has_length(m, end) && signs[request].left_open &&
+            judged[request] == fate) {
+            parts[count++] = key_of(m, request) ^ end->request_end.answer.length;
+        }
+    }
+    stats_sort(parts, count);
     for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault});
          i < ends->count; i++) {
         const struct event *end = ends->events[i];
         const uint32_t request = end->request_end.request;
         if (measure_answers_has_length(m, end) && !signs[request].was_seen &&
-            judged[request] != SERVICE_FAILED && key_of(m, request) == key_of(m, original) &&
-            end->request_end.answer.length == part->request_end.answer.length) {
-            judged[request] = judged[original];
+            judged[request] != SERVICE_FAILED &&
+            has_key(parts, count, key_of(m, request) ^ end->request_end.answer.length)) {
+            judged[request] = (uint8_t)fate;
         }
     }
 }
@@ -302,7 +317,7 @@ static void acquit_usual_ones(const struct measure_state *m, const struct length
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     const uint8_t *before = memcpy(arena_alloc(m->scratch, m->request_ids), judged, m->request_ids);
 
-    for (size_t i = 0; signs != NULL && i < ends->count; i++) {
+    for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         if (measure_answers_has_length(m, end) &&
             judged[end->request_end.request] != SERVICE_RIGHT &&
@@ -357,15 +372,13 @@ void measure_answers_judge_cut(struct measure_state *m)
         judged[end->request_end.request] =
             (uint8_t)(signs.may_be_part && service == SERVICE_FAILED ? SERVICE_UNJUDGED : service);
     }
-    for (size_t i = 0; judged != NULL && all != NULL && i < ends->count; i++) {
-        const uint32_t request = ends->events[i]->request_end.request;
-        if (measure_answers_has_length(m, ends->events[i]) && all[request].left_open &&
-            judged[request] != SERVICE_RIGHT) {
-            suspect_copies(m, all, ends->events[i], judged);
-        }
+    if (judged == NULL) {
+        return;
     }
-    if (judged != NULL) {
+    if (all != NULL) {
+        suspect_copies(m, all, SERVICE_FAILED, judged);
+        suspect_copies(m, all, SERVICE_UNJUDGED, judged);
         acquit_usual_ones(m, all, judged);
-        fail_cut_answers(m, judged);
     }
+    fail_cut_answers(m, judged);
 }

@@ -104,7 +104,7 @@ static void note_other_protocol(struct arena *arena, const struct journal *journ
 
 static void note_harm_at_exit(struct arena *arena, struct run_result *run)
 {
-    for (size_t i = 0; run->verdict == VERDICT_PASS && i < run->measurement.fault_count; i++) {
+    for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const struct fault_record *record = &run->measurement.faults[i];
         if (record->drain.only_harm > 0) {
             reason_list_add(
@@ -144,16 +144,18 @@ static void note_look_up_by_restart(struct arena *arena, struct run_result *run,
 void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run)
 {
+    note_other_protocol(arena, journal, run);
+    if (run->verdict != VERDICT_PASS) {
+        return;
+    }
     note_cold_starts(arena, journal, run);
-    for (uint16_t node = 0; run->verdict == VERDICT_PASS && node < run->scenario->node_count;
-         node++) {
+    for (uint16_t node = 0; node < run->scenario->node_count; node++) {
         if (run->scenario->nodes[node].kind != NODE_STUB) {
             note_first_errors(arena, journal, run, node);
         }
     }
-    note_other_protocol(arena, journal, run);
     note_harm_at_exit(arena, run);
-    for (size_t i = 0; run->verdict == VERDICT_PASS && i < run->measurement.fault_count; i++) {
+    for (size_t i = 0; i < run->measurement.fault_count; i++) {
         note_look_up_by_restart(arena, run, &run->measurement.faults[i]);
     }
 }
