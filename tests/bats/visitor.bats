@@ -45,7 +45,9 @@ unwrap() {
 }
 
 @test "visitor: callers who come evenly do not show that its health checks do" {
-    scenario herd 'herd: at most 90%, downtime: < 1m' $'asks: [herd]\nfaults: [{at: 200ms, restart: primary}]'
+    # After a restart each worker of the client would fail once on its old connection, whenever its turn comes.
+    scenario herd 'herd: at most 90%, downtime: < 1m' \
+        $'asks: [herd]\nfaults: [{at: 200ms, for: 200ms, pause: primary}]'
     run -3 bascule run --strict --client "$client" --set duration=2s --set traffic.rate=100/s gate/herd.yaml
     report reports/herd.json 'is_busy or .verdict == "skipped"'
 }
