@@ -72,6 +72,7 @@ struct request_record {
     bool disturbed;    /* it failed or was slow, and dark time does not excuse it */
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
     bool made_up;   /* a success that no node can have given, told since the first fault */
+    bool disguised; /* likewise a 4xx */
     bool altered;   /* it reached its node in another form than before the first fault */
     bool has_hung;  /* a stub that was told to hang has logged it */
     bool maybe_cached; /* a read that reached no node: something before them may have answered */
@@ -391,6 +392,7 @@ struct measurement {
     bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
     enum astray led_where;
     bool new_version_fed_stream;
+    bool may_have_parts;    /* some answers are unjudged only since they may have been cut */
     bool are_feeders_known; /* of each event of a stream it is known which node sent it */
     uint16_t unjudged_mix;  /* the entry of the first of the unjudged answers */
     uint64_t baseline_requests, baseline_failed, baseline_slow;

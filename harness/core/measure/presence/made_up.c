@@ -90,39 +90,68 @@ static const bool *find_unanswered(const struct measure_state *m)
     return unanswered;
 }
 
-/* Did every success reach a node but for some in the first second of a fault, or while these
-   waited? One that was due before the fault was seen to hold may have come from the dying node,
-   unless that was seen not to answer it. */
+static const bool *find_arrived(const struct measure_state *m)
+{
+    bool *arrived = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        arrived[measure_arrived_request(m->arrivals.events[i])] = true;
+    }
+    return arrived;
+}
+
+/* A node that is dying may still answer, and so may one that is not yet seen to be back. */
+static bool is_clear_of_edges(const struct measure_state *m, const struct fault_record *fault,
+                              const struct request_record *record, bool has_arrived)
+{
+    bool has_lasted = fault->hold == NANOS_NEVER && fault->cleared >= m->ret->drain_end;
+
+    return record->due >= fault->effective &&
+           (has_lasted || !has_arrived ||
+            nanos_add(record->ended, m->scenario->traffic.slow) <= fault->cleared);
+}
+
+/* Did every success reach a node but for some under a fault or in its first second, while these
+   waited, or in a row with them? One of that second is enough. Later ones have to be over one in a
+   hundred. */
 static bool come_with_faults(const struct measure_state *m, const bool *reached,
                              const bool *is_meant)
 {
     const bool *unanswered = find_unanswered(m);
-    bool any = false;
+    const bool *arrived = find_arrived(m);
+    bool is_any_early = false;
+    size_t certain = 0;
+    size_t successes = 0;
+    size_t behind_row = SIZE_MAX;
     nanos waited_until = INT64_MIN;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        bool is_near = record->due < waited_until;
+        bool is_near = record->due < waited_until || i == behind_row;
+        bool is_certain = false;
+        successes += record->success && record->ended >= m->ret->usual_until;
         if (!record->success || reached[record->request] || !is_meant[record->mix]) {
             continue;
         }
         for (size_t k = 0; k < m->ret->fault_count; k++) {
             const struct fault_record *fault = &m->ret->faults[k];
+            bool is_early = record->due < nanos_add(fault->effective, QUIET_NS);
             if (fault->opens && record->ended >= fault->applied &&
-                record->due < nanos_add(fault->effective, QUIET_NS)) {
-                bool has_lasted = fault->hold == NANOS_NEVER && fault->cleared >= m->ret->drain_end;
+                (is_early || record->due < fault->cleared)) {
                 is_near = true;
-                any |= (record->due >= fault->effective || unanswered[record->request]) &&
-                       (has_lasted ||
-                        nanos_add(record->ended, m->scenario->traffic.slow) <= fault->cleared);
+                is_certain |= unanswered[record->request] ||
+                              is_clear_of_edges(m, fault, record, arrived[record->request]);
+                is_any_early |= is_certain && is_early;
             }
         }
         if (!is_near) {
             return false;
         }
+        certain += is_certain;
+        behind_row = i + 1;
         waited_until = nanos_max(waited_until, record->ended);
     }
-    return any;
+    return is_any_early || certain * 100 > successes;
 }
 
 /* Entries of which something before the nodes had answered some, such as files, would excuse the

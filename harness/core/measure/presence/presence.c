@@ -375,7 +375,9 @@ void measure_presence_of_disturbances(struct measure_state *m)
 
     find_missed(m);
     if (!scenario_client_is_seen(&m->scenario->client)) {
-        measure_presence_mark_made_up(m, measure_presence_find_reached(m, true));
+        const bool *answered = measure_presence_find_reached(m, true);
+        measure_presence_mark_made_up(m, answered);
+        measure_presence_mark_disguised(m, answered);
     }
     for (size_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];

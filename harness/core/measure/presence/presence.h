@@ -4,6 +4,7 @@
      arrivals.c  where the requests of any other client arrive
      reach.c     whether they arrive at all
      made_up.c   which successes no node can have given
+     disguised.c which 4xx
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
      mixups.c    whether they arrive with the numbers of another
@@ -89,6 +90,7 @@ bool measure_presence_is_unreached(const struct measure_state *m, const bool *re
 /* Which successes were told since the first fault although no node can have given them?
    `reached` may be NULL. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
+void measure_presence_mark_disguised(struct measure_state *m, const bool *reached);
 void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached);
 
 /* streams/: was a stream open on a target at any moment of from..to? Is one without an

@@ -4,13 +4,6 @@
    docs/metrics.md, "Clients that the harness cannot look into". */
 #include "core/verdict/parts.h"
 
-/* Does the scenario say what the body of such an answer holds? Then it does not matter who gave
-   it. */
-static bool knows_body(const struct review *review, uint16_t mix)
-{
-    return scenario_right_reads_body(&review->scenario->traffic.requests[mix].right);
-}
-
 static bool is_of_no_node(const struct measurement *measurement,
                           const struct request_record *record)
 {
@@ -42,8 +35,9 @@ static const char *unreached_text(const struct review *review)
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
+        const struct right_answer *right = &review->scenario->traffic.requests[record->mix].right;
         count +=
-            is_of_no_node(measurement, record) && (is_program || !knows_body(review, record->mix));
+            is_of_no_node(measurement, record) && (is_program || !scenario_right_reads_body(right));
     }
     return count == 0
                ? NULL
@@ -98,10 +92,10 @@ const char *verdict_altered_requests(const struct review *review)
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
+        const struct traffic_request *entry = &review->scenario->traffic.requests[record->mix];
         /* A register judges its own answers, and its paths hold ids that each node chooses. */
-        count += record->success && record->altered &&
-                 review->scenario->traffic.requests[record->mix].role == REGISTER_NO_ROLE &&
-                 !knows_body(review, record->mix);
+        count += record->success && record->altered && entry->role == REGISTER_NO_ROLE &&
+                 !scenario_right_reads_body(&entry->right);
     }
     return count == 0
                ? NULL

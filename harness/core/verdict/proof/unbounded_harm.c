@@ -249,8 +249,7 @@ static const char *giving_up_text(const struct review *review)
                             METRIC_CANCELLED);
 }
 
-/* A few 4xx may be chance, but not those that were given in place of the nodes. nginx says 404 for
-   a 502 whose error page it lacks. */
+/* Where no request reached a node, even a usual 4xx stands in for one. */
 static const char *disguised_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -258,18 +257,18 @@ static const char *disguised_text(const struct review *review)
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        count += !record->success && !record->failed && record->status / 100 == 4 &&
-                 record->disturbance != DISTURBANCE_NONE &&
-                 measurement->disturbances[record->disturbance].unreached;
+        count +=
+            record->disguised || (record->answered_4xx && record->disturbance != DISTURBANCE_NONE &&
+                                  measurement->disturbances[record->disturbance].unreached);
     }
     if (count == 0 || are_all_unserved_bounded(review) ||
         verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE)) {
         return NULL;
     }
     return arena_printf(review->arena,
-                        "%llu callers got a 4xx while no request reached a node; to count them as "
+                        "%llu %s a 4xx that no node gave; to count that as "
                         "failed, say at the request: 'right: {status: 200}'",
-                        (unsigned long long)count);
+                        (unsigned long long)count, count == 1 ? "caller got" : "callers got");
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.
