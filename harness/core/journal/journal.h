@@ -159,6 +159,7 @@ struct answer_facts {
     uint8_t flags;          /* ANSWER_... */
     enum body_judgement body : 2;
     bool is_unclosed : 1; /* JSON that ends within an object, a list or a string */
+    bool shows_end : 1;   /* JSON that is closed, or a body that ends with the text of `has` */
     bool is_lax : 1;      /* JSON that a strict reader refuses */
     bool is_garbled : 1;  /* JSON with foreign bytes: NaN, a warning */
     bool is_guarded : 1;  /* JSON behind `while(1);` or the like */

@@ -190,6 +190,9 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (answer->is_garbled) {
         add_bool(line, "garbled", true);
     }
+    if (answer->shows_end) {
+        add_bool(line, "shows_end", true);
+    }
     if (answer->is_guarded) {
         add_bool(line, "guarded", true);
     }

@@ -74,6 +74,7 @@ static void add_body(struct answer_facts *facts, const struct exec_line *line,
         facts->is_unclosed = line->has_length && body.length < IS_CUT_FROM &&
                              line->length <= body.length + DECODING_LOSS_MAX &&
                              answer_body_is_unclosed(&body, line->http_status, facts->media_type);
+        facts->shows_end = answer_body_shows_end(&body, line->http_status, facts->media_type);
         answer_body_tell_mistakes(&body, line->http_status, facts);
         answer_body_done(&body);
     }

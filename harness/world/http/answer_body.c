@@ -19,6 +19,7 @@ void answer_body_begin(struct answer_body *body, const struct right_answer *righ
     body->right = is_asked_for ? right : NULL;
     body->length = 0;
     body->sign_count = 0;
+    body->ends_as_asked = false;
     body->syntax = (struct json_syntax){.open = 0};
 }
 
@@ -70,6 +71,14 @@ bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
     return json_syntax_is_unclosed(&body->syntax) && json_is_claimed(status, media_type);
 }
 
+bool answer_body_shows_end(const struct answer_body *body, uint16_t status, const char *media_type)
+{
+    bool is_one_value = json_is_claimed(status, media_type) && !json_allows_several(media_type);
+
+    return body->ends_as_asked ||
+           (is_one_value && body->sign_count > 0 && !json_syntax_is_unclosed(&body->syntax));
+}
+
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts)
 {
@@ -80,9 +89,16 @@ void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
     }
 }
 
-static bool has_text(const struct answer_body *body, const char *text)
+static bool find_text(struct answer_body *body, const char *text)
 {
-    return memmem(body->kept, (size_t)body->length, text, strlen(text)) != NULL;
+    const char *found = memmem(body->kept, (size_t)body->length, text, strlen(text));
+    const char *end = body->kept + body->length;
+
+    while (end > body->kept && json_is_blank(end[-1])) {
+        end--;
+    }
+    body->ends_as_asked = found != NULL && found + strlen(text) >= end;
+    return found != NULL;
 }
 
 static bool has_field(const struct answer_body *body, const char *path)
@@ -99,7 +115,7 @@ enum body_judgement answer_body_judge(struct answer_body *body)
     enum body_judgement judgement = BODY_UNJUDGED;
 
     if (right != NULL && body->length <= ANSWER_BODY_KEPT_MAX) {
-        bool is_right = body->length > 0 && (right->has == NULL || has_text(body, right->has)) &&
+        bool is_right = body->length > 0 && (right->has == NULL || find_text(body, right->has)) &&
                         (right->field == NULL || has_field(body, right->field));
         judgement = is_right ? BODY_RIGHT : BODY_WRONG;
     }

@@ -24,6 +24,7 @@ struct answer_body {
     uint64_t length;
     char signs[ANSWER_BODY_SIGNS]; /* its first characters, blanks apart */
     uint8_t sign_count;
+    bool ends_as_asked; /* once it is judged: with the text of `has`, and nowhere else holds it */
     struct json_syntax syntax;
     char *kept;
     size_t kept_max; /* bytes that there is room for */
@@ -38,6 +39,8 @@ bool answer_body_is_hollow(const struct answer_body *body);
 /* Returns whether the answer calls itself JSON, and breaks off. */
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type);
+/* Once it is judged: would it have shown if its end were missing? */
+bool answer_body_shows_end(const struct answer_body *body, uint16_t status, const char *media_type);
 /* Sets `is_lax`, `is_garbled` and `is_guarded`. The facts must have their media type. */
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts);

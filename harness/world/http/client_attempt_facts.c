@@ -111,9 +111,9 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
         .flags = flags,
         .body = judgement,
     };
-    facts.is_unclosed =
-        (flags & ANSWER_ENCODED) == 0 && answer_body_is_unclosed(body, status, facts.media_type);
     if ((flags & ANSWER_ENCODED) == 0) {
+        facts.is_unclosed = answer_body_is_unclosed(body, status, facts.media_type);
+        facts.shows_end = answer_body_shows_end(body, status, facts.media_type);
         answer_body_tell_mistakes(body, status, &facts);
     }
     if (status >= 300 && status < 400) {

@@ -169,8 +169,8 @@ def like_parts(run: Run, requests: list[Request]) -> set[int]:
               if len(lengths) >= 10 and max(lengths) - min(lengths) <= min(lengths) // 50 + 2}
     return {r.number for r in told
             if r.mix not in steady and not r.facts.get("open_ended")
-            and not reads_body(run.scenario["requests"][r.mix])
-            and (r.facts["length"] == 0 or r.facts.get("media_type") != "application/json")}
+            and not (run.scenario["requests"][r.mix].get("right") or {}).get("field")
+            and not r.facts.get("shows_end")}
 
 
 def plainly_short(run: Run, requests: list[Request]) -> set[int]:

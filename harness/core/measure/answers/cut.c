@@ -253,6 +253,8 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
             continue;
         }
         if (!m->replies[request].has_body_hash || !has_key(whole, count, key_of(m, request))) {
+            m->ret->may_have_parts |=
+                judged[request] == SERVICE_UNJUDGED && m->replies[request].service == SERVICE_RIGHT;
             m->replies[request].service = judged[request];
             m->ret->cut_answers +=
                 judged[request] == SERVICE_FAILED && m->record_of[request] != RECORD_NONE;
@@ -273,7 +275,8 @@ static bool has_whole_twin(const struct measure_state *m, const uint8_t *judged,
         if (measure_answers_has_length(m, other) &&
             judged[other->request_end.request] == SERVICE_RIGHT &&
             m->replies[other->request_end.request].mix == mix &&
-            llabs(other->request_end.answer.length - length) <= length / 50 + 2) {
+            llabs(other->request_end.answer.length - length) <=
+                measure_answers_slack(end->request_end.answer.length)) {
             return true;
         }
     }

@@ -1,7 +1,5 @@
 #include "core/measure/answers/lengths.h"
 
-#include "base/text.h"
-
 /* So many answers tell how long those of an entry are. */
 #define LENGTHS_MIN 10
 
@@ -55,22 +53,22 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
     const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
     uint64_t length = end->request_end.answer.length;
 
-    /* Nor is one short that is only a digit or a letter shorter. */
     return usual->count >= LENGTHS_MIN &&
-           length + (usual->most - usual->least) + usual->least / 50 + 2 < usual->least;
+           length + (usual->most - usual->least) + measure_answers_slack(usual->least) <
+               usual->least;
 }
 
-/* JSON that has begun is seen to break off, and `right` may ask for the end of any other body. */
+/* A `field` is found only in JSON that is whole, whatever its type. */
 static bool would_part_look_whole(const struct measure_state *m, const struct usual_lengths *all,
                                   const struct event *end)
 {
     const uint16_t mix = m->replies[end->request_end.request].mix;
     const struct usual_lengths *usual = &all[mix];
 
-    return (usual->count < LENGTHS_MIN || usual->most - usual->least > usual->least / 50 + 2) &&
-           !scenario_right_reads_body(&m->scenario->traffic.requests[mix].right) &&
-           (end->request_end.answer.length == 0 ||
-            !text_equal(end->request_end.answer.media_type, "application/json"));
+    return (usual->count < LENGTHS_MIN ||
+            usual->most - usual->least > measure_answers_slack(usual->least)) &&
+           m->scenario->traffic.requests[mix].right.field == NULL &&
+           !end->request_end.answer.shows_end;
 }
 
 static struct length_signs *read_heads(const struct measure_state *m)

@@ -12,6 +12,12 @@ struct length_signs {
     bool may_be_part; /* it left open and got a proper end, and neither length nor content tells */
 };
 
+/* By so much two lengths may differ and be the same: a digit or a letter here and there. */
+static inline uint32_t measure_answers_slack(uint32_t length)
+{
+    return length / 50 + 2;
+}
+
 /* Returns them by request, or NULL where callers see for themselves how each answer ends. */
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m);
 

@@ -172,13 +172,13 @@ const char *verdict_why_unjudged(const struct review *review)
     const struct measurement *measurement = review->measurement;
 
     return arena_printf(
-        review->arena,
-        "whether %llu answers were right was not to be seen, the first of them to "
-        "'%s': %s",
+        review->arena, "whether %llu %s to '%s': %s",
         (unsigned long long)measurement->unjudged_answers,
+        measurement->unjudged_answers == 1
+            ? "answer was right was not to be seen, one of those"
+            : "answers were right was not to be seen, the first of them",
         entry_name(review, measurement->unjudged_mix),
-        scenario_right_reads_body(
-            &review->scenario->traffic.requests[measurement->unjudged_mix].right)
+        !measurement->may_have_parts
             ? "nobody told what their bodies hold, or they came compressed"
             : "they tell no length or are too short, and connections were cut "
               "meanwhile; let the nodes send a length, or chunks, which need HTTP/1.1");
