@@ -112,13 +112,56 @@ static nanos success_since(const struct measure_state *m, uint16_t node, nanos a
         if (!may_be_trial || !is_preferred(m, node, first)) {
             break;
         }
-        nanos next = i + 1 < count ? nanos_min(successes[i + 1].ended, limit) : limit;
+        size_t later = i + 1;
+        while (later < count && successes[later].started < able) {
+            later++;
+        }
+        nanos next = later < count ? nanos_min(successes[later].ended, limit) : limit;
         nanos away = rate_span(&m->scenario->traffic, successes[i].ended, QUIET_REQUESTS);
         if (next - successes[i].ended > nanos_max(QUIET_NS, away)) {
             first = NANOS_NEVER;
         }
     }
     return first;
+}
+
+/* Returns when the last request ended that had begun before that time and went badly, or that time.
+ */
+static nanos last_bad_news(const struct measure_state *m, nanos able)
+{
+    nanos last = able;
+
+    for (size_t i = 0; i < m->ret->request_count && m->ret->requests[i].due < able; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->disturbed || record->failed || record->attempts > 1) {
+            last = nanos_max(last, record->ended);
+        }
+    }
+    return last;
+}
+
+/* A client may give a node up only after its fault, when the requests that it held time out, or
+   choose only after a panic in which it asked all. What the node served before that is no return.
+ */
+static nanos lasting_success(const struct measure_state *m, uint16_t node, nanos able, nanos limit)
+{
+    const struct scenario *scenario = m->scenario;
+    const bool spreads = scenario_client_spreads(&scenario->client);
+    const nanos first = success_since(m, node, able, limit);
+    const nanos decided = nanos_max(last_bad_news(m, able), spreads ? able : first);
+
+    if (first > decided || decided >= limit) {
+        return first;
+    }
+    const size_t turns = spreads ? scenario->node_count : scenario->client.instances;
+    const nanos overdue = nanos_add(
+        decided,
+        nanos_max(QUIET_NS, rate_span(&scenario->traffic, decided, QUIET_REQUESTS * turns)));
+    const nanos next = success_since(m, node, decided, limit);
+    const nanos answer_time = nanos_min(scenario->traffic.slow, first - able);
+    const bool has_left = nanos_min(next, limit) > nanos_add(overdue, answer_time);
+
+    return has_left && (spreads || is_preferred(m, node, overdue)) ? next : first;
 }
 
 /* Has the node served nothing but trials since then? They do not tell whether callers return. */
@@ -241,7 +284,7 @@ static struct figure failback_on(const struct measure_state *m, uint16_t node, n
                                  bool *is_open)
 {
     nanos limit = next_fault_on(m, node, able);
-    nanos success = success_since(m, node, able, limit);
+    nanos success = lasting_success(m, node, able, limit);
 
     if (success <= limit) {
         *is_open |= ends_with_trial(m, node, success);

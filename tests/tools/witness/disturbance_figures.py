@@ -110,6 +110,25 @@ def comeback(scene: Scene, node: int, served: list[tuple[int, int]], limit: int)
     return None if first <= limit and scene.run.looked_into and only_trials else first
 
 
+def lasting_comeback(scene: Scene, node: int, served: list[tuple[int, int]], able: int,
+                     limit: int) -> int | None:
+    """As comeback, but for what came before a client that made up its mind late stayed away."""
+    scenario = scene.run.scenario
+    spreads = scenario["order"] != "primary-first"
+    first = comeback(scene, node, served, limit)
+    if first is None or first > limit or (node != 0 and not spreads):
+        return first
+    decided = max([able if spreads else first] + [
+        r.ended for r in scene.requests if r.due < able and (r.disturbed or r.failed or len(r.attempts) > 1)])
+    turns = len(scene.run.nodes) if spreads else scenario["clients"]
+    overdue = decided + max(S, load.span(scenario, decided, 10 * turns))
+    later = [(end, start) for end, start in served if start >= decided]
+    following = comeback(scene, node, later, limit)
+    answer_time = min(scene.run.slow, first - able)
+    has_left = min(later[0][0] if following is None else following, limit) > overdue + answer_time
+    return following if first <= decided and has_left and (spreads or not is_pinned(scene, overdue)) else first
+
+
 def is_pinned(scene: Scene, until: int) -> bool:
     """Had the last order by then named another node than the first?"""
     orders = [f for f in scene.faults if f.kind == "switch_to" and f.planned <= until]
@@ -131,8 +150,9 @@ def failback(scene: Scene, disturbance: Disturbance, states: States,
     for node, able in returns(disturbance, states):
         limit = min([scene.run.traffic_end] + [effect.start for effect in scene.effects
                                                if effect.node == node and effect.start > able])
-        success = comeback(scene, node, sorted((end, start) for server, start, end in successes
-                                               if server == node and start >= able < end), limit)
+        served = sorted((end, start) for server, start, end in successes
+                        if server == node and start >= able < end)
+        success = lasting_comeback(scene, node, served, able, limit)
         if success is None:
             is_open = True
         elif success <= limit:
