@@ -322,6 +322,7 @@ struct stream_oddities {
     nanos lag;               /* so far it fell behind ... */
     nanos lag_at_end;        /* ... and so far it was behind in the end */
     nanos flapped;           /* for so long it was overdue in all phases of one flap */
+    nanos flapped_dark;      /* likewise in those that dark time excuses */
     uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
     uint64_t of_the_gone;    /* events that a program told of nodes which were killed or frozen */
     uint64_t lost_to_errors; /* events whose number came only on an error */

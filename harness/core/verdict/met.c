@@ -20,7 +20,6 @@ struct requests_met verdict_requests_met(const struct scenario *scenario,
             const struct traffic_request *entry = &scenario->traffic.requests[request->mix];
             met.write |= measure_is_write(entry->method);
             met.taken_write |= measure_is_write(entry->method) && request->status / 100 != 4;
-            met.numbered_write |= scenario_request_is_numbered_write(entry);
             met.register_write |= entry->role == REGISTER_CREATES || entry->role == REGISTER_WRITES;
             met.register_read |= entry->role == REGISTER_READS;
         }

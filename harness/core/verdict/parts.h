@@ -22,6 +22,7 @@
          early_failover.c      had callers left the node before its fault came?
          untried_faults.c      did a fault leave untried what it is there to try?
          untried_kinds.c       ... in a way of its own kind?
+         untried_writes.c      ... or writes?
          untried_upgrades.c    ... or an upgrade?
          commits.c             ... or an `after_commit`, in all runs?
          stakes.c              was there a write to lose when a node was taken away?
@@ -249,6 +250,8 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run);
 void verdict_find_what_figures_hide(const struct review *review);
 /* Returns why it proves nothing that `verify` has found a write, or NULL. */
 const char *verdict_why_finds_prove_nothing(const struct measurement *measurement);
+/* Returns that no write met the fault, or NULL. */
+const char *verdict_untried_writes(const struct review *review, const struct fault *fault);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 /* Returns which fault met nobody because its node had been given up before, or NULL. */
@@ -333,6 +336,8 @@ bool verdict_was_giving_up_usual(const struct measurement *measurement);
 /* Returns how many of those who were due in that time gave up, if their share is far over
    what the usual time makes likely, or else 0. */
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to);
+/* Returns all who gave up since the usual time if any short stretch had that many more, or 0. */
+uint64_t verdict_gave_up_in_a_burst(const struct review *review);
 /* These name successes that no node gave, and those that a node gave to another request. */
 const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
@@ -493,7 +498,7 @@ nanos verdict_held_until(const struct scenario *scenario, const struct measureme
 
 /* Which requests were under way at any moment of from..to? */
 struct requests_met {
-    bool any, disturbed, write, taken_write, numbered_write, register_write, register_read;
+    bool any, disturbed, write, taken_write, register_write, register_read;
     bool stumbled; /* one had no success at its first attempt */
     nanos longest; /* that one of them took */
 };

@@ -46,7 +46,23 @@ static bool next_silence(const struct measure_state *m, const struct caller *cal
     return true;
 }
 
-static void judge_silence(struct measure_state *m, uint32_t index, struct stream_silence silence)
+/* What dark time excuses adds up for the flap, or the like faults, that came last before its end.
+ */
+static void add_up_dark(struct measure_state *m, struct interval overdue, nanos *by_series)
+{
+    for (size_t i = m->ret->fault_count; i > 0; i--) {
+        const struct fault_record *fault = &m->ret->faults[i - 1];
+        if (fault->opens && fault->applied < overdue.to) {
+            nanos *sum = &by_series[measure_series_of(m->scenario, m->ret, fault)];
+            *sum += overdue.to - overdue.from;
+            m->ret->streams.flapped_dark = nanos_max(m->ret->streams.flapped_dark, *sum);
+            return;
+        }
+    }
+}
+
+static void judge_silence(struct measure_state *m, uint32_t index, struct stream_silence silence,
+                          nanos *dark_by_series)
 {
     const struct caller *caller = &m->callers[index];
     nanos interval = m->scenario->traffic.streams[caller->entry].interval;
@@ -59,6 +75,7 @@ static void judge_silence(struct measure_state *m, uint32_t index, struct stream
     }
     /* A stream that returns after dark time has its next event an interval later. */
     if (measure_dark_excuses(dark, silence.to, silence.is_cut ? 0 : slow + interval)) {
+        add_up_dark(m, (struct interval){due, silence.to}, dark_by_series);
         size_t first = measure_dark_after(dark, silence.from);
         if (first < dark->count &&
             measure_streams_is_too_long(m, index, dark->items[first].from - silence.from)) {
@@ -132,6 +149,7 @@ void measure_streams_classify(struct measure_state *m)
     m->silences =
         ARENA_ARRAY(m->scratch, struct disturbed, m->event_time_count + m->caller_count + 1);
     for (uint32_t i = 0; i < m->caller_count; i++) {
+        nanos *dark_by_series = ARENA_ARRAY(m->scratch, nanos, m->scenario->fault_count + 1);
         struct stream_silence silence;
         size_t next = 0;
         while (next_silence(m, &m->callers[i], &next, &silence)) {
@@ -141,7 +159,7 @@ void measure_streams_classify(struct measure_state *m)
                                    ends_closed(m, &m->callers[i], silence.from))) {
                 m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, length);
             }
-            judge_silence(m, i, silence);
+            judge_silence(m, i, silence, dark_by_series);
         }
     }
     if (m->caller_count == 0) {

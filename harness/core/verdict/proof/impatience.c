@@ -9,6 +9,11 @@
    excuses only one caller in so many. */
 #define UNPRECEDENTED_ONE_IN 10
 
+/* A long run has many stretches of so many requests. Where some callers have always given up,
+   chance triples a small share in one of these, but none to so many. */
+#define BURST_REQUESTS 100
+#define BURST_MIN      30
+
 bool verdict_was_giving_up_usual(const struct measurement *measurement)
 {
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -20,26 +25,71 @@ bool verdict_was_giving_up_usual(const struct measurement *measurement)
     return false;
 }
 
-uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
+struct tally {
+    uint64_t requests, cancelled;
+    bool has_precedent; /* of the past: somebody waited until `cancel.after` */
+};
+
+static struct tally tally_past(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    bool has_precedent = false;
-    uint64_t requests[2] = {0}; /* in the usual time, and in that one */
-    uint64_t cancelled[2] = {0};
+    struct tally past = {.requests = 0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        bool is_later = record->ended >= measurement->usual_until;
-        has_precedent |=
-            !is_later && record->ended - record->due >= review->scenario->traffic.cancel_after;
-        if (!is_later || (record->due >= from && record->due < to)) {
-            requests[is_later]++;
-            cancelled[is_later] += record->cancelled;
+        if (record->ended < measurement->usual_until) {
+            past.requests++;
+            past.cancelled += record->cancelled;
+            past.has_precedent |=
+                record->ended - record->due >= review->scenario->traffic.cancel_after;
         }
     }
-    bool has_risen = cancelled[1] * requests[0] > 3 * (cancelled[0] + 3) * requests[1] ||
-                     (!has_precedent && cancelled[1] * UNPRECEDENTED_ONE_IN > requests[1]);
-    return has_risen && cancelled[1] >= QUIET_REQUESTS ? cancelled[1] : 0;
+    return past;
+}
+
+static bool has_risen(struct tally past, struct tally now)
+{
+    return now.cancelled >= QUIET_REQUESTS &&
+           (now.cancelled * past.requests > 3 * (past.cancelled + 3) * now.requests ||
+            (!past.has_precedent && now.cancelled * UNPRECEDENTED_ONE_IN > now.requests));
+}
+
+uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
+{
+    const struct measurement *measurement = review->measurement;
+    struct tally now = {.requests = 0};
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->ended >= measurement->usual_until && record->due >= from && record->due < to) {
+            now.requests++;
+            now.cancelled += record->cancelled;
+        }
+    }
+    return has_risen(tally_past(review), now) ? now.cancelled : 0;
+}
+
+uint64_t verdict_gave_up_in_a_burst(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const size_t first = measure_requests_first_due(measurement, measurement->usual_until);
+    const struct tally past = tally_past(review);
+    struct tally window = {.requests = BURST_REQUESTS};
+    uint64_t all = 0;
+    size_t row = 0;
+    bool is_burst = false;
+
+    for (size_t i = first; i < measurement->request_count; i++) {
+        const bool is_gone = measurement->requests[i].cancelled;
+        all += is_gone;
+        row = is_gone ? row + 1 : 0;
+        window.cancelled += is_gone;
+        window.cancelled -=
+            i >= first + BURST_REQUESTS && measurement->requests[i - BURST_REQUESTS].cancelled;
+        is_burst |= past.has_precedent ? has_risen(past, window) && window.cancelled >= BURST_MIN
+                                       : has_risen(past, window) || row >= VERDICT_CALLERS_MIN;
+    }
+    return is_burst ? all : 0;
 }
 
 /* Callers who give up soon are no `downtime`, also while nobody at all is answered, or behind a

@@ -206,7 +206,7 @@ static bool has_given_up(const struct measurement *measurement, const struct req
     bool is_in_disturbance = verdict_judged_in(measurement, record) != DISTURBANCE_NONE;
 
     return record->cancelled && record->ended >= measurement->usual_until &&
-           (record->disturbed || is_in_disturbance);
+           (record->disturbed || record->unavoidable || is_in_disturbance);
 }
 
 /* Did all callers of an entry of the mix give up, so that nobody knows whether it is served? */
@@ -242,6 +242,7 @@ static const char *giving_up_text(const struct review *review)
     } else if (count == 0) {
         /* More load or an order to the client opens no disturbance. */
         count = verdict_gave_up_more(review, 0, NANOS_NEVER);
+        count = count > 0 ? count : verdict_gave_up_in_a_burst(review);
     }
     return count == 0 || verdict_is_bounded(review, METRIC_CANCELLED, DISTURBANCE_NONE)
                ? NULL

@@ -137,6 +137,14 @@ static struct slowness find_slowness(const struct measurement *measurement, uint
     return found;
 }
 
+static uint32_t series_of(const struct review *review, uint32_t disturbance)
+{
+    const struct measurement *measurement = review->measurement;
+    const uint32_t first = measurement->disturbances[disturbance].faults[0];
+
+    return measure_series_of(review->scenario, measurement, &measurement->faults[first]);
+}
+
 static const char *slowness_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -152,9 +160,7 @@ static const char *slowness_text(const struct review *review)
             continue;
         }
         if (i != DISTURBANCE_NONE && measurement->disturbances[i].fault_count > 0) {
-            uint32_t fault =
-                measure_series_of(review->scenario, measurement,
-                                  &measurement->faults[measurement->disturbances[i].faults[0]]);
+            uint32_t fault = series_of(review, i);
             by_fault[fault] += found.time;
             found.time = by_fault[fault];
         }
@@ -166,6 +172,42 @@ static const char *slowness_text(const struct review *review)
         }
     }
     return NULL;
+}
+
+/* Waits in dark time add up likewise. They are in no figure of a disturbance but `outage`. */
+static const char *dark_slowness_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos *by_fault = ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1);
+    nanos counted_until = 0;
+    nanos most = 0;
+    nanos slowest = 0;
+
+    if (verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true) ||
+        verdict_is_bounded(review, METRIC_UNAVOIDABLE, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (!record->unavoidable || !record->success || record->ended <= counted_until ||
+            record->disturbance == DISTURBANCE_NONE ||
+            measurement->disturbances[record->disturbance].fault_count == 0 ||
+            verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance)) {
+            continue;
+        }
+        uint32_t fault = series_of(review, record->disturbance);
+        by_fault[fault] += record->ended - nanos_max(record->due, counted_until);
+        counted_until = record->ended;
+        most = nanos_max(most, by_fault[fault]);
+        slowest = nanos_max(slowest, record->ended - record->due);
+    }
+    if (most <= VERDICT_PATIENCE_NS) {
+        return NULL;
+    }
+    const char *who = arena_printf(
+        review->arena, "for %s in all callers waited while no node could answer, one of them",
+        verdict_nanos_text(review->arena, most));
+    return verdict_wait_text(review, who, slowest, METRIC_LATENCY_MAX);
 }
 
 /* Who bounds a figure of all disturbances means all callers, also those who waited outside of
@@ -310,10 +352,12 @@ static const char *silence_text(const struct review *review)
     if (is_long) {
         return verdict_wait_text(review, "a stream was silent", gap.value, METRIC_STREAM_GAP);
     }
-    if (measurement->streams.flapped > VERDICT_PATIENCE_NS && !is_each_phase_bounded(review)) {
+    nanos in_all = nanos_max(measurement->streams.flapped_dark,
+                             is_each_phase_bounded(review) ? 0 : measurement->streams.flapped);
+    if (in_all > VERDICT_PATIENCE_NS) {
         const char *who =
             arena_printf(review->arena, "a stream was silent for %s in all, and at a stretch",
-                         verdict_nanos_text(review->arena, measurement->streams.flapped));
+                         verdict_nanos_text(review->arena, in_all));
         return verdict_wait_text(review, who, gap.value, METRIC_STREAM_GAP);
     }
     return measurement->silent_at_end == 0
@@ -332,6 +376,7 @@ const char *verdict_hidden_wait(const struct review *review)
     const char *text = waiting_text(review);
 
     text = text != NULL ? text : slowness_text(review);
+    text = text != NULL ? text : dark_slowness_text(review);
     text = text != NULL ? text : outside_text(review);
     text = text != NULL ? text : unjudged_outage_text(review);
     text = text != NULL ? text : silence_text(review);

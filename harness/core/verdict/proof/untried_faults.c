@@ -141,46 +141,6 @@ static bool has_held_no_close(const struct review *review, const struct fault_re
            record->stream_hold_up <= QUIET_NS / 2;
 }
 
-static bool has_write_come(const struct review *review, nanos from, nanos to)
-{
-    struct requests_met met = verdict_requests_met(review->scenario, review->measurement, from, to);
-
-    return review->scenario->verify.enabled ? met.numbered_write : met.write;
-}
-
-/* Are writes so rare that none came in a fault whose turns add up to a second? A short one that no
-   write follows lasts to the end, since callers may have stayed where it sent them. What chance
-   drew counts as one fault. That of a spare tries nothing but `duplicates`. A program that
-   drains takes writes as if nothing had happened, so the time after that is looked at by itself. */
-static bool were_writes_spared(const struct review *review, const struct fault *fault,
-                               bool after_drain)
-{
-    const struct scenario *scenario = review->scenario;
-    bool is_asked = scenario->expectation_count > 0 && !scenario->client.page.given &&
-                    measure_has_writes(&scenario->traffic);
-    bool counts_all = verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE);
-    nanos untried = 0;
-
-    for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
-        const struct fault_record *record = &review->measurement->faults[i];
-        if (!fault->by_chance && &scenario->faults[record->fault] != fault) {
-            continue;
-        }
-        nanos until = verdict_held_until(scenario, review->measurement, record);
-        nanos from = after_drain ? nanos_add(record->drain.served_until, 1) : record->applied;
-        if (has_write_come(review, from, until)) {
-            return false;
-        }
-        if ((record->opens && (record->was_active || counts_all)) ||
-            verdict_is_move_by_order(scenario, record)) {
-            until = has_write_come(review, until, NANOS_NEVER) ? until
-                                                               : review->measurement->traffic_end;
-            untried += until - nanos_min(from, until);
-        }
-    }
-    return untried >= QUIET_NS;
-}
-
 /* Phases that are each too short to be missed may all fall between two requests. */
 static bool has_flapped_unseen(const struct review *review, uint32_t index)
 {
@@ -320,14 +280,9 @@ const char *verdict_unfelt_fault(const struct review *review)
                                 "or raise the rate",
                                 review->scenario->faults[i].id);
         }
-        if (were_writes_spared(review, &review->scenario->faults[i], false) ||
-            were_writes_spared(review, &review->scenario->faults[i], true)) {
-            return arena_printf(
-                review->arena,
-                "no write%s came while fault '%s' held, so nobody knows what becomes of "
-                "one; raise the 'weight' of writes, or the rate",
-                review->scenario->verify.enabled ? " that 'verify' asks for" : "",
-                review->scenario->faults[i].id);
+        const char *text = verdict_untried_writes(review, &review->scenario->faults[i]);
+        if (text != NULL) {
+            return text;
         }
     }
     return NULL;
