@@ -140,6 +140,20 @@ static nanos last_bad_news(const struct measure_state *m, nanos able)
     return last;
 }
 
+static bool was_told_to_leave(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *order = &m->ret->faults[i];
+        bool names_it = measure_is_among(order->targets, order->target_count, node);
+        if (m->scenario->faults[order->fault].kind ==
+                (names_it ? FAULT_ISOLATE : FAULT_SWITCH_TO) &&
+            order->planned > time.from && order->planned <= time.to) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A client may give a node up only after its fault, when the requests that it held time out, or
    choose only after a panic in which it asked all. What the node served before that is no return.
  */
@@ -159,7 +173,9 @@ static nanos lasting_success(const struct measure_state *m, uint16_t node, nanos
         nanos_max(QUIET_NS, rate_span(&scenario->traffic, decided, QUIET_REQUESTS * turns)));
     const nanos next = success_since(m, node, decided, limit);
     const nanos answer_time = nanos_min(scenario->traffic.slow, first - able);
-    const bool has_left = nanos_min(next, limit) > nanos_add(overdue, answer_time);
+    const bool has_left =
+        nanos_min(next, limit) > nanos_add(overdue, answer_time) &&
+        !was_told_to_leave(m, node, (struct interval){able, decided + answer_time});
 
     return has_left && (spreads || is_preferred(m, node, overdue)) ? next : first;
 }

@@ -25,6 +25,9 @@ static void tell_fault(struct trace_story *story, const struct event *event)
         if (fault != NULL) {
             trace_add_fault(story, fault);
         }
+    } else if (event->kind == EVENT_FAULT_APPLIED && fault != NULL &&
+               fault_kind_class(fault->kind) == FAULT_CLASS_CLIENT) {
+        text_printf(text, "applied to %s", node); /* An order does not look at the process. */
     } else if (event->kind == EVENT_FAULT_APPLIED) {
         text_printf(text, "applied to %s, which was %s", node,
                     event->fault.was_up ? "up" : "not up");

@@ -29,6 +29,7 @@
          sparse_traffic.c      were callers too rare to show what a bound asks for?
          unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
          unbounded_waits.c     ... by waiting, or by a stream that said nothing?
+         slow_stretches.c      ... by many shorter waits?
          poor_events.c         ... or by events that came late, or were of another sort?
          stand_ins.c           ... or by an answer that no node gave to what was asked?
          left_out.c            ... or that the figure of a bound leaves out?
@@ -317,6 +318,7 @@ const char *verdict_offer_for_all_runs(struct arena *arena, const struct scenari
 
 /* The same of callers who waited, and of streams that said nothing. */
 const char *verdict_hidden_wait(const struct review *review);
+const char *verdict_slow_stretch(const struct review *review);
 /* The same of streams that went on with something else than their events. */
 const char *verdict_poor_events(const struct review *review);
 /* Tells how far a stream fell behind, a caller's or a page's; NULL if none did much. */

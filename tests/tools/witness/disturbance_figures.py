@@ -126,7 +126,10 @@ def lasting_comeback(scene: Scene, node: int, served: list[tuple[int, int]], abl
     following = comeback(scene, node, later, limit)
     answer_time = min(scene.run.slow, first - able)
     has_left = min(later[0][0] if following is None else following, limit) > overdue + answer_time
-    return following if first <= decided and has_left and (spreads or not is_pinned(scene, overdue)) else first
+    has_left &= not any(f.kind == ("isolate" if node in f.targets else "switch_to")
+                        and able < f.planned <= decided + answer_time for f in scene.faults)
+    is_owed = spreads or not is_pinned(scene, overdue)
+    return following if first <= decided and has_left and is_owed else first
 
 
 def is_pinned(scene: Scene, until: int) -> bool:

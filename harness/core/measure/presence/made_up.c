@@ -100,6 +100,22 @@ static const bool *find_arrived(const struct measure_state *m)
     return arrived;
 }
 
+/* By entry: is it a read that never reached a node? A rare one may not have come before the fault.
+ */
+static const bool *find_files(const struct measure_state *m, const bool *arrived)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    bool *is_file = ARENA_ARRAY(m->scratch, bool, traffic->request_count + 1);
+
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        is_file[mix] = !measure_is_write(traffic->requests[mix].method);
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        is_file[m->ret->requests[i].mix] &= !arrived[m->ret->requests[i].request];
+    }
+    return is_file;
+}
+
 /* A node that is dying may still answer, and so may one that is not yet seen to be back. */
 static bool is_clear_of_edges(const struct measure_state *m, const struct fault_record *fault,
                               const struct request_record *record, bool has_arrived)
@@ -119,6 +135,7 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
 {
     const bool *unanswered = find_unanswered(m);
     const bool *arrived = find_arrived(m);
+    const bool *is_file = find_files(m, arrived);
     bool is_any_early = false;
     size_t certain = 0;
     size_t successes = 0;
@@ -137,7 +154,7 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
             const struct fault_record *fault = &m->ret->faults[k];
             bool is_early = record->due < nanos_add(fault->effective, QUIET_NS);
             if (fault->opens && record->ended >= fault->applied &&
-                (is_early || record->due < fault->cleared)) {
+                (is_early || (record->due < fault->cleared && !is_file[record->mix]))) {
                 is_near = true;
                 is_certain |= unanswered[record->request] ||
                               is_clear_of_edges(m, fault, record, arrived[record->request]);

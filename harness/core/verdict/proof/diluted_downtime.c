@@ -55,11 +55,14 @@ static bool was_refused_before_faults(const struct review *review, size_t group)
     return false;
 }
 
-static bool were_all_unserved(const struct review *review, size_t group,
-                              const struct fault_record *fault, bool is_4xx_new)
+/* Returns since when no write was taken for as long as the fault held, or NANOS_NEVER. The first
+   may still have gone to the old node; after such a one it takes two. */
+static nanos untaken_since(const struct review *review, size_t group,
+                           const struct fault_record *fault, bool is_4xx_new)
 {
     const struct measurement *measurement = review->measurement;
-    bool any = false;
+    struct row row = {.from = fault->onset};
+    bool was_any_taken = false;
 
     for (size_t i = measure_requests_first_due(measurement, fault->onset);
          i < measurement->request_count && measurement->requests[i].due < fault->cleared; i++) {
@@ -69,11 +72,13 @@ static bool were_all_unserved(const struct review *review, size_t group,
         }
         bool is_unserved = record->failed || (record->answered_4xx && is_4xx_new);
         if (!is_unserved && record->ended < fault->cleared) {
-            return false;
+            was_any_taken = true;
+            row.count = 0;
+        } else if (is_unserved && is_left_to_downtime(review, record)) {
+            row.from = row.count++ == 0 && was_any_taken ? record->due : row.from;
         }
-        any |= is_unserved && is_left_to_downtime(review, record);
     }
-    return any;
+    return row.count >= (was_any_taken ? 2U : 1U) ? row.from : NANOS_NEVER;
 }
 
 /* If no write under a fault was taken, however few came, they stand for all of its time. */
@@ -88,8 +93,9 @@ static const char *untaken_writes_text(const struct review *review, const struct
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *fault = &measurement->faults[i];
         nanos until = nanos_min(fault->cleared, measurement->traffic_end);
-        if (until > counted_until && were_all_unserved(review, group, fault, is_4xx_new)) {
-            time += until - nanos_max(fault->onset, counted_until);
+        nanos since = nanos_max(untaken_since(review, group, fault, is_4xx_new), counted_until);
+        if (until > since) {
+            time += until - since;
             counted_until = until;
         }
     }

@@ -25,15 +25,15 @@ bool verdict_was_giving_up_usual(const struct measurement *measurement)
     return false;
 }
 
-struct tally {
+struct giving_up {
     uint64_t requests, cancelled;
     bool has_precedent; /* of the past: somebody waited until `cancel.after` */
 };
 
-static struct tally tally_past(const struct review *review)
+static struct giving_up tally_past(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    struct tally past = {.requests = 0};
+    struct giving_up past = {.requests = 0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -47,7 +47,7 @@ static struct tally tally_past(const struct review *review)
     return past;
 }
 
-static bool has_risen(struct tally past, struct tally now)
+static bool has_risen(struct giving_up past, struct giving_up now)
 {
     return now.cancelled >= QUIET_REQUESTS &&
            (now.cancelled * past.requests > 3 * (past.cancelled + 3) * now.requests ||
@@ -57,7 +57,7 @@ static bool has_risen(struct tally past, struct tally now)
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
 {
     const struct measurement *measurement = review->measurement;
-    struct tally now = {.requests = 0};
+    struct giving_up now = {.requests = 0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -73,8 +73,8 @@ uint64_t verdict_gave_up_in_a_burst(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     const size_t first = measure_requests_first_due(measurement, measurement->usual_until);
-    const struct tally past = tally_past(review);
-    struct tally window = {.requests = BURST_REQUESTS};
+    const struct giving_up past = tally_past(review);
+    struct giving_up window = {.requests = BURST_REQUESTS};
     uint64_t all = 0;
     size_t row = 0;
     bool is_burst = false;

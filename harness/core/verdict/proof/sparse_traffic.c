@@ -43,6 +43,30 @@ static bool is_left_behind(const struct review *review, uint32_t index, size_t g
     return is_behind;
 }
 
+/* Did the others move to a node that is unable for the group? Dark time excuses the client, but
+   these callers have not recovered. */
+static bool is_left_in_the_dark(const struct review *review, const struct disturbance *disturbance,
+                                size_t group)
+{
+    const struct measurement *measurement = review->measurement;
+    bool has_suffered = false;
+    size_t others_served = 0;
+
+    for (size_t i = measure_requests_first_due(measurement, disturbance->onset);
+         i < measurement->request_count && measurement->requests[i].due < disturbance->end; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        bool is_hurt = record->unavoidable || record->disturbed;
+        if (!verdict_is_in_group(&review->scenario->traffic, record, group)) {
+            others_served += has_suffered && record->success && !is_hurt;
+        } else if (record->success && !is_hurt && record->ended < disturbance->end) {
+            return false;
+        } else {
+            has_suffered |= record->unavoidable;
+        }
+    }
+    return others_served >= QUIET_REQUESTS;
+}
+
 static const char *switchover_text(const struct review *review, const struct expectation *bound)
 {
     for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
@@ -52,6 +76,14 @@ static const char *switchover_text(const struct review *review, const struct exp
             continue;
         }
         for (size_t group = 0; group < verdict_group_count(&review->scenario->traffic); group++) {
+            if (disturbance->figures[METRIC_SWITCHOVER].state == FIGURE_VALUE &&
+                is_left_in_the_dark(review, disturbance, group)) {
+                return arena_printf(
+                    review->arena,
+                    "no node was left that could answer any %s, so '%s' is only that of the other "
+                    "requests; leave one that can, or bound 'downtime' in its place",
+                    verdict_group_name(review, group), bound->name);
+            }
             if (is_left_behind(review, i, group)) {
                 return arena_printf(
                     review->arena,

@@ -254,22 +254,26 @@ static const char *giving_up_text(const struct review *review)
 static const char *disguised_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    uint64_t count = 0;
+    unsigned long long count = 0;
+    unsigned status = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        count +=
-            record->disguised || (record->answered_4xx && record->disturbance != DISTURBANCE_NONE &&
-                                  measurement->disturbances[record->disturbance].unreached);
+        if (record->disguised || (record->answered_4xx && record->disturbance != DISTURBANCE_NONE &&
+                                  measurement->disturbances[record->disturbance].unreached)) {
+            status = count++ == 0 ? record->status : status;
+        }
     }
     if (count == 0 || are_all_unserved_bounded(review) ||
         verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE)) {
         return NULL;
     }
     return arena_printf(review->arena,
-                        "%llu %s a 4xx that no node gave; to count that as "
-                        "failed, say at the request: 'right: {status: 200}'",
-                        (unsigned long long)count, count == 1 ? "caller got" : "callers got");
+                        "%llu %s a 4xx (%u) that no node gave; to count that as failed, say at the "
+                        "request: 'right: {status: 200}'; if it is allowed, add to expect: "
+                        "'answered_4xx: at most %lld'",
+                        count, count == 1 ? "caller got" : "callers got", status,
+                        (long long)measurement->metrics[METRIC_ANSWERED_4XX].value);
 }
 
 /* A fault changed bytes of answers, and nobody can compare the bodies with what the node had sent.

@@ -2,7 +2,6 @@
    expectation bound that?
 
      one caller    ├────────── 6 s ──────────┤       a caller waited for 6 s
-     every third   ├ 4.9 s ┤├ 4.9 s ┤├ 4.9 s ┤ ...   for 30 s 33 % of the callers had to wait
 
    docs/metrics.md, "When a run may pass". */
 #include "core/stats.h"
@@ -11,8 +10,6 @@
 
 /* Nobody was answered for a while if so many requests came due in a row and none was answered. */
 static const size_t gap_requests = 10;
-/* Fewer callers who wait are the share that any server has now and then. */
-static const unsigned slow_percent = 10;
 
 struct gaps verdict_find_gaps(const struct review *review)
 {
@@ -103,138 +100,6 @@ static const char *waiting_text(const struct review *review)
     }
     return longest == 0 ? NULL
                         : verdict_wait_text(review, "a caller waited", longest, METRIC_LATENCY_MAX);
-}
-
-/* Callers who wait for 4.9 s each, and that for a minute, have been harmed as well, and so they
-   have if every third waits while the others are served. */
-struct slowness {
-    nanos time; /* from the first slow request of the disturbance to the end of the last one */
-    nanos slowest;
-    size_t count;
-    unsigned percent; /* of all requests between them */
-};
-
-static struct slowness find_slowness(const struct measurement *measurement, uint32_t disturbance)
-{
-    const struct request_record *first = NULL;
-    const struct request_record *last = NULL;
-    struct slowness found = {.time = 0};
-
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        if (record->disturbed && !record->failed &&
-            verdict_judged_in(measurement, record) == disturbance) {
-            first = first == NULL ? record : first;
-            last = record;
-            found.count++;
-            found.slowest = nanos_max(found.slowest, record->ended - record->due);
-        }
-    }
-    if (first != NULL) {
-        found.time = last->ended - first->due;
-        found.percent = (unsigned)(found.count * 100 / ((size_t)(last - first) + 1));
-    }
-    return found;
-}
-
-static uint32_t series_of(const struct review *review, uint32_t disturbance)
-{
-    const struct measurement *measurement = review->measurement;
-    const uint32_t first = measurement->disturbances[disturbance].faults[0];
-
-    return measure_series_of(review->scenario, measurement, &measurement->faults[first]);
-}
-
-static const char *slowness_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-
-    /* The down phases of a flap add up. */
-    nanos *by_fault = ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1);
-
-    /* Those whom more load or an order to the client made wait belong to no disturbance. */
-    for (uint32_t k = 0; k <= measurement->disturbance_count; k++) {
-        uint32_t i = k < measurement->disturbance_count ? k : DISTURBANCE_NONE;
-        struct slowness found = find_slowness(measurement, i);
-        if (found.percent < slow_percent || verdict_is_waiting_bounded(review, i, true)) {
-            continue;
-        }
-        if (i != DISTURBANCE_NONE && measurement->disturbances[i].fault_count > 0) {
-            uint32_t fault = series_of(review, i);
-            by_fault[fault] += found.time;
-            found.time = by_fault[fault];
-        }
-        if (found.time > VERDICT_PATIENCE_NS) {
-            const char *who =
-                arena_printf(review->arena, "for %s %u %% of the callers had to wait, one of them",
-                             verdict_nanos_text(review->arena, found.time), found.percent);
-            return verdict_wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
-        }
-    }
-    return NULL;
-}
-
-/* Waits in dark time add up likewise. They are in no figure of a disturbance but `outage`. */
-static const char *dark_slowness_text(const struct review *review)
-{
-    const struct measurement *measurement = review->measurement;
-    nanos *by_fault = ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1);
-    nanos counted_until = 0;
-    nanos most = 0;
-    nanos slowest = 0;
-
-    if (verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true) ||
-        verdict_is_bounded(review, METRIC_UNAVOIDABLE, DISTURBANCE_NONE)) {
-        return NULL;
-    }
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        if (!record->unavoidable || !record->success || record->ended <= counted_until ||
-            record->disturbance == DISTURBANCE_NONE ||
-            measurement->disturbances[record->disturbance].fault_count == 0 ||
-            verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance)) {
-            continue;
-        }
-        uint32_t fault = series_of(review, record->disturbance);
-        by_fault[fault] += record->ended - nanos_max(record->due, counted_until);
-        counted_until = record->ended;
-        most = nanos_max(most, by_fault[fault]);
-        slowest = nanos_max(slowest, record->ended - record->due);
-    }
-    if (most <= VERDICT_PATIENCE_NS) {
-        return NULL;
-    }
-    const char *who = arena_printf(
-        review->arena, "for %s in all callers waited while no node could answer, one of them",
-        verdict_nanos_text(review->arena, most));
-    return verdict_wait_text(review, who, slowest, METRIC_LATENCY_MAX);
-}
-
-/* Who bounds a figure of all disturbances means all callers, also those who waited outside of
-   any. */
-static const char *outside_text(const struct review *review)
-{
-    struct slowness found = find_slowness(review->measurement, DISTURBANCE_NONE);
-    bool are_many = found.count >= QUIET_REQUESTS && found.percent >= slow_percent;
-
-    if (found.count < VERDICT_CALLERS_MIN ||
-        verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true)) {
-        return NULL;
-    }
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *bound = &review->scenario->expectations[i];
-        bool is_count = bound->metric == METRIC_SLOW_REQUESTS;
-        if ((is_count || bound->metric == METRIC_WORST_LATENCY) && bound->fault == FAULT_NONE &&
-            (is_count ? are_many && (int64_t)found.count > bound->limit
-                      : found.slowest > bound->limit)) {
-            const char *who = arena_printf(review->arena,
-                                           "'%s' leaves out %zu slow callers outside of the "
-                                           "disturbances that count; one waited",
-                                           bound->name, found.count);
-            return verdict_wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
-        }
-    }
-    return NULL;
 }
 
 /* Does a figure that counts tell of that gap? A recovery may begin a moment after it. */
@@ -375,9 +240,7 @@ const char *verdict_hidden_wait(const struct review *review)
 {
     const char *text = waiting_text(review);
 
-    text = text != NULL ? text : slowness_text(review);
-    text = text != NULL ? text : dark_slowness_text(review);
-    text = text != NULL ? text : outside_text(review);
+    text = text != NULL ? text : verdict_slow_stretch(review);
     text = text != NULL ? text : unjudged_outage_text(review);
     text = text != NULL ? text : silence_text(review);
     return text != NULL ? text : verdict_poor_events(review);
