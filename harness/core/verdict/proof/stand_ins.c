@@ -30,14 +30,14 @@ static const char *other_way(const struct scenario *scenario)
 static const char *unreached_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
+    const struct traffic_request *entries = review->scenario->traffic.requests;
     bool is_program = review->scenario->client.profile == PROFILE_EXEC;
     uint64_t count = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        const struct right_answer *right = &review->scenario->traffic.requests[record->mix].right;
-        count +=
-            is_of_no_node(measurement, record) && (is_program || !scenario_right_reads_body(right));
+        count += is_of_no_node(measurement, record) &&
+                 (is_program || !scenario_right_reads_body(&entries[record->mix].right));
     }
     return count == 0
                ? NULL
@@ -88,14 +88,15 @@ const char *verdict_made_up_answers(const struct review *review)
 const char *verdict_altered_requests(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
+    const struct traffic_request *entries = review->scenario->traffic.requests;
     unsigned long long count = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        const struct traffic_request *entry = &review->scenario->traffic.requests[record->mix];
         /* A register judges its own answers, and its paths hold ids that each node chooses. */
-        count += record->success && record->altered && entry->role == REGISTER_NO_ROLE &&
-                 !scenario_right_reads_body(&entry->right);
+        count += record->success && record->altered &&
+                 entries[record->mix].role == REGISTER_NO_ROLE &&
+                 !scenario_right_reads_body(&entries[record->mix].right);
     }
     return count == 0
                ? NULL
