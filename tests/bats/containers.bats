@@ -45,6 +45,11 @@ setup() {
         {name: backup-2, container: shop-3, port: 9003}]'
 }
 
+teardown() {
+    [ -z "${relay:-}" ] || kill "$relay"
+    end_test
+}
+
 takes_long() {
     [ "${CONTAINERS:-}" = all ] || skip "only with CONTAINERS=all"
 }
@@ -219,10 +224,15 @@ kill_all() {
     run -2 bascule init compose.yaml
     sed -i '/^faults:/,$d' failover.yaml
     cat >>failover.yaml <<'YAML'
-faults: [{at: 500ms, upgrade: blue, to: {image: "localhost/api:2"}, each: 6s}]
-duration: 7s
+faults: [{at: 500ms, upgrade: blue, to: {image: "localhost/api:2"}, each: 9s}]
+duration: 10s
 expect: {failed_requests: 0, worst_latency: < 5s}
 YAML
+    # The new container serves callers before the engine has told its address.
+    "$root/tests/containers/slow-starts" way "$BATS_FILE_TMPDIR/socket" 3>&- 4>&- &
+    relay=$!
+    wait_until "$patience_s" test -S way
+    under+=(env "DOCKER_HOST=unix://$PWD/way")
     goes failover 0
     report failover.json '[.environment.containers[] | select(.name == "blue").version] == ["1.0", "2.0"]'
     report failover.json '.runs[-1].disturbances[0].was_active'

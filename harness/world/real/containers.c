@@ -100,8 +100,11 @@ void real_containers_order(struct contained *contained, struct agent_order order
 
 static void order_start(void *context, uint16_t node, const char *image)
 {
-    real_contained(context, node)->was_ended = false;
-    real_containers_order(real_contained(context, node),
+    const struct real *real = context;
+
+    packet_tap_await_address(real->packets, node, true);
+    real_contained(real, node)->was_ended = false;
+    real_containers_order(real_contained(real, node),
                           (struct agent_order){.verb = AGENT_START, .image = image});
 }
 
@@ -130,6 +133,7 @@ static void take_news(struct contained *contained, const struct agent_news *news
     contained->container = news->container;
     switch (news->kind) {
     case AGENT_STARTED:
+        packet_tap_await_address(real->packets, node, false);
         note_container(contained);
         real_rules_outdate(contained);
         if (supervisor_state(real->supervisor, node) == PROCESS_DOWN && contained->was_ended) {

@@ -10,6 +10,7 @@
 #include <net/if.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <time.h>
@@ -25,6 +26,16 @@ enum {
 
 #define RECEIVE_BUFFER (8 << 20) /* or as much of it as the system grants */
 
+#define STRAY_BYTES_MAX (32 << 20) /* at a time; what comes beyond that is not seen to arrive */
+
+/* A packet of no known node, which may be one of a container that is being started. */
+struct stray_packet {
+    struct stray_packet *next;
+    nanos at;
+    size_t size;
+    unsigned char bytes[];
+};
+
 /* Room for one packet and its time. */
 struct letter {
     struct iovec part;
@@ -37,7 +48,11 @@ struct packet_tap {
     struct arrivals_settings settings;
     struct arrival_reader *reader;
     bool tells_abandoned;
-    uint32_t *hidden; /* by node: so many faults hide it */
+    uint32_t *hidden;  /* by node: so many faults hide it */
+    bool *is_unplaced; /* by node: it is being started, and its address is not known yet */
+    struct stray_packet *first_stray;
+    struct stray_packet *last_stray;
+    size_t stray_bytes;
     struct letter letters[PACKETS_A_CALL];
     struct mmsghdr messages[PACKETS_A_CALL];
 };
@@ -82,6 +97,23 @@ static uint16_t node_at(const struct packet_tap *tap, uint32_t address, uint16_t
     return NODE_NONE;
 }
 
+static void keep_stray(struct packet_tap *tap, const unsigned char *packet, size_t size, nanos at)
+{
+    if (memchr(tap->is_unplaced, true, tap->settings.scenario->node_count) == NULL ||
+        tap->stray_bytes + size > STRAY_BYTES_MAX) {
+        return;
+    }
+    struct stray_packet *stray = malloc(sizeof *stray + size);
+    if (stray == NULL) {
+        return;
+    }
+    *stray = (struct stray_packet){.at = at, .size = size};
+    memcpy(stray->bytes, packet, size);
+    *(tap->first_stray == NULL ? &tap->first_stray : &tap->last_stray->next) = stray;
+    tap->last_stray = stray;
+    tap->stray_bytes += size;
+}
+
 static void read_packet(struct packet_tap *tap, const unsigned char *packet, size_t size, nanos at)
 {
     const struct ip_head ip = tcp_packets_read_ip(packet, size);
@@ -97,11 +129,14 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
                                          .node = node_at(tap, ip.source, ntohs(tcp.source))};
         if (back.node != NODE_NONE) {
             arrivals_read_answer(tap->reader, &back, (const char *)packet + head, size - head, at);
+        } else {
+            keep_stray(tap, packet, size, at);
         }
         return;
     }
     uint16_t node = node_at(tap, ip.destination, ntohs(tcp.dest));
     if (node == NODE_NONE) {
+        keep_stray(tap, packet, size, at);
         return;
     }
     const struct packet_flow flow = {.address = ip.source,
@@ -241,6 +276,7 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
                            (scenario_may_suffer(settings->scenario, FAULT_LOSS) ||
                             scenario_may_suffer(settings->scenario, FAULT_BLACKHOLE));
     tap->hidden = ARENA_ARRAY(settings->arena, uint32_t, settings->scenario->node_count);
+    tap->is_unplaced = ARENA_ARRAY(settings->arena, bool, settings->scenario->process_count);
     tap->watch = (struct loop_watch){.fd = open_socket(tap), .ready = packets_ready};
     if (tap->watch.fd < 0 || loop_watch(settings->loop, &tap->watch, LOOP_READ, &error) < 0) {
         return packet_tap_free(tap);
@@ -255,6 +291,11 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
 
 struct packet_tap *packet_tap_free(struct packet_tap *tap)
 {
+    while (tap != NULL && tap->first_stray != NULL) {
+        struct stray_packet *stray = tap->first_stray;
+        tap->first_stray = stray->next;
+        free(stray);
+    }
     if (tap != NULL && tap->watch.fd >= 0) {
         (void)loop_watch(tap->settings.loop, &tap->watch, 0, NULL);
         close(tap->watch.fd);
@@ -266,4 +307,21 @@ struct packet_tap *packet_tap_free(struct packet_tap *tap)
 void packet_tap_hide(struct packet_tap *tap, uint16_t node, bool hidden)
 {
     tap->hidden[node] += hidden ? 1 : UINT32_MAX;
+}
+
+void packet_tap_await_address(struct packet_tap *tap, uint16_t node, bool is_awaited)
+{
+    if (tap == NULL) {
+        return;
+    }
+    struct stray_packet *next = tap->first_stray;
+    tap->is_unplaced[node] = is_awaited;
+    tap->first_stray = NULL;
+    tap->stray_bytes = 0;
+    while (next != NULL) {
+        struct stray_packet *stray = next;
+        next = stray->next;
+        read_packet(tap, stray->bytes, stray->size, stray->at);
+        free(stray);
+    }
 }

@@ -25,4 +25,8 @@ struct packet_tap *packet_tap_free(struct packet_tap *tap);
 /* Packets that a blackhole drops do not arrive: the node is hidden meanwhile. */
 void packet_tap_hide(struct packet_tap *tap, uint16_t node, bool hidden);
 
+/* A container serves before its engine tells at which address. While that is awaited, packets of no
+   known node are kept, to be read again once it is known. Accepts NULL. */
+void packet_tap_await_address(struct packet_tap *tap, uint16_t node, bool is_awaited);
+
 #endif
