@@ -88,9 +88,11 @@ YAML
 @test "page: the way back of an upgrade has to give it data, too" {
     local server="$python, $root/tests/situations/server, \$(address), \$(port)"
     page "open: /poller.html, changes: '#figure', every: 400ms" <<YAML
-duration: 7s
-nodes: [{name: primary, port: 8080, command: [$server, moody=second], env: {MOOD: $PWD/mood}}, {name: backup, port: 8081}]
-faults: [{at: 1s, upgrade: primary, to: {command: [$server]}, each: 2s, back: true}]
+duration: 8s
+nodes: # The first turn takes so long that it cannot lie between two polls.
+  - {name: primary, port: 8080, command: [$server, moody=second, closes=1], env: {MOOD: $PWD/mood}}
+  - {name: backup, port: 8081}
+faults: [{at: 1s, upgrade: primary, to: {command: [$server]}, each: 3s, back: true}]
 expect: {page_well: 100%}
 YAML
     says inconclusive 'after the way back'

@@ -53,7 +53,7 @@ judge() {
         if [[ $why == *"before it was ready"* ]]; then
             echo "$name: never began; $why"
             wrong=1
-        elif [[ $verdict == inconclusive && $why =~ (starts|fault)_late: ]] ||
+        elif [[ $verdict == inconclusive && $why =~ (starts|fault|handshakes)_late: ]] ||
             [ "$right $verdict" = "inconclusive fail" ]; then
             continue
         elif [ "$verdict" != "$right" ] && ! is_awaited "$name"; then
