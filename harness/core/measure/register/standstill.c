@@ -9,10 +9,11 @@
 #include "core/measure/parts.h"
 
 struct copy_progress {
-    nanos newest; /* when the newest write began that the node has shown; INT64_MIN: none */
-    nanos lag;    /* the least age at which it showed one of the second up to that */
-    nanos usual;  /* the stalest read that it got over, before all faults or since they settled */
-    nanos behind; /* the stalest read that it did not get over */
+    nanos newest;   /* when the newest write began that the node has shown; INT64_MIN: none */
+    nanos lag;      /* the least age at which it showed one of the second up to that */
+    nanos usual;    /* the stalest read that it got over, before all faults or since they settled */
+    nanos behind;   /* the stalest read that it did not get over */
+    bool kept_pace; /* it showed one of that second before the newest began, as no snapshot does */
     bool is_since_fault; /* it has shown nothing that was written since a fault last came or went */
 };
 
@@ -52,6 +53,7 @@ static struct copy_progress follow_node(const struct measure_state *m,
         }
         if (at->value < history->values && written[at->value] > progress.newest - QUIET_NS) {
             progress.lag = nanos_min(progress.lag, at->end - written[at->value]);
+            progress.kept_pace |= at->end < progress.newest;
         }
         if (order->ages[i] > 0 && at->start - order->ages[i] > progress.newest) {
             progress.behind = nanos_max(progress.behind, order->ages[i]);
@@ -75,7 +77,8 @@ nanos measure_register_standstill(const struct measure_state *m,
         struct copy_progress progress =
             follow_node(m, history, order, written, i < m->scenario->node_count ? i : NODE_NONE);
         /* A copy may be made at long intervals, but one has to follow the last fault. */
-        nanos usual = nanos_max(progress.lag, progress.is_since_fault ? 0 : progress.usual);
+        bool may_be_periodic = !progress.kept_pace && !progress.is_since_fault;
+        nanos usual = nanos_max(progress.lag, may_be_periodic ? progress.usual : 0);
         if (progress.behind - QUIET_NS > usual) {
             worst = nanos_max(worst, progress.behind);
         }
