@@ -126,7 +126,7 @@ def lasting_comeback(scene: Scene, node: int, served: list[tuple[int, int]], abl
     following = comeback(scene, node, later, limit)
     answer_time = min(scene.run.slow, first - able)
     has_left = min(later[0][0] if following is None else following, limit) > overdue + answer_time
-    has_left &= not any(f.kind == ("isolate" if node in f.targets else "switch_to")
+    has_left &= not any(f.kind == ("isolate" if node in f.targets else "switch_to") and f.refused is None
                         and able < f.planned <= decided + answer_time for f in scene.faults)
     is_owed = spreads or not is_pinned(scene, overdue)
     return following if first <= decided and has_left and is_owed else first
@@ -134,7 +134,7 @@ def lasting_comeback(scene: Scene, node: int, served: list[tuple[int, int]], abl
 
 def is_pinned(scene: Scene, until: int) -> bool:
     """Had the last order by then named another node than the first?"""
-    orders = [f for f in scene.faults if f.kind == "switch_to" and f.planned <= until]
+    orders = [f for f in scene.faults if f.kind == "switch_to" and f.refused is None and f.planned <= until]
     return bool(orders) and 0 not in max(orders, key=lambda f: f.planned).targets
 
 
