@@ -10,6 +10,13 @@
 /* Fewer resets may all have met health checks. */
 enum { RESETS_MIN = 3 };
 
+/* What is known of the successes that seem to have reached no node. */
+struct success_traces {
+    const bool *unanswered; /* by request */
+    const bool *arrived;    /* by request */
+    const bool *is_file;    /* by entry */
+};
+
 /* Was a caller told of a success although its client had hung up without the answer? */
 static bool is_any_abandoned(const struct measure_state *m, const bool *reached,
                              const bool *is_meant)
@@ -130,12 +137,9 @@ static bool is_clear_of_edges(const struct measure_state *m, const struct fault_
 /* Did every success reach a node but for some under a fault or in its first second, while these
    waited, or in a row with them? One of that second is enough. Later ones have to be over one in a
    hundred. */
-static bool come_with_faults(const struct measure_state *m, const bool *reached,
-                             const bool *is_meant)
+static bool come_with_faults(const struct measure_state *m, const struct success_traces *traces,
+                             const bool *reached, const bool *is_meant)
 {
-    const bool *unanswered = find_unanswered(m);
-    const bool *arrived = find_arrived(m);
-    const bool *is_file = find_files(m, arrived);
     bool is_any_early = false;
     size_t certain = 0;
     size_t successes = 0;
@@ -154,10 +158,10 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
             const struct fault_record *fault = &m->ret->faults[k];
             bool is_early = record->due < nanos_add(fault->effective, QUIET_NS);
             if (fault->opens && record->ended >= fault->applied &&
-                (is_early || (record->due < fault->cleared && !is_file[record->mix]))) {
+                (is_early || (record->due < fault->cleared && !traces->is_file[record->mix]))) {
                 is_near = true;
-                is_certain |= unanswered[record->request] ||
-                              is_clear_of_edges(m, fault, record, arrived[record->request]);
+                is_certain |= traces->unanswered[record->request] ||
+                              is_clear_of_edges(m, fault, record, traces->arrived[record->request]);
                 is_any_early |= is_certain && is_early;
             }
         }
@@ -171,23 +175,30 @@ static bool come_with_faults(const struct measure_state *m, const bool *reached,
     return is_any_early || certain * 100 > successes;
 }
 
-/* Entries of which something before the nodes had answered some, such as files, would excuse the
-   others. So these are also looked at without them. */
-static void mark_suspects(struct measure_state *m, const bool *reached, bool with_files)
+/* Entries of which something before the nodes answers some would excuse the others. So these are
+   also looked at without them. */
+enum entry_scope {
+    SCOPE_ALL,
+    SCOPE_UNCACHED, /* those of which all had reached a node before the fault */
+    SCOPE_NO_FILES, /* and that are no file either, for which nobody may have asked by then */
+};
+
+static void mark_suspects(struct measure_state *m, const struct success_traces *traces,
+                          const bool *reached, enum entry_scope scope)
 {
     size_t entries = m->scenario->traffic.request_count;
     bool *is_meant = ARENA_ARRAY(m->scratch, bool, entries + 1);
 
     for (size_t mix = 0; mix < entries; mix++) {
-        is_meant[mix] = true;
+        is_meant[mix] = scope != SCOPE_NO_FILES || !traces->is_file[mix];
     }
-    for (size_t i = 0; i < m->ret->request_count; i++) {
+    for (size_t i = 0; scope != SCOPE_ALL && i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         if (record->success && !reached[record->request] && record->ended < m->ret->usual_until) {
-            is_meant[record->mix] = with_files;
+            is_meant[record->mix] = false;
         }
     }
-    if (!have_grown(m, reached, is_meant) && !come_with_faults(m, reached, is_meant)) {
+    if (!have_grown(m, reached, is_meant) && !come_with_faults(m, traces, reached, is_meant)) {
         return;
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -258,12 +269,17 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
         mark_answers_of_nobody(m);
         return;
     }
-    mark_suspects(m, reached, false);
-    mark_suspects(m, reached, true);
+    const bool *arrived = find_arrived(m);
+    const struct success_traces traces = {
+        .unanswered = find_unanswered(m), .arrived = arrived, .is_file = find_files(m, arrived)};
+
+    mark_suspects(m, &traces, reached, SCOPE_NO_FILES);
+    mark_suspects(m, &traces, reached, SCOPE_UNCACHED);
+    mark_suspects(m, &traces, reached, SCOPE_ALL);
     /* What cannot be the hit of a cache is also looked at by itself (cached.c). */
-    mark_suspects(m, measure_presence_find_errorless(m, reached), true);
-    mark_suspects(m, measure_presence_find_repeated(m, reached), false);
-    mark_suspects(m, measure_presence_without_hiccups(m, reached), true);
+    mark_suspects(m, &traces, measure_presence_find_errorless(m, reached), SCOPE_ALL);
+    mark_suspects(m, &traces, measure_presence_find_repeated(m, reached), SCOPE_UNCACHED);
+    mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
     measure_presence_mark_bypassed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
