@@ -74,9 +74,12 @@ bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
 bool answer_body_shows_end(const struct answer_body *body, uint16_t status, const char *media_type)
 {
     bool is_one_value = json_is_claimed(status, media_type) && !json_allows_several(media_type);
+    /* Half of a number, or of a text that is only called JSON, looks as whole as all of it. */
+    bool was_opened = body->syntax.is_guarded ||
+                      (body->sign_count > 0 && memchr("{[\"", body->signs[0], 3) != NULL);
 
     return body->ends_as_asked ||
-           (is_one_value && body->sign_count > 0 && !json_syntax_is_unclosed(&body->syntax));
+           (is_one_value && was_opened && !json_syntax_is_unclosed(&body->syntax));
 }
 
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,

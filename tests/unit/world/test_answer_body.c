@@ -70,6 +70,25 @@ TEST(other_texts_are_never_unclosed)
     assert_false(is_unclosed("\"[\"", 3, 200, "application/json"));
 }
 
+static bool shows_end(const char *text, const char *type)
+{
+    struct answer_body body = {.right = NULL};
+
+    answer_body_add(&body, text, strlen(text));
+    return answer_body_shows_end(&body, 200, type);
+}
+
+TEST(only_json_that_was_opened_and_closed_shows_its_end)
+{
+    assert_true(shows_end(" [1]", "application/json"));
+    assert_true(shows_end("while(1);{}", "application/hal+json"));
+    assert_false(shows_end("[1", "application/json"));
+    assert_false(shows_end("12", "application/json"));
+    assert_false(shows_end("name,seat\n", "application/json"));
+    assert_false(shows_end("\x1e{}\n", "application/json-seq"));
+    assert_false(shows_end("{}\n", "application/x-ndjson"));
+}
+
 static bool is_lax(const char *text)
 {
     struct json_syntax syntax = {.open = 0};
