@@ -47,7 +47,7 @@ static struct slowness slowness_among(const struct measurement *measurement, uin
 }
 
 /* A few who are slow all the while must not dilute a bad stretch. So where the share of all is
-   small, the stretch counts that has the most slow callers beyond that share. */
+   small, time and share are those of the stretch that has the most slow callers beyond it. */
 static struct slowness find_slowness(const struct measurement *measurement, uint32_t disturbance)
 {
     struct slowness all = slowness_among(measurement, disturbance, 0, measurement->request_count);
@@ -71,8 +71,11 @@ static struct slowness find_slowness(const struct measurement *measurement, uint
         }
     }
     struct slowness worst = slowness_among(measurement, disturbance, from, to);
-    worst.slowest = all.slowest;
-    return worst.count >= QUIET_REQUESTS ? worst : all;
+    if (worst.count >= QUIET_REQUESTS) {
+        all.time = worst.time;
+        all.percent = worst.percent;
+    }
+    return all;
 }
 
 static uint32_t series_of(const struct review *review, uint32_t disturbance)
