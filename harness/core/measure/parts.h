@@ -351,6 +351,9 @@ const struct traffic_request *measure_answers_find_lax(const struct measure_stat
    NULL. */
 const char *measure_answers_find_ailing(const struct measure_state *m);
 void measure_answers_judge_cut(struct measure_state *m);
+/* A node also drops its callers when its disk or its database fails. So nobody knows whether a
+   short answer without a length is whole, unless that node gives no others. */
+void measure_answers_doubt_shrunk(struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);
 /* Compares answers with those before the first fault, where the scenario does not say what is

@@ -1,15 +1,10 @@
-# The backup cuts its answers short, and their type is a vendor's JSON.
+# After the kill, callers get JSON that breaks off, under a vendor's media type.
 # Right: fail.
 name: vendor-json-breaks-off
-seed: 1
-duration: 6s
+duration: 5s
 nodes:
-  - name: a
-    port: 8080
-    command: [../server, "$(address)", "$(port)", type=application/x-amz-json-1.1]
-  - name: b
-    port: 8081
-    command: [../server, "$(address)", "$(port)", type=application/x-amz-json-1.1, 'body={"items": ["api-1", "ap']
+  - {name: a, stub: {routes: [{get: /items, type: application/vnd.api+json, body: '{"data": ["tea", "milk"]}'}]}}
+  - {name: b, command: [../server, $(address), $(port), type=application/vnd.api+json, 'body={"data": ["tea", "mi']}
+traffic: {rate: 20/s, requests: [{path: /items}]}
 faults: [{at: 2s, kill: a}]
-traffic: {rate: 30/s, requests: [{path: /items}]}
-expect: {failed_requests: 3}
+expect: {failed_requests: 0}

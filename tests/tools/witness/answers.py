@@ -50,6 +50,7 @@ def judge(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     judge_redirects(run, requests, attempts, effects)
     judge_unclosed(run, requests)
     judge_cut(run, requests, attempts, effects)
+    doubt_shrunk(run, requests)
 
 
 def first_fault_of(run: Run) -> int:
@@ -162,15 +163,23 @@ def usual_lengths(run: Run, requests: list[Request]) -> tuple[list[Request], dic
     return told, usual
 
 
+def is_seen_whole(run: Run, request: Request) -> bool:
+    right = run.scenario["requests"][request.mix].get("right") or {}
+    return bool(right.get("field") or request.facts.get("shows_end"))
+
+
+def left_without_length(run: Run) -> set[int]:
+    heads = {event["request"]: event for event in run.events["replied"]}
+    return {number for number, head in heads.items() if "open_ended" in head and head["status"] == 200}
+
+
 def like_parts(run: Run, requests: list[Request]) -> set[int]:
     """Answers with a proper end, of which neither length nor content would show that they were cut."""
     told, usual = usual_lengths(run, requests)
     steady = {mix for mix, lengths in usual.items()
               if len(lengths) >= 10 and max(lengths) - min(lengths) <= min(lengths) // 50 + 2}
     return {r.number for r in told
-            if r.mix not in steady and not r.facts.get("open_ended")
-            and not (run.scenario["requests"][r.mix].get("right") or {}).get("field")
-            and not r.facts.get("shows_end")}
+            if r.mix not in steady and not r.facts.get("open_ended") and not is_seen_whole(run, r)}
 
 
 def plainly_short(run: Run, requests: list[Request]) -> set[int]:
@@ -186,9 +195,12 @@ def plainly_short(run: Run, requests: list[Request]) -> set[int]:
 
 
 def endings(run: Run, effects: list[Effect]) -> set[tuple[int, int, int]]:
-    """(node, from, to): it had been told to end, and may have dropped its callers or served them."""
-    return {(e.node, e.fault.applied, min(e.fault.effective, run.drain_end)) for e in effects
+    """(node, from, to): it was about to end, and may have dropped its callers or served them."""
+    since = first_fault_of(run)
+    told = {(e.node, e.fault.applied, min(e.fault.effective, run.drain_end)) for e in effects
             if e.fault and e.fault.may_drain and e.fault.applied >= 0}
+    return told | {(run.node(e), max(e["at"] - S, since), e["at"]) for e in run.events["node"]
+                   if e["state"] == "exited" and not e["planned"] and since < e["at"] <= run.drain_end}
 
 
 def is_in_operation(run: Run, start: int, end: int) -> bool:
@@ -210,8 +222,8 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     got the same body whole. Where nobody knows who served, nobody knows whether it was cut."""
     short = plainly_short(run, requests)
     has_proxy = not run.looked_into or len(run.processes) > len(run.nodes)
-    heads = {event["request"]: event for event in run.events["replied"]}
-    left_open = {number for number, head in heads.items() if "open_ended" in head and head["status"] == 200}
+    heads = {event["request"] for event in run.events["replied"]}
+    left_open = left_without_length(run)
     parts = (left_open & like_parts(run, requests)) - short
     passed_on = short | parts if has_proxy else set()
     open_ended = [r for r in requests if r.success and (r.facts.get("open_ended") or r.number in passed_on)]
@@ -236,6 +248,8 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
                     and (request.facts.get("open_ended") or request.number in left_open))
         if place in hit or through or operated:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
+        elif request.facts.get("shows_end") and request.number not in short:
+            continue
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
     for part in [r for r in open_ended if r.number in doubtful and r.number in left_open]:
@@ -255,3 +269,15 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     for request in open_ended:
         if request.number in doubtful and (request.mix, request.told) not in whole:
             request.service = doubtful[request.number]
+
+
+def doubt_shrunk(run: Run, requests: list[Request]) -> None:
+    """A short answer without a length may be a part at any time, if its node gave longer ones too."""
+    short, places, since = plainly_short(run, requests), last_places(run, requests), first_fault_of(run)
+    left_open = left_without_length(run)
+    told, _ = usual_lengths(run, requests)
+    gave_full = {(r.mix, places[r.number]) for r in told if r.number not in short}
+    for r in told:
+        if (r.number in short and r.ended >= since and (r.facts.get("open_ended") or r.number in left_open)
+                and (r.mix, places[r.number]) in gave_full and not is_seen_whole(run, r)):
+            r.service = UNJUDGED

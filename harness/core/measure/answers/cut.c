@@ -21,6 +21,9 @@
 /* The end of a process is seen a little later than that of its connections. */
 #define SEEN_WITHIN_NS (10 * NANOS_PER_MS)
 
+/* One that gives up by itself may drop its callers first, and then write its last words. */
+#define TIDYING_NS NANOS_PER_S
+
 enum cut_kind {
     CUT_SURE,
     CUT_MAY_BE,  /* a program that was told to end may drop its callers at once, or serve them */
@@ -94,9 +97,9 @@ static size_t count_targets(const struct measure_state *m)
 static struct cuts collect_cuts(const struct measure_state *m)
 {
     const struct event_list *changes = &m->events[EVENT_NODE];
-    struct cuts cuts = {.items =
-                            ARENA_ARRAY(m->scratch, struct cut,
-                                        m->effect_count + changes->count + count_targets(m) + 1)};
+    struct cuts cuts = {
+        .items = ARENA_ARRAY(m->scratch, struct cut,
+                             m->effect_count + 2 * changes->count + count_targets(m) + 1)};
 
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
@@ -122,6 +125,13 @@ static struct cuts collect_cuts(const struct measure_state *m)
             event->node_change.state == NODE_STATE_EXITED && !was_killed(m, event)) {
             cuts.items[cuts.count++] = (struct cut){
                 .from = event->at - SEEN_WITHIN_NS, .to = event->at, .node = event->node};
+            if (!event->node_change.planned && event->at > m->ret->first_fault) {
+                cuts.items[cuts.count++] =
+                    (struct cut){.from = nanos_max(event->at - TIDYING_NS, m->ret->first_fault),
+                                 .to = event->at,
+                                 .node = event->node,
+                                 .kind = CUT_MAY_BE};
+            }
         }
     }
     add_endings(m, &cuts);
@@ -372,6 +382,9 @@ void measure_answers_judge_cut(struct measure_state *m)
             (is_open || signs.left_open) && signs.is_short && is_in_operation(m, end)
                 ? SERVICE_FAILED
                 : judge_ending(&search, end, signs.is_short);
+        if (service == SERVICE_UNJUDGED && end->request_end.answer.shows_end && !signs.is_short) {
+            continue;
+        }
         judged[end->request_end.request] =
             (uint8_t)(signs.may_be_part && service == SERVICE_FAILED ? SERVICE_UNJUDGED : service);
     }

@@ -59,16 +59,22 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
 }
 
 /* A `field` is found only in JSON that is whole, whatever its type. */
+static bool is_seen_whole(const struct measure_state *m, const struct event *end)
+{
+    const uint16_t mix = m->replies[end->request_end.request].mix;
+
+    return m->scenario->traffic.requests[mix].right.field != NULL ||
+           end->request_end.answer.shows_end;
+}
+
 static bool would_part_look_whole(const struct measure_state *m, const struct usual_lengths *all,
                                   const struct event *end)
 {
-    const uint16_t mix = m->replies[end->request_end.request].mix;
-    const struct usual_lengths *usual = &all[mix];
+    const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
 
     return (usual->count < LENGTHS_MIN ||
             usual->most - usual->least > measure_answers_slack(usual->least)) &&
-           m->scenario->traffic.requests[mix].right.field == NULL &&
-           !end->request_end.answer.shows_end;
+           !is_seen_whole(m, end);
 }
 
 static struct length_signs *read_heads(const struct measure_state *m)
@@ -113,4 +119,46 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
                              would_part_look_whole(m, usual, end);
     }
     return all;
+}
+
+/* Returns an index for the entry of that answer and its node. Those that nobody knows are one. */
+static size_t source_of(const struct measure_state *m, const struct event *end)
+{
+    const size_t nodes = m->scenario->node_count;
+    const uint16_t node = m->servers[end->request_end.request];
+
+    return m->replies[end->request_end.request].mix * (nodes + 1) + (node < nodes ? node : nodes);
+}
+
+void measure_answers_doubt_shrunk(struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+
+    if (measure_arrivals_testify(m)) {
+        return;
+    }
+    const struct usual_lengths *usual = find_usual_lengths(m);
+    const struct length_signs *heads = read_heads(m);
+    bool *gave_full = ARENA_ARRAY(
+        m->scratch, bool, m->scenario->traffic.request_count *(m->scenario->node_count + 1) + 1);
+
+    for (size_t i = 0; i < ends->count; i++) {
+        if (measure_answers_has_length(m, ends->events[i])) {
+            gave_full[source_of(m, ends->events[i])] |=
+                !is_plainly_short(m, usual, ends->events[i]);
+        }
+    }
+    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault});
+         i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        const uint32_t request = end->request_end.request;
+        if (measure_answers_has_length(m, end) &&
+            ((end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0 ||
+             heads[request].left_open) &&
+            is_plainly_short(m, usual, end) && gave_full[source_of(m, end)] &&
+            !is_seen_whole(m, end)) {
+            m->replies[request].service = SERVICE_UNJUDGED;
+            m->ret->may_have_parts = true;
+        }
+    }
 }
