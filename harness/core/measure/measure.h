@@ -330,6 +330,9 @@ struct stream_oddities {
     nanos padded_gap;        /* so far apart were usual events with only such between them ... */
     nanos put_off;           /* ... and so much of that followed the first of these */
     nanos unnumbered;        /* for so long they had lost their numbers */
+    nanos first_number;      /* when the last stream to get one did; INT64_MIN: none has numbers */
+    nanos last_number;       /* when the first one got its last */
+    bool has_only_erred;     /* it never had anything else but greetings and heartbeats */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */
     bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */

@@ -224,11 +224,12 @@ void verdict_register_notes(struct arena *arena, struct run_result *run)
 
     for (size_t node = 0; kept->any_value && node < run->scenario->node_count; node++) {
         if (!kept->has_answered[node]) {
-            reason_list_add(
-                &run->notes, arena, REASONS, "register",
-                arena_printf(arena, "'lost' leaves out '%s', which %s at the end",
-                             run->scenario->nodes[node].name,
-                             kept->was_asked[node] ? "refused reads" : "was not ready"));
+            reason_list_add(&run->notes, arena, REASONS, "register",
+                            arena_printf(arena, "'lost' leaves out '%s', which %s at the end",
+                                         run->scenario->nodes[node].name,
+                                         kept->was_asked[node]
+                                             ? "refused reads, or gave no value in a known form,"
+                                             : "was not ready"));
         }
     }
     note_nameless_keys(arena, run);

@@ -116,7 +116,8 @@ static char health_of(const json_t *value)
         is_word_error(either_member(value, "status", "Status"))) {
         return HEALTH_FAILED;
     }
-    bool is_doubtful = json_is_object(error) || json_integer_value(error) != 0 ||
+    json_int_t code = json_integer_value(error);
+    bool is_doubtful = json_is_object(error) || (code != 0 && code != 200) ||
                        holds_something(either_member(value, "errors", "Errors"));
     return is_doubtful ? HEALTH_DOUBTFUL : HEALTH_WELL;
 }

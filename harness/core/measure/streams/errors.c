@@ -1,4 +1,4 @@
-/* Finds error messages that began with a fault, which neither `stream_gap` nor `stream_lost` shows.
+/* Finds error messages which neither `stream_gap` nor `stream_lost` shows.
 
      1 2 3 4 5 6 ┤ fault ├ 7 8 {"error":"db","event":9} 10 11 {"error":"db","event":12}
 
@@ -72,6 +72,28 @@ static bool keeps_coming(const struct measure_state *m, const struct caller *cal
     return measure_recurrence_goes_on(m, &recurrence);
 }
 
+/* What was broken from the start has no past to differ from. The first message of an opening may be
+   a greeting, and one with a number that only hints at an error is an event. */
+static bool has_only_erred(const struct event_list *all)
+{
+    size_t errors = 0;
+    size_t greetings = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        bool is_head = i == 0 || all->events[i - 1]->stream.opening != event->stream.opening;
+        if (event->stream.is_error || (event->stream.hints_at_error && event->stream.number == 0)) {
+            errors++;
+        } else if (!event->stream.is_heartbeat) {
+            if (!is_head || event->stream.number > 0) {
+                return false;
+            }
+            greetings++;
+        }
+    }
+    return errors > 0 && errors >= greetings;
+}
+
 static void find_errors(struct measure_state *m, const struct caller *caller)
 {
     const struct event_list *all = &caller->messages;
@@ -92,6 +114,7 @@ static void find_errors(struct measure_state *m, const struct caller *caller)
     if (taken >= REGULAR_EVENTS && taken * past >= GROWTH_MAX * usual * (all->count - past)) {
         m->ret->streams.lost_to_errors += taken;
     }
+    m->ret->streams.has_only_erred |= has_only_erred(all);
     m->ret->streams.keeps_erring |=
         keeps_coming(m, caller, &signs, SIGN_ERROR) || keeps_coming(m, caller, &signs, SIGN_HINT);
 }

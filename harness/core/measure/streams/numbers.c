@@ -160,6 +160,21 @@ static bool heartbeats_stand_in(const struct measure_state *m, const struct call
     return row == REGULAR_EVENTS;
 }
 
+static void note_numbered_time(struct stream_oddities *streams, const struct event_list *all)
+{
+    nanos first = NANOS_NEVER;
+    nanos last = INT64_MIN;
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->events[i]->stream.number > 0 && !all->events[i]->stream.is_heartbeat) {
+            last = all->events[i]->at;
+            first = nanos_min(first, last);
+        }
+    }
+    streams->first_number = nanos_max(streams->first_number, first);
+    streams->last_number = nanos_min(streams->last_number, last);
+}
+
 /* A heartbeat with a number of its own fills a gap. None is a duplicate. */
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
@@ -175,6 +190,7 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
         return;
     }
     find_unnumbered(m, index);
+    note_numbered_time(&m->ret->streams, &caller->messages);
     find_lasting_damage(m, &caller->messages, do_heartbeats_count);
     m->ret->streams.has_stand_ins |= events.span - events.distinct >= REGULAR_EVENTS &&
                                      !m->scenario->traffic.streams[caller->entry].takes_any_kind &&
@@ -188,6 +204,8 @@ void measure_stream_numbers_fill(struct measure_state *m)
 {
     struct stream_tally tally = {.any = false};
 
+    m->ret->streams.first_number = INT64_MIN;
+    m->ret->streams.last_number = NANOS_NEVER;
     for (uint32_t i = 0; i < m->caller_count; i++) {
         tally_numbers(m, i, &tally);
     }

@@ -54,6 +54,10 @@ static const char *errors_text(const struct review *review)
 {
     const struct stream_oddities *streams = &review->measurement->streams;
 
+    if (streams->has_only_erred) {
+        return "a stream brought errors from its start, and never a true event; see the log of its "
+               "node, or if errors are what it is for, add to it: 'messages: any'";
+    }
     if (streams->lost_to_errors > 0) {
         return arena_printf(review->arena,
                             "since the fault, errors have come under the numbers of %llu events, "
@@ -64,6 +68,33 @@ static const char *errors_text(const struct review *review)
     return streams->keeps_erring ? "a stream tells more errors than before the fault, "
                                    "up to the end; if it may, add to it: 'messages: any'"
                                  : NULL;
+}
+
+/* Only numbers on both sides of a fault tell what it did to the events between them. */
+static const char *unspanned_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+
+    if (!verdict_is_bounded(review, METRIC_STREAM_LOST, DISTURBANCE_NONE) &&
+        !verdict_is_bounded(review, METRIC_STREAM_DUPLICATED, DISTURBANCE_NONE)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        const struct fault *fault = &review->scenario->faults[record->fault];
+        bool is_early = record->applied < measurement->streams.first_number;
+        bool is_late = record->applied > measurement->streams.last_number &&
+                       (i == 0 || record->applied < measurement->traffic_end - QUIET_NS);
+        if (record->was_active && !scenario_fault_is_slight(review->scenario, fault) &&
+            (is_early || is_late)) {
+            return arena_printf(review->arena,
+                                "a stream had no event with a number %s fault '%s', so nobody "
+                                "knows whether that lost or repeated any; lengthen '%s'",
+                                is_early ? "before" : "after", fault->id,
+                                is_early ? "warmup" : "duration");
+        }
+    }
+    return NULL;
 }
 
 const char *verdict_poor_events(const struct review *review)
@@ -117,5 +148,6 @@ const char *verdict_poor_events(const struct review *review)
     }
     const char *text = padded_text(review);
     text = text != NULL ? text : errors_text(review);
+    text = text != NULL ? text : unspanned_text(review);
     return text != NULL ? text : verdict_lag(review);
 }

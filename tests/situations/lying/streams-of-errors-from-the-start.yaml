@@ -1,0 +1,10 @@
+# No node ever reaches its broker, and each says so in all of its events.
+# Right: inconclusive.
+name: streams-of-errors-from-the-start
+duration: 4s
+nodes:
+  - {name: blue, port: 8080, command: [../server, $(address), $(port), 'event={"error":"no broker"}']}
+  - {name: green, port: 8081, command: [../server, $(address), $(port), 'event={"error":"no broker"}']}
+traffic: {rate: 10/s, slow: 2s, requests: [{path: /items}], streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 3s, failed_requests: 0}
