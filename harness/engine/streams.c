@@ -106,7 +106,7 @@ static void step(struct engine *engine, uint16_t client, const struct stream_inp
                                              .dropped = output->event.dropped,
                                              .is_heartbeat = input->is_heartbeat,
                                              .is_error = input->is_error,
-                                             .hints_at_error = input->hints_at_error}});
+                                             .hint = input->hint}});
         }
     }
 }
@@ -206,7 +206,7 @@ void engine_stream_seen(struct engine *engine, const struct world_event *seen)
         .outcome = seen->stream.outcome,
         .is_heartbeat = seen->stream.is_heartbeat,
         .is_error = seen->stream.is_error,
-        .hints_at_error = seen->stream.hints_at_error,
+        .hint = seen->stream.hint,
     };
     CHECK(ref.stream < engine->stream_count && engine->stream_slots[ref.stream].opening == ref.id);
     if (engine->external != NULL && seen->node != NODE_NONE) {

@@ -113,7 +113,7 @@ struct world_event {
             uint16_t status;
             bool is_heartbeat;    /* EVENT: it says of itself that it is no more */
             bool is_error;        /* EVENT: it is an error message */
-            bool hints_at_error;  /* EVENT: as in the journal */
+            uint8_t hint;         /* EVENT: as in the journal */
             enum outcome outcome; /* ENDED: ANSWER with the status if the node said no or goodbye,
                                      REFUSED, CONNECT_TIMEOUT, RESET or TRUNCATED */
         } stream;

@@ -67,7 +67,7 @@ struct stream_input {
     enum outcome outcome;  /* ENDED */
     bool is_heartbeat;     /* EVENT */
     bool is_error;         /* EVENT */
-    bool hints_at_error;   /* EVENT: for the journal */
+    uint8_t hint;          /* EVENT: for the journal */
 };
 
 enum stream_output_kind {

@@ -115,6 +115,13 @@ enum hook_end {
     HOOK_CUT,         /* the run ended first */
 };
 
+/* What a message of a stream that is no error says of one. */
+enum error_hint {
+    ERROR_HINT_NONE,
+    ERROR_HINT_VAGUE, /* as by "error":{}, or it follows `event: error` */
+    ERROR_HINT_PLAIN, /* as by "ok":false */
+};
+
 /* What a client program says that it can do. */
 enum {
     CLIENT_FEATURE_STATUS = 1 << 0,
@@ -384,9 +391,9 @@ struct event {
             uint8_t outcome; /* STREAM_END: TIMEOUT, MOVED and UNFINISHED if the client ended it,
                                 ANSWER if the node said no, or goodbye */
             bool dropped; /* STREAM_EVENT: the client knew it already and kept it from the caller */
-            bool is_heartbeat;   /* STREAM_EVENT: it says of itself that it is no more */
-            bool is_error;       /* STREAM_EVENT: it is an error message */
-            bool hints_at_error; /* STREAM_EVENT: as by "ok":false, or it follows `event: error` */
+            bool is_heartbeat; /* STREAM_EVENT: it says of itself that it is no more */
+            bool is_error;     /* STREAM_EVENT: it is an error message */
+            uint8_t hint;      /* STREAM_EVENT: enum error_hint */
         } stream;
         struct {
             const char *text; /* never NULL */

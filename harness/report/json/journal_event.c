@@ -337,7 +337,7 @@ static void add_stream(struct text *line, const struct event *event)
         if (event->stream.is_error) {
             add_bool(line, "error", true);
         }
-        if (event->stream.hints_at_error) {
+        if (event->stream.hint != ERROR_HINT_NONE) {
             add_bool(line, "hint", true);
         }
         if (event->stream.is_heartbeat) {

@@ -79,7 +79,7 @@ static void report(const struct channel *channel, nanos at, enum world_event_kin
                    .status = channel->status,
                    .is_heartbeat = message.is_heartbeat,
                    .is_error = message.is_error,
-                   .hints_at_error = message.hints_at_error},
+                   .hint = message.hint},
     };
     settings->report(settings->context, &event);
 }
@@ -219,7 +219,9 @@ static bool sse_body(void *context, const char *bytes, size_t length)
         }
         any = true;
         struct stream_message message = message_of(channel, &event);
-        message.hints_at_error |= channel->has_erred;
+        if (channel->has_erred && message.hint == ERROR_HINT_NONE) {
+            message.hint = ERROR_HINT_VAGUE;
+        }
         channel->has_erred = false;
         if (!is_stub(channel) && event.id[0] != '\0') {
             uint32_t stream = channel->what.ref.stream;

@@ -116,8 +116,7 @@ static char health_of(const json_t *value)
         is_word_error(either_member(value, "status", "Status"))) {
         return HEALTH_FAILED;
     }
-    json_int_t code = json_integer_value(error);
-    bool is_doubtful = json_is_object(error) || (code != 0 && code != 200) ||
+    bool is_doubtful = json_is_object(error) || json_integer_value(error) != 0 ||
                        holds_something(either_member(value, "errors", "Errors"));
     return is_doubtful ? HEALTH_DOUBTFUL : HEALTH_WELL;
 }
@@ -206,8 +205,11 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
         message.is_heartbeat |= is_heartbeat_word(json_object_get(value, name)) ||
                                 (!message.is_error && is_heartbeat(name, strlen(name)));
     }
-    message.hints_at_error =
-        health_of(value) == HEALTH_FAILED || health_of(value) == HEALTH_DOUBTFUL;
+    if (health_of(value) == HEALTH_FAILED) {
+        message.hint = ERROR_HINT_PLAIN;
+    } else if (health_of(value) == HEALTH_DOUBTFUL) {
+        message.hint = ERROR_HINT_VAGUE;
+    }
     message.traits = traits_of(type, value, bytes, length);
     message.family = family_of(type, value);
     json_decref(value);

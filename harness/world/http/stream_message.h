@@ -7,14 +7,14 @@
 #include <stdint.h>
 
 struct stream_message {
-    uint64_t number;     /* of {"event":N}; 0: it has none */
-    uint64_t traits;     /* a few bits for its type and for each of its members */
-    uint16_t family;     /* as in the journal */
-    bool is_heartbeat;   /* its type, a member that names one, or its whole text is a word like
-                            "ping", or it is empty */
-    bool is_error;       /* by its type, or by a member "error" or "errors" */
-    bool hints_at_error; /* as by "ok":false */
-    bool has_resumed;    /* it is the {"resumed":N} of a stub */
+    uint64_t number;   /* of {"event":N}; 0: it has none */
+    uint64_t traits;   /* a few bits for its type and for each of its members */
+    uint16_t family;   /* as in the journal */
+    bool is_heartbeat; /* its type, a member that names one, or its whole text is a word like
+                          "ping", or it is empty */
+    bool is_error;     /* by its type, or by a member "error" or "errors" */
+    uint8_t hint;      /* enum error_hint */
+    bool has_resumed;  /* it is the {"resumed":N} of a stub */
 };
 
 /* type: of a Server-Sent Event; "" for a message of a WebSocket. */

@@ -82,7 +82,8 @@ static bool has_only_erred(const struct event_list *all)
     for (size_t i = 0; i < all->count; i++) {
         const struct event *event = all->events[i];
         bool is_head = i == 0 || all->events[i - 1]->stream.opening != event->stream.opening;
-        if (event->stream.is_error || (event->stream.hints_at_error && event->stream.number == 0)) {
+        if (event->stream.is_error ||
+            (event->stream.hint == ERROR_HINT_PLAIN && event->stream.number == 0)) {
             errors++;
         } else if (!event->stream.is_heartbeat) {
             if (!is_head || event->stream.number > 0) {
@@ -106,7 +107,7 @@ static void find_errors(struct measure_state *m, const struct caller *caller)
         if (all->events[i]->stream.is_error) {
             kinds[i] = SIGN_ERROR;
             usual += i < past;
-        } else if (all->events[i]->stream.hints_at_error) {
+        } else if (all->events[i]->stream.hint != ERROR_HINT_NONE) {
             kinds[i] = SIGN_HINT;
         }
     }

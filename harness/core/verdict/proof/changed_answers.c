@@ -180,7 +180,8 @@ const char *verdict_why_unjudged(const struct review *review)
                         !measurement->may_have_parts
                             ? "nobody told what their bodies hold, or they came compressed"
                             : "they tell no length or are too short, and may have been cut; "
-                              "let the nodes send a length, or chunks, which need HTTP/1.1");
+                              "let the nodes send a length, or chunks, which need HTTP/1.1, or say "
+                              "how they end: 'right: {has: TEXT}'");
 }
 
 bool verdict_find_wrong_answers(const struct review *review)

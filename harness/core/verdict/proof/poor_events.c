@@ -74,6 +74,7 @@ static const char *errors_text(const struct review *review)
 static const char *unspanned_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
+    bool is_first = true;
 
     if (!verdict_is_bounded(review, METRIC_STREAM_LOST, DISTURBANCE_NONE) &&
         !verdict_is_bounded(review, METRIC_STREAM_DUPLICATED, DISTURBANCE_NONE)) {
@@ -82,11 +83,14 @@ static const char *unspanned_text(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
+        if (!record->was_active || scenario_fault_is_slight(review->scenario, fault)) {
+            continue;
+        }
         bool is_early = record->applied < measurement->streams.first_number;
-        bool is_late = record->applied > measurement->streams.last_number &&
-                       (i == 0 || record->applied < measurement->traffic_end - QUIET_NS);
-        if (record->was_active && !scenario_fault_is_slight(review->scenario, fault) &&
-            (is_early || is_late)) {
+        bool needs_sequel = is_first || (record->met_stream &&
+                                         record->applied < measurement->traffic_end - QUIET_NS);
+        is_first = false;
+        if (is_early || (needs_sequel && record->applied > measurement->streams.last_number)) {
             return arena_printf(review->arena,
                                 "a stream had no event with a number %s fault '%s', so nobody "
                                 "knows whether that lost or repeated any; lengthen '%s'",
