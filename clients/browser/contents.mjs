@@ -17,14 +17,21 @@ function hasError(result) {
 }
 
 /** As for the streams of other clients (docs/metrics.md, "Streams").
- * @param {import('./tell.mjs').Options} options @param {string} text @param {string} [type] */
-function readMessage({ heartbeats, typeMembers }, text, type) {
+ * @param {import('./tell.mjs').Options} options @param {string} text @param {string} [type]
+ * @returns {{ isHeartbeat: boolean, isError: boolean, filled: string[] }} */
+function readMessage(options, text, type) {
+    const { heartbeats, typeMembers } = options;
     const ofSocketIo = /^42[^[]*(\[.*)/s.exec(text)?.[1];
     let message;
     try {
         message = JSON.parse(ofSocketIo ?? text.split('\x1e')[0]);
     } catch {
         message = undefined;
+    }
+    if (Array.isArray(message) && message.length > 0 && message.every((each) => each?.constructor === Object)) {
+        const batch = message.map((each) => readMessage(options, JSON.stringify(each), type));
+        return batch.find((each) => !each.isHeartbeat && !each.isError) ??
+            batch.find((each) => !each.isHeartbeat) ?? batch[0];
     }
     const words = [text, type, ...typeMembers.map((name) => message?.[name])];
     const members = Object.values(message ?? {});
@@ -34,7 +41,7 @@ function readMessage({ heartbeats, typeMembers }, text, type) {
     if (ofSocketIo) {
         words.push(members[0]);
     }
-    const result = typeof message?.[0] === 'string' ? message[1] : message?.payload ?? message;
+    const result = typeof message?.[0] === 'string' ? message[1] : message?.payload ?? message?.Payload ?? message;
     return {
         isHeartbeat: text === '' || message?.[3] === 'phx_error' ||
             words.some((word) => typeof word === 'string' && heartbeats.includes(word.toLowerCase())),

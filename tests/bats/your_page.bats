@@ -288,9 +288,9 @@ YAML
     fails_for page_invents
 }
 
-@test "page: nor does a heartbeat that has no type" {
+@test "page: nor does a batch of heartbeats that have no type" {
     page "open: /ticker.html, changes: '#figure', every: 200ms" \
-        < <(fed named=ping | sed 's/"named=ping"/'\''event={"msg":"ka"}'\''/')
+        < <(fed named=ping | sed 's/"named=ping"/'\''event=[{"msg":"ka"}]'\''/')
     fails_for page_invents
 }
 

@@ -330,8 +330,9 @@ struct stream_oddities {
     nanos padded_gap;        /* so far apart were usual events with only such between them ... */
     nanos put_off;           /* ... and so much of that followed the first of these */
     nanos unnumbered;        /* for so long they had lost their numbers */
-    nanos first_number;      /* when the last stream to get one did; INT64_MIN: none has numbers */
-    nanos last_number;       /* when the first one got its last */
+    nanos first_number;      /* by then each stream with numbers had got one ... */
+    nanos last_number;       /* ... and from then on one of them got no more */
+    bool has_numbers;        /* on an event that is no heartbeat */
     bool has_only_erred;     /* it never had anything else but greetings and heartbeats */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */

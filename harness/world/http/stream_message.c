@@ -18,7 +18,8 @@ enum {
 const char *const stream_message_heartbeats[] = {
     "ping", "pong", "heartbeat", "keepalive", "keep-alive", "hb", "ka", "error", NULL};
 
-const char *const stream_message_type_members[] = {"type", "event", "op", "action", NULL};
+const char *const stream_message_type_members[] = {"type",  "event", "op",     "action", "Type",
+                                                   "Event", "Op",    "Action", NULL};
 
 static bool is_heartbeat(const char *text, size_t length)
 {
@@ -95,7 +96,7 @@ static bool tells_an_error(const json_t *value)
 {
     const char *of_phoenix = json_string_value(json_array_get(value, 3));
 
-    return has_error(value) || has_error(json_object_get(value, "payload")) ||
+    return has_error(value) || has_error(either_member(value, "payload", "Payload")) ||
            (json_is_string(json_array_get(value, 0)) && has_error(json_array_get(value, 1))) ||
            (of_phoenix != NULL && text_equal(of_phoenix, "phx_error"));
 }
@@ -111,7 +112,7 @@ static char health_of(const json_t *value)
     if (tells_an_error(value)) {
         return HEALTH_ERROR;
     }
-    if (json_is_false(json_object_get(value, "ok")) ||
+    if (json_is_false(either_member(value, "ok", "Ok")) ||
         json_is_false(either_member(value, "success", "Success")) ||
         is_word_error(either_member(value, "status", "Status"))) {
         return HEALTH_FAILED;
@@ -132,7 +133,7 @@ static uint16_t family_of(const char *type, const json_t *value)
         hash = word == NULL ? hash : fnv_add(hash, word, strlen(word) + 1);
         /* Some protocols number their types. The number in "event" is that of the event. */
         json_int_t code =
-            text_equal(*name, "event") ? 0 : json_integer_value(json_object_get(value, *name));
+            strcasecmp(*name, "event") == 0 ? 0 : json_integer_value(json_object_get(value, *name));
         hash = code == 0 ? hash : fnv_add(hash, (const char *)&code, sizeof code);
     }
     return (uint16_t)(hash % UINT16_MAX + 1);
@@ -175,6 +176,43 @@ static bool is_heartbeat_word(const json_t *value)
     return is_heartbeat(json_string_value(value), json_string_length(value));
 }
 
+static bool has_type(const json_t *value, bool (*is_meant)(const json_t *word))
+{
+    for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
+        if (is_meant(json_object_get(value, *name))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_error_value(json_t *value)
+{
+    return tells_an_error(value) || has_type(value, is_word_error);
+}
+
+static bool is_heartbeat_value(json_t *value)
+{
+    if (json_object_size(value) == 1) {
+        const char *name = json_object_iter_key(json_object_iter(value));
+        return is_heartbeat_word(json_object_get(value, name)) ||
+               (!is_error_value(value) && is_heartbeat(name, strlen(name)));
+    }
+    return has_type(value, is_heartbeat_word) ||
+           (json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1)));
+}
+
+/* A list of objects is a batch of messages, and is what all of them are. */
+static bool holds_for_all(json_t *value, bool (*holds)(json_t *message))
+{
+    size_t count = 0;
+
+    while (json_is_object(json_array_get(value, count)) && holds(json_array_get(value, count))) {
+        count++;
+    }
+    return holds(value) || (count > 0 && count == json_array_size(value));
+}
+
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length)
 {
     /* SignalR ends each message with a record separator, and may send several at once. */
@@ -190,21 +228,9 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     if (!foreign_json_count(json_object_get(value, "event"), &message.number)) {
         message.number = 0;
     }
-    message.is_heartbeat =
-        length == 0 || is_heartbeat(type, strlen(type)) || is_heartbeat(bytes, length);
-    message.is_error = tells_an_error(value) || strcasecmp(type, "error") == 0;
-    for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
-        const json_t *word = json_object_get(value, *name);
-        message.is_heartbeat |= is_heartbeat_word(word);
-        message.is_error |= is_word_error(word);
-    }
-    message.is_heartbeat |=
-        json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1));
-    if (json_object_size(value) == 1) {
-        const char *name = json_object_iter_key(json_object_iter(value));
-        message.is_heartbeat |= is_heartbeat_word(json_object_get(value, name)) ||
-                                (!message.is_error && is_heartbeat(name, strlen(name)));
-    }
+    message.is_heartbeat = length == 0 || is_heartbeat(type, strlen(type)) ||
+                           is_heartbeat(bytes, length) || holds_for_all(value, is_heartbeat_value);
+    message.is_error = strcasecmp(type, "error") == 0 || holds_for_all(value, is_error_value);
     if (health_of(value) == HEALTH_FAILED) {
         message.hint = ERROR_HINT_PLAIN;
     } else if (health_of(value) == HEALTH_DOUBTFUL) {

@@ -12,7 +12,6 @@
 struct stream_tally {
     int64_t lost;
     int64_t duplicated;
-    bool any;
 };
 
 /* The longest time without a number while all was as usual: signs of life may have filled it. */
@@ -171,8 +170,9 @@ static void note_numbered_time(struct stream_oddities *streams, const struct eve
             first = nanos_min(first, last);
         }
     }
-    streams->first_number = nanos_max(streams->first_number, first);
-    streams->last_number = nanos_min(streams->last_number, last);
+    streams->first_number = streams->has_numbers ? nanos_max(streams->first_number, first) : first;
+    streams->last_number = streams->has_numbers ? nanos_min(streams->last_number, last) : last;
+    streams->has_numbers = true;
 }
 
 /* A heartbeat with a number of its own fills a gap. None is a duplicate. */
@@ -195,21 +195,18 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
     m->ret->streams.has_stand_ins |= events.span - events.distinct >= REGULAR_EVENTS &&
                                      !m->scenario->traffic.streams[caller->entry].takes_any_kind &&
                                      heartbeats_stand_in(m, caller);
-    tally->any = true;
     tally->lost += all.span - all.distinct;
     tally->duplicated += events.count - events.distinct;
 }
 
 void measure_stream_numbers_fill(struct measure_state *m)
 {
-    struct stream_tally tally = {.any = false};
+    struct stream_tally tally = {.lost = 0};
 
-    m->ret->streams.first_number = INT64_MIN;
-    m->ret->streams.last_number = NANOS_NEVER;
     for (uint32_t i = 0; i < m->caller_count; i++) {
         tally_numbers(m, i, &tally);
     }
-    if (tally.any) {
+    if (m->ret->streams.has_numbers) {
         bool is_whole = !m->ret->streams.is_blind;
         measure_set_count(m, METRIC_STREAM_LOST, tally.lost, is_whole && !were_numbers_reused(m));
         measure_set_count(m, METRIC_STREAM_DUPLICATED, tally.duplicated, is_whole);

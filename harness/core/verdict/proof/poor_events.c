@@ -80,7 +80,7 @@ static const char *unspanned_text(const struct review *review)
         !verdict_is_bounded(review, METRIC_STREAM_DUPLICATED, DISTURBANCE_NONE)) {
         return NULL;
     }
-    for (size_t i = 0; i < measurement->fault_count; i++) {
+    for (size_t i = 0; measurement->streams.has_numbers && i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
         if (!record->was_active || scenario_fault_is_slight(review->scenario, fault)) {
