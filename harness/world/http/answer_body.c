@@ -8,6 +8,7 @@
 #include <string.h>
 
 enum {
+    GUARD_BYTES_MAX = 16,
     FIRST_BYTES = 4096,
     LASTING_BYTES = 64 * 1024, /* room that stays for the next answer */
 };
@@ -39,18 +40,33 @@ static void keep(struct answer_body *body, const char *bytes, size_t length)
     memcpy(body->kept + body->length, bytes, length);
 }
 
-void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
+/* The first bytes are read one by one, since those of a guard are no signs. */
+static void read_syntax(struct answer_body *body, const char *bytes, size_t length)
 {
-    for (size_t i = 0; i < length && body->sign_count < ANSWER_BODY_SIGNS; i++) {
-        if (!json_is_blank(bytes[i])) {
+    size_t i = 0;
+
+    for (;
+         i < length && (body->sign_count < ANSWER_BODY_SIGNS || body->length + i < GUARD_BYTES_MAX);
+         i++) {
+        json_syntax_add(&body->syntax, bytes + i, 1);
+        if (json_syntax_is_behind_guard(&body->syntax)) {
+            body->sign_count = 0;
+        } else if (body->sign_count < ANSWER_BODY_SIGNS && !json_is_blank(bytes[i])) {
             body->signs[body->sign_count++] = bytes[i];
         }
     }
+    if (i < length) {
+        json_syntax_add(&body->syntax, bytes + i, length - i);
+    }
+}
+
+void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
+{
     if ((body->right != NULL || body->field != NULL) &&
         body->length + length <= ANSWER_BODY_KEPT_MAX) {
         keep(body, bytes, length);
     }
-    json_syntax_add(&body->syntax, bytes, length);
+    read_syntax(body, bytes, length);
     body->length += length;
 }
 
@@ -75,8 +91,8 @@ bool answer_body_shows_end(const struct answer_body *body, uint16_t status, cons
 {
     bool is_one_value = json_is_claimed(status, media_type) && !json_allows_several(media_type);
     /* Half of a number, or of a text that is only called JSON, looks as whole as all of it. */
-    bool was_opened = body->syntax.is_guarded ||
-                      (body->sign_count > 0 && memchr("{[\"", body->signs[0], 3) != NULL);
+    bool was_opened = body->sign_count > 0 &&
+                      (body->signs[0] == '{' || body->signs[0] == '[' || body->signs[0] == '"');
 
     return body->ends_as_asked ||
            (is_one_value && was_opened && !json_syntax_is_unclosed(&body->syntax));

@@ -123,6 +123,7 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
 {
     if (is_space(byte) || (state == START && may_precede(byte))) {
         syntax->is_guarded |= !json_is_blank((char)byte);
+        syntax->is_garbled |= json_is_blank((char)byte) && !is_space(byte);
         return state;
     }
     if (state == START && (byte == 'w' || byte == 'f')) {
@@ -330,4 +331,10 @@ bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several)
 bool json_syntax_is_unclosed(const struct json_syntax *syntax)
 {
     return syntax->open > 0 || is_in_string(syntax->state);
+}
+
+bool json_syntax_is_behind_guard(const struct json_syntax *syntax)
+{
+    return syntax->is_guarded && !syntax->skims && syntax->open == 0 &&
+           (syntax->state == START || syntax->state == VALUE);
 }

@@ -18,7 +18,7 @@ struct json_syntax {
     bool skims;   /* from the first mistake on, or from the 65th open bracket */
     bool has_mistake;
     bool is_guarded;  /* something before it keeps pages from running it as a script */
-    bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning */
+    bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning, a byte-order mark */
     bool has_several; /* another value follows the first */
 };
 
@@ -33,5 +33,7 @@ void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t lengt
 bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several);
 /* Returns whether the bytes so far end within an object, a list or a string. */
 bool json_syntax_is_unclosed(const struct json_syntax *syntax);
+/* Returns whether the bytes so far are a guard, and nothing else. */
+bool json_syntax_is_behind_guard(const struct json_syntax *syntax);
 
 #endif

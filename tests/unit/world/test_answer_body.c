@@ -21,8 +21,9 @@ static enum body_judgement judge_pieces(struct answer_body *body, const struct r
 
 TEST(what_is_hollow)
 {
-    static const char *const hollow[] = {"",       "[]",   " [\n ]\r\n",    "{}", "{ }", "null",
-                                         "null\n", " \n ", "\xef\xbb\xbf[]"};
+    static const char *const hollow[] = {
+        "",       "[]",   " [\n ]\r\n",     "{}",        "{ }",        "null",
+        "null\n", " \n ", "\xef\xbb\xbf[]", ")]}',\n[]", "while(1);{}"};
     static const char *const full[] = {"0", "[0]", "[[]]", "{\"a\":1}", "nul", "nulls", "[}", "x"};
     struct answer_body body = {.right = NULL};
     for (size_t piece = 1; piece < 4; piece++) {

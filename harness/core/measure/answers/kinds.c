@@ -60,6 +60,43 @@ static struct shortest find_shortest(const struct entry_answers *entry)
                              .encoded = unless_outgrown(ever.encoded, lately.encoded)};
 }
 
+/* Nor is a node that never had its data. Returns the most that any node always gave before the
+   first fault, if another one never gave a tenth of that, or else `least`. */
+static uint32_t unless_of_empty_node(const struct measure_state *m,
+                                     const struct entry_answers *entry, bool encoded,
+                                     uint32_t least)
+{
+    struct node_lengths {
+        uint32_t least, most;
+        size_t count;
+    } *nodes = ARENA_ARRAY(m->scratch, struct node_lengths, m->scenario->node_count + 1);
+    uint32_t emptiest = UINT32_MAX;
+    uint32_t fullest = 0;
+
+    for (size_t i = 0; i < entry->before; i++) {
+        const struct event *end = entry->ends.events[i];
+        const uint32_t length = end->request_end.answer.length;
+        const uint16_t node = m->servers[end->request_end.request];
+        if (m->replies[end->request_end.request].mix !=
+            m->replies[entry->ends.events[0]->request_end.request].mix) {
+            return least; /* Each path may have a node of its own. */
+        }
+        if (node < m->scenario->node_count && answer_is_2xx(end->request_end.status) &&
+            is_encoded(&end->request_end.answer) == encoded) {
+            struct node_lengths *own = &nodes[node];
+            own->least = own->count++ == 0 || length < own->least ? length : own->least;
+            own->most = length > own->most ? length : own->most;
+        }
+    }
+    for (size_t i = 0; i < m->scenario->node_count; i++) {
+        if (nodes[i].count >= LATE_PAST_MIN) {
+            emptiest = nodes[i].most < emptiest ? nodes[i].most : emptiest;
+            fullest = nodes[i].least > fullest ? nodes[i].least : fullest;
+        }
+    }
+    return (uint64_t)emptiest * HOLLOW_PART < fullest ? fullest : least;
+}
+
 static struct answer_kind kind_of(const struct event *end, bool is_told, struct shortest shortest)
 {
     const struct answer_facts *answer = &end->request_end.answer;
@@ -129,6 +166,8 @@ void measure_answers_sort(struct measure_state *m, struct entry_answers *entry)
 {
     struct shortest shortest = find_shortest(entry);
 
+    shortest.plain = unless_of_empty_node(m, entry, false, shortest.plain);
+    shortest.encoded = unless_of_empty_node(m, entry, true, shortest.encoded);
     entry->numbers = ARENA_ARRAY(m->scratch, uint8_t, entry->ends.count + 1);
     for (size_t i = 0; i < entry->ends.count; i++) {
         struct answer_kind kind = kind_of(entry->ends.events[i], entry->is_told, shortest);

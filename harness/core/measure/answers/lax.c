@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { KIND_STRICT, KIND_LAX };
+enum { KIND_STRICT, KIND_LAX, KINDS };
 
 /* Each is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut a guard
    off cannot read an answer that has none. */
@@ -23,9 +23,27 @@ static bool has_flaw(const struct measure_state *m, const struct answer_facts *a
     if (flaw == FLAW_GARBLED) {
         return answer->is_garbled;
     }
+    if ((answer->flags & ANSWER_HOLLOW) != 0 && answer->length < strlen("[]") &&
+        (answer->flags & ANSWER_TOLD) != 0) {
+        return answer->media_type != NULL && strstr(answer->media_type, "json") != NULL;
+    }
     /* JSON that breaks off has failed or is `corrupted`, unless the route of a stub gives it so. */
     return answer->is_lax || (answer->is_unclosed && measure_arrivals_testify(m) &&
                               scenario_client_is_seen(&m->scenario->client));
+}
+
+/* Where load is spread, the share of a node that never gave good JSON need not grow. Counts are by
+   node and kind. */
+static bool is_one_node_lax(const struct measure_state *m, const size_t *counts)
+{
+    bool any_lax = false;
+    bool any_strict = false;
+
+    for (size_t node = 0; node < m->scenario->node_count; node++, counts += KINDS) {
+        any_lax |= counts[KIND_LAX] >= QUIET_REQUESTS && counts[KIND_STRICT] == 0;
+        any_strict |= counts[KIND_STRICT] >= QUIET_REQUESTS && counts[KIND_LAX] == 0;
+    }
+    return any_lax && any_strict;
 }
 
 static bool has_become_lax(const struct measure_state *m, size_t mix, enum json_flaw flaw,
@@ -33,6 +51,7 @@ static bool has_become_lax(const struct measure_state *m, size_t mix, enum json_
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     struct series series = {.kinds = kinds};
+    size_t *by_node = ARENA_ARRAY(m->scratch, size_t, m->scenario->node_count * KINDS + 1);
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
@@ -40,10 +59,15 @@ static bool has_become_lax(const struct measure_state *m, size_t mix, enum json_
             bool counts = has_flaw(m, &end->request_end.answer, flaw);
             kinds[series.count++] = counts ? KIND_LAX : KIND_STRICT;
             series.before += end->at < m->ret->usual_until;
+            size_t node = m->servers[end->request_end.request];
+            if (node < m->scenario->node_count) {
+                by_node[node * KINDS + kinds[series.count - 1]]++;
+            }
         }
     }
     return memchr(kinds, KIND_STRICT, series.before) != NULL &&
-           (measure_answers_have_grown(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2) ||
+           (is_one_node_lax(m, by_node) ||
+            measure_answers_have_grown(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2) ||
             measure_answers_are_new_and_many(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2));
 }
 

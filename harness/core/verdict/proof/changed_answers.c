@@ -125,7 +125,7 @@ static const char *change_text(const struct review *review, const struct answer_
     if (change->only_node != NULL) {
         return arena_printf(review->arena,
                             "%llu of %llu answers of node '%s' to '%s' were %s, "
-                            "where the other nodes said %s; mend that node; or %s",
+                            "where the other nodes said %s; mend the one that is wrong; or %s",
                             (unsigned long long)change->count, (unsigned long long)change->answers,
                             change->only_node, name, change->found, change->usual,
                             remedy_for(review, change));
@@ -216,8 +216,9 @@ bool verdict_find_wrong_answers(const struct review *review)
     }
     if (measurement->lax_entry != NULL) {
         VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM,
-                           "since the first fault answers to '%s %s' hold what JSON does not "
-                           "allow, such as NaN, a warning or a second value, or gain or lose a "
+                           "since the first fault, or at one node, answers to '%s %s' hold what "
+                           "JSON does not allow, such as NaN, a warning, a byte-order mark, a "
+                           "second value or none, or gain or lose a "
                            "guard like while(1); if your callers read that, say at the request "
                            "what they need: 'right: {has: \"TEXT\"}'",
                            http_method_word(measurement->lax_entry->method),
