@@ -48,7 +48,8 @@ static size_t collect_times(const struct measure_state *m, const char *call,
 }
 
 /* Gives the last waits of a tab since the first fault. */
-static size_t collect_waits(const struct measurement *ret, uint32_t tab, struct trend_point *points)
+static size_t collect_waits(const struct measurement *ret, uint32_t tab, bool with_starving,
+                            struct trend_point *points)
 {
     size_t count = 0;
 
@@ -61,9 +62,9 @@ static size_t collect_waits(const struct measurement *ret, uint32_t tab, struct 
         if (count == TREND_POINTS_MAX) {
             memmove(points, points + 1, --count * sizeof *points);
         }
+        nanos excused = with_starving ? 0 : ret->page.repetitions[i].starved;
         points[count++] = (struct trend_point){.at = record->ended,
-                                               .value = ret->page.repetitions[i].wait -
-                                                        ret->page.repetitions[i].starved};
+                                               .value = ret->page.repetitions[i].wait - excused};
     }
     return count;
 }
@@ -115,7 +116,9 @@ void measure_page_find_queue(struct measure_state *m)
         }
     }
     for (uint32_t tab = 0; tab < m->scenario->client.page.tabs; tab++) {
-        if (is_growing(points, collect_waits(m->ret, tab, points))) {
+        /* With starving taken off, steady waits seem to grow while the browser recovers. */
+        if (is_growing(points, collect_waits(m->ret, tab, false, points)) &&
+            is_growing(points, collect_waits(m->ret, tab, true, points))) {
             m->ret->page.queued = "the page";
         }
     }
