@@ -2,7 +2,7 @@
 name: 35-accept-then-close
 description: Streams that are let in and closed at once come back ever more slowly.
 seed: 1
-duration: 22s
+duration: 32s
 traffic:
   rate: 20/s
   streams:
