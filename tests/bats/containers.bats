@@ -229,6 +229,7 @@ duration: 10s
 expect: {failed_requests: 0, worst_latency: < 5s}
 YAML
     # The new container serves callers before the engine has told its address.
+    sed -i 's/blue: {/&environment: {TELLS: "yes"}, /' compose.yaml
     "$root/tests/containers/slow-starts" way "$BATS_FILE_TMPDIR/socket" 3>&- 4>&- &
     relay=$!
     wait_until "$patience_s" test -S way
@@ -236,7 +237,8 @@ YAML
     goes failover 0
     report failover.json '[.environment.containers[] | select(.name == "blue").version] == ["1.0", "2.0"]'
     report failover.json '.runs[-1].disturbances[0].was_active'
-    [ "$(tail -n 2 failover.logs/blue.log)" = $'version 1 listens\nversion 2 listens' ]
+    [ "$(grep -v '1 has served' failover.logs/blue.log | tail -n 3)" = \
+        $'version 1 listens\nversion 2 listens\nversion 2 has served' ]
     is_as_before
 }
 

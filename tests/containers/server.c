@@ -3,13 +3,14 @@
    It answers /health and what is below /api/ with its VERSION, a variable. If the variable PEER
    names a host, /api/ fails unless that host takes a connection. With an argument it only says so,
    and ends with that status. With the variable IDLE it serves nobody. With SAVES it needs 0.9 s to
-   end. */
+   end. With TELLS it says when it has served 20 callers. */
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/ip.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -43,12 +44,16 @@ static int status_of(const char *request)
 
 static void *serve(void *context)
 {
+    static atomic_int callers;
     int fd = (int)(intptr_t)context;
     char request[4096];
     for (ssize_t length; (length = read(fd, request, sizeof request - 1)) > 0;) {
         request[length] = '\0';
         dprintf(fd, "HTTP/1.1 %d X\r\nContent-Length: 13\r\n\r\n{\"version\":%.1s}",
                 status_of(request), getenv("VERSION"));
+        if (getenv("TELLS") != NULL && strstr(request, " /api/") != NULL && ++callers == 20) {
+            dprintf(STDOUT_FILENO, "version %s has served\n", getenv("VERSION"));
+        }
     }
     close(fd);
     return NULL;
