@@ -103,11 +103,12 @@ struct world_event {
             const char *why; /* lives as long as the world */
         } handshake;
         struct {
-            const char *why; /* ENDED: static text if there is more to say than the outcome, or
-                                NULL */
-            uint64_t number; /* EVENT; 0: it has none */
-            uint64_t traits; /* EVENT: as in the journal */
-            nanos retry;     /* ENDED: the node asked to be left alone so long; 0: it did not */
+            const char *why;  /* ENDED: static text if there is more to say than the outcome, or
+                                 NULL */
+            uint64_t number;  /* EVENT; 0: it has none */
+            uint64_t traits;  /* EVENT: as in the journal */
+            uint64_t members; /* EVENT: as in the journal */
+            nanos retry;      /* ENDED: the node asked to be left alone so long; 0: it did not */
             struct stream_ref ref;
             uint16_t family; /* EVENT: as in the journal */
             uint16_t status;

@@ -61,6 +61,7 @@ struct stream_input {
     struct stream_ref ref; /* OPENED to ENDED */
     uint64_t number;       /* EVENT; 0: it has none */
     uint64_t traits;       /* EVENT: for the journal */
+    uint64_t members;      /* EVENT: for the journal */
     nanos retry;           /* ENDED: the node asked for so long a pause; 0: it did not */
     uint16_t family;       /* EVENT: for the journal */
     uint16_t status;       /* ENDED: 0 without an HTTP answer */

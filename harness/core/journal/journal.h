@@ -159,10 +159,14 @@ enum body_judgement {
 /* A body of less than this part of the shortest usual one is hollow. */
 enum { HOLLOW_PART = 10 };
 
+/* Far more than a scenario has nodes and services. */
+#define ANSWER_LEADS_TO_MASK 0x7fffU
+
 struct answer_facts {
     const char *media_type; /* small letters, no parameters; NULL: none, or not told */
     uint32_t length;        /* bytes of the body as they came; UINT32_MAX: that many or more */
-    uint16_t leads_to;      /* a node or service, if ANSWER_LEADS_ON */
+    uint16_t leads_to : 15; /* a node or service, if ANSWER_LEADS_ON */
+    bool is_marked : 1;     /* JSON behind a byte-order mark */
     uint8_t flags;          /* ANSWER_... */
     enum body_judgement body : 2;
     bool is_unclosed : 1; /* JSON that ends within an object, a list or a string */
@@ -379,7 +383,10 @@ struct event {
             bool done;
         } command;
         struct {
-            const char *why;  /* STREAM_END: static text, never NULL */
+            union {
+                const char *why;  /* STREAM_END: static text, never NULL */
+                uint64_t members; /* STREAM_EVENT: `traits` as if it named no type */
+            };
             uint64_t number;  /* of the event; 0: it has none */
             uint64_t traits;  /* STREAM_EVENT: one that has all bits of another is of its kind; 0:
                                  not known */

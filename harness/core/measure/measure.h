@@ -330,8 +330,8 @@ struct stream_oddities {
     nanos padded_gap;        /* so far apart were usual events with only such between them ... */
     nanos put_off;           /* ... and so much of that followed the first of these */
     nanos unnumbered;        /* for so long they had lost their numbers */
-    nanos first_number;      /* by then each stream with numbers had got one ... */
-    nanos last_number;       /* ... and from then on one of them got no more */
+    nanos numbered_from;     /* by then each stream with numbers had got one ... */
+    nanos numbered_until;    /* ... and from then on one of them got no more */
     bool has_numbers;        /* on an event that is no heartbeat */
     bool has_only_erred;     /* it never had anything else but greetings and heartbeats */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */

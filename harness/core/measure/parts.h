@@ -351,9 +351,6 @@ const struct traffic_request *measure_answers_find_lax(const struct measure_stat
    NULL. */
 const char *measure_answers_find_ailing(const struct measure_state *m);
 void measure_answers_judge_cut(struct measure_state *m);
-/* A node also drops its callers when its disk or its database fails. So nobody knows whether a
-   short answer without a length is whole, unless that node gives no others. */
-void measure_answers_doubt_shrunk(struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);
 /* Compares answers with those before the first fault, where the scenario does not say what is
@@ -434,7 +431,7 @@ void measure_stream_numbers_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
 void measure_stream_errors_fill(struct measure_state *m);
 void measure_stream_substance_fill(struct measure_state *m);
-bool measure_streams_has_members_of(const struct event *example, const struct event *event);
+bool measure_streams_is_like(const struct event *example, const struct event *event);
 /* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
    opened anew, or a fault struck? */
 bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struct caller *caller,

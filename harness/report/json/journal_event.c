@@ -193,6 +193,9 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (answer->shows_end) {
         add_bool(line, "shows_end", true);
     }
+    if (answer->is_marked) {
+        add_bool(line, "marked", true);
+    }
     if (answer->is_guarded) {
         add_bool(line, "guarded", true);
     }
@@ -333,12 +336,14 @@ static void add_stream(struct text *line, const struct event *event)
         if (event->stream.traits != 0) {
             add_number(line, "traits", event->stream.traits);
             add_number(line, "family", event->stream.family);
+            add_number(line, "members", event->stream.members);
         }
         if (event->stream.is_error) {
             add_bool(line, "error", true);
         }
         if (event->stream.hint != ERROR_HINT_NONE) {
             add_bool(line, "hint", true);
+            add_bool(line, "vague", event->stream.hint == ERROR_HINT_VAGUE);
         }
         if (event->stream.is_heartbeat) {
             add_bool(line, "heartbeat", true);

@@ -115,7 +115,7 @@ static void add_location(struct answer_facts *facts, const struct exec_client *c
     } else if (names_host(line->location)) {
         http_client_targets_follow(&client->targets, line->location, facts);
     } else if (node != NODE_NONE) {
-        facts->leads_to = node;
+        facts->leads_to = node & ANSWER_LEADS_TO_MASK;
         facts->flags |= ANSWER_LEADS_ON;
     }
     const struct traffic_request *entry = exec_entry_of(client, line->id);

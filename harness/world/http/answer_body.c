@@ -104,6 +104,7 @@ void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
     if (json_is_claimed(status, facts->media_type)) {
         facts->is_lax = json_syntax_is_lax(&body->syntax, json_allows_several(facts->media_type));
         facts->is_garbled = body->syntax.is_garbled;
+        facts->is_marked = body->syntax.is_marked;
         facts->is_guarded = body->syntax.is_guarded;
     }
 }

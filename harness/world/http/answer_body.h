@@ -41,7 +41,7 @@ bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type);
 /* Once it is judged: would it have shown if its end were missing? */
 bool answer_body_shows_end(const struct answer_body *body, uint16_t status, const char *media_type);
-/* Sets `is_lax`, `is_garbled` and `is_guarded`. The facts must have their media type. */
+/* Sets the facts that tell of its JSON. They must have their media type. */
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts);
 /* To be called once the body is complete. BODY_UNJUDGED: nothing was asked of it, or it is too

@@ -138,7 +138,7 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     } else if (node == NODE_NONE) {
         facts->flags |= ANSWER_LEADS_AWAY | (is_inward(host) ? ANSWER_LEADS_INWARD : 0);
     } else {
-        facts->leads_to = node;
+        facts->leads_to = node & ANSWER_LEADS_TO_MASK;
         facts->flags |= ANSWER_LEADS_ON;
         /* The other scheme needs that node, and a front that the scenario does not have. */
         if (node < targets->node_count &&

@@ -123,7 +123,7 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
 {
     if (is_space(byte) || (state == START && may_precede(byte))) {
         syntax->is_guarded |= !json_is_blank((char)byte);
-        syntax->is_garbled |= json_is_blank((char)byte) && !is_space(byte);
+        syntax->is_marked |= json_is_blank((char)byte) && !is_space(byte);
         return state;
     }
     if (state == START && (byte == 'w' || byte == 'f')) {

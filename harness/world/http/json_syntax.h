@@ -18,7 +18,8 @@ struct json_syntax {
     bool skims;   /* from the first mistake on, or from the 65th open bracket */
     bool has_mistake;
     bool is_guarded;  /* something before it keeps pages from running it as a script */
-    bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning, a byte-order mark */
+    bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning */
+    bool is_marked;   /* it has a byte-order mark */
     bool has_several; /* another value follows the first */
 };
 

@@ -75,6 +75,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->is_lax = false;
     question->is_garbled = false;
     question->is_guarded = false;
+    question->is_marked = false;
     question->length = SIZE_MAX;
     question->os_errno = 0;
     question->refusal = NULL;
@@ -109,6 +110,7 @@ static void judge_body(struct node_question *question)
         must_be_strict && json_syntax_is_lax(&body.syntax, question->http.allows_several);
     question->is_garbled = must_be_strict && body.syntax.is_garbled;
     question->is_guarded = must_be_strict && body.syntax.is_guarded;
+    question->is_marked = must_be_strict && body.syntax.is_marked;
     bool is_unclosed = question->http.claims_json && json_syntax_is_unclosed(&body.syntax);
     question->body = is_unclosed ? BODY_WRONG : answer_body_judge(&body);
     answer_body_done(&body);

@@ -42,6 +42,7 @@ struct node_question {
     bool is_lax;     /* this and the next two as in the journal */
     bool is_garbled;
     bool is_guarded;
+    bool is_marked;
     size_t length;       /* of the body; SIZE_MAX: not looked at */
     const char *refusal; /* why the TLS handshake failed, or NULL */
     int os_errno;        /* of the connection; 0: none */

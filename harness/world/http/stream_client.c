@@ -75,6 +75,7 @@ static void report(const struct channel *channel, nanos at, enum world_event_kin
         .stream = {.ref = channel->what.ref,
                    .number = message.number,
                    .traits = message.traits,
+                   .members = message.members,
                    .family = message.family,
                    .status = channel->status,
                    .is_heartbeat = message.is_heartbeat,

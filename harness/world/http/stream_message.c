@@ -141,7 +141,8 @@ static uint16_t family_of(const char *type, const json_t *value)
 
 /* A message that names its type is known by that alone, and so is one that tells an error. What is
    no object of JSON has only one trait: figures, or none. */
-static uint64_t traits_of(const char *type, json_t *value, const char *bytes, size_t length)
+static void set_traits(struct stream_message *message, const char *type, json_t *value,
+                       const char *bytes, size_t length)
 {
     uint64_t types = 0;
     uint64_t members = json_is_object(value) || !has_digit(bytes, length) ? 0 : trait_of("0", "");
@@ -152,13 +153,15 @@ static uint64_t traits_of(const char *type, json_t *value, const char *bytes, si
     {
         if (names_a_type(name) && json_is_string(member)) {
             types |= trait_of(name, json_string_value(member));
+        } else {
+            members |= trait_of(name, "");
         }
-        members |= trait_of(name, "");
     }
     if (tells_an_error(value)) {
         members = trait_of("error", "");
     }
-    return trait_of("", type) | (types != 0 ? types : members);
+    message->members = trait_of("", type) | members;
+    message->traits = types != 0 ? trait_of("", type) | types : message->members;
 }
 
 /* An event of Socket.IO is 42["price",{...}], with a namespace and a number before the list if it
@@ -202,6 +205,16 @@ static bool is_heartbeat_value(json_t *value)
            (json_array_size(value) == 2 && is_heartbeat_word(json_array_get(value, 1)));
 }
 
+static bool tells_a_failure(json_t *value)
+{
+    return health_of(value) == HEALTH_FAILED;
+}
+
+static bool is_doubtful_value(json_t *value)
+{
+    return health_of(value) == HEALTH_DOUBTFUL;
+}
+
 /* A list of objects is a batch of messages, and is what all of them are. */
 static bool holds_for_all(json_t *value, bool (*holds)(json_t *message))
 {
@@ -231,12 +244,12 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
     message.is_heartbeat = length == 0 || is_heartbeat(type, strlen(type)) ||
                            is_heartbeat(bytes, length) || holds_for_all(value, is_heartbeat_value);
     message.is_error = strcasecmp(type, "error") == 0 || holds_for_all(value, is_error_value);
-    if (health_of(value) == HEALTH_FAILED) {
+    if (holds_for_all(value, tells_a_failure)) {
         message.hint = ERROR_HINT_PLAIN;
-    } else if (health_of(value) == HEALTH_DOUBTFUL) {
+    } else if (holds_for_all(value, is_doubtful_value)) {
         message.hint = ERROR_HINT_VAGUE;
     }
-    message.traits = traits_of(type, value, bytes, length);
+    set_traits(&message, type, value, bytes, length);
     message.family = family_of(type, value);
     json_decref(value);
     return message;

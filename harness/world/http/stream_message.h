@@ -9,6 +9,7 @@
 struct stream_message {
     uint64_t number;   /* of {"event":N}; 0: it has none */
     uint64_t traits;   /* a few bits for its type and for each of its members */
+    uint64_t members;  /* as in the journal */
     uint16_t family;   /* as in the journal */
     bool is_heartbeat; /* its type, a member that names one, or its whole text is a word like
                           "ping", or it is empty */

@@ -32,6 +32,9 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
     if (answer->is_guarded) {
         usual->last[ODDITY_GUARDED] = usual->count;
     }
+    if (answer->is_marked) {
+        usual->last[ODDITY_MARKED] = usual->count;
+    }
     if (answer->is_lax) {
         usual->last[ODDITY_LAX] = usual->count;
     }
@@ -51,6 +54,7 @@ unsigned usual_bodies_oddities(const struct usual_bodies *usual,
            (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
            (usual->saw_json && question->is_lax ? 1U << ODDITY_LAX : 0) |
            (usual->saw_json && question->is_guarded ? 1U << ODDITY_GUARDED : 0) |
+           (usual->saw_json && question->is_marked ? 1U << ODDITY_MARKED : 0) |
            (usual->saw_json && question->is_garbled ? 1U << ODDITY_GARBLED : 0);
 }
 

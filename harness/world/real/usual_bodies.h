@@ -11,6 +11,7 @@ enum body_oddity {
     ODDITY_LAX,
     ODDITY_GUARDED,
     ODDITY_GARBLED,
+    ODDITY_MARKED,
     ODDITIES
 };
 

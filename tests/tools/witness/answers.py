@@ -152,20 +152,30 @@ def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
     return places
 
 
-def usual_lengths(run: Run, requests: list[Request]) -> tuple[list[Request], dict[int, list[int]]]:
-    """The successes that tell their length, and by entry the lengths before the first fault."""
+def usual_answers(run: Run, requests: list[Request]) -> tuple[list[Request], dict[int, list[Request]]]:
+    """The successes that tell their length, and by entry those before the first fault."""
     first_fault = first_fault_of(run)
     told = [r for r in requests if r.success and r.facts.get("length") is not None]
     usual = defaultdict(list)
     for request in sorted(told, key=lambda r: r.ended)[::-1]:
         if request.ended < first_fault and (request.ended >= 0 or len(usual[request.mix]) < 10):
-            usual[request.mix].append(request.facts["length"])
+            usual[request.mix].append(request)
     return told, usual
 
 
-def is_seen_whole(run: Run, request: Request) -> bool:
-    right = run.scenario["requests"][request.mix].get("right") or {}
-    return bool(right.get("field") or request.facts.get("shows_end"))
+def usual_lengths(run: Run, requests: list[Request]) -> tuple[list[Request], dict[int, list[int]]]:
+    told, usual = usual_answers(run, requests)
+    return told, {mix: [r.facts["length"] for r in answers] for mix, answers in usual.items()}
+
+
+def seen_whole(run: Run, requests: list[Request]) -> set[int]:
+    """The text of `has` is no end where usual answers go on behind it."""
+    told, usual = usual_answers(run, requests)
+    rights = [entry.get("right") or {} for entry in run.scenario["requests"]]
+    going_on = {mix for mix, answers in usual.items()
+                if rights[mix].get("has") and not all(r.facts.get("shows_end") for r in answers)}
+    return {r.number for r in told
+            if rights[r.mix].get("field") or (r.facts.get("shows_end") and r.mix not in going_on)}
 
 
 def left_without_length(run: Run) -> set[int]:
@@ -179,7 +189,7 @@ def like_parts(run: Run, requests: list[Request]) -> set[int]:
     steady = {mix for mix, lengths in usual.items()
               if len(lengths) >= 10 and max(lengths) - min(lengths) <= min(lengths) // 50 + 2}
     return {r.number for r in told
-            if r.mix not in steady and not r.facts.get("open_ended") and not is_seen_whole(run, r)}
+            if r.mix not in steady and not r.facts.get("open_ended")} - seen_whole(run, requests)
 
 
 def plainly_short(run: Run, requests: list[Request]) -> set[int]:
@@ -231,6 +241,7 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         return
     cut_off, ending, places = cuts(run, effects), endings(run, effects), last_places(run, requests)
     doubtful: dict[int, str] = {}
+    ended = seen_whole(run, requests) - short
     for request in open_ended:
         start = request.started
         if run.looked_into and request.answer in attempts:
@@ -248,7 +259,7 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
                     and (request.facts.get("open_ended") or request.number in left_open))
         if place in hit or through or operated:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
-        elif request.facts.get("shows_end") and request.number not in short:
+        elif request.number in ended:
             continue
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
@@ -274,10 +285,10 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
 def doubt_shrunk(run: Run, requests: list[Request]) -> None:
     """A short answer without a length may be a part at any time, if its node gave longer ones too."""
     short, places, since = plainly_short(run, requests), last_places(run, requests), first_fault_of(run)
-    left_open = left_without_length(run)
+    left_open, whole = left_without_length(run), seen_whole(run, requests)
     told, _ = usual_lengths(run, requests)
     gave_full = {(r.mix, places[r.number]) for r in told if r.number not in short}
     for r in told:
         if (r.number in short and r.ended >= since and (r.facts.get("open_ended") or r.number in left_open)
-                and (r.mix, places[r.number]) in gave_full and not is_seen_whole(run, r)):
+                and (r.mix, places[r.number]) in gave_full and r.number not in whole):
             r.service = UNJUDGED

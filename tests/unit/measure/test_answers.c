@@ -106,7 +106,8 @@ static struct rule redirect(nanos from, nanos to, uint16_t by, uint16_t leads_to
                          .status = 307,
                          .outcome = OUTCOME_ANSWER,
                          .after = 2 * MS,
-                         .answer = {.flags = ANSWER_TOLD | ANSWER_LEADS_ON, .leads_to = leads_to}};
+                         .answer = {.flags = ANSWER_TOLD | ANSWER_LEADS_ON,
+                                    .leads_to = leads_to & ANSWER_LEADS_TO_MASK}};
 }
 
 /* backup-1 sends everybody to the primary, which is killed from 2 s to 4 s. */

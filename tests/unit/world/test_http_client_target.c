@@ -54,17 +54,18 @@ TEST(where_a_redirect_leads)
     struct error error = {0};
     assert_int_equal(http_client_targets_init(&targets, &scenario, &places, &arena, &error), 0);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct answer_facts facts = {.leads_to = NODE_NONE};
+        struct answer_facts facts = {.flags = 0};
         http_client_targets_follow(&targets, cases[i].url, &facts);
-        assert_int_equal((facts.flags & ANSWER_LEADS_AWAY) != 0 ? AWAY : facts.leads_to,
-                         cases[i].node);
+        uint16_t node = (facts.flags & ANSWER_LEADS_ON) != 0 ? facts.leads_to : NODE_NONE;
+        assert_int_equal((facts.flags & ANSWER_LEADS_AWAY) != 0 ? AWAY : node, cases[i].node);
     }
     arena_done(&arena);
 }
 
 static bool is_circle(const char *asked, const char *location, uint16_t leads_to)
 {
-    struct answer_facts facts = {.leads_to = leads_to, .flags = ANSWER_LEADS_ON};
+    struct answer_facts facts = {.leads_to = leads_to & ANSWER_LEADS_TO_MASK,
+                                 .flags = ANSWER_LEADS_ON};
     http_client_mark_circle(asked, NULL, HIDDEN, location, &facts);
     return (facts.flags & ANSWER_LEADS_BACK) != 0;
 }

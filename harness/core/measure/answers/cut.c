@@ -355,6 +355,17 @@ static bool is_in_operation(const struct measure_state *m, const struct event *e
     return false;
 }
 
+/* A node may also break an answer off by itself, as when its database is away. */
+static void doubt_shrunk_answers(struct measure_state *m, const struct length_signs *signs)
+{
+    for (uint32_t request = 0; request < m->request_ids; request++) {
+        if (signs[request].has_shrunk && m->replies[request].service != SERVICE_FAILED) {
+            m->replies[request].service = SERVICE_UNJUDGED;
+            m->ret->may_have_parts = true;
+        }
+    }
+}
+
 void measure_answers_judge_cut(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -365,11 +376,10 @@ void measure_answers_judge_cut(struct measure_state *m)
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         const bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
-        if ((!is_open && all == NULL) || !measure_answers_served(m, end)) {
+        if (!measure_answers_served(m, end)) {
             continue;
         }
-        const struct length_signs signs =
-            all != NULL ? all[end->request_end.request] : (struct length_signs){.announced = 0};
+        const struct length_signs signs = all[end->request_end.request];
         if (!is_open && !signs.is_short && !signs.may_be_part) {
             continue;
         }
@@ -382,19 +392,17 @@ void measure_answers_judge_cut(struct measure_state *m)
             (is_open || signs.left_open) && signs.is_short && is_in_operation(m, end)
                 ? SERVICE_FAILED
                 : judge_ending(&search, end, signs.is_short);
-        if (service == SERVICE_UNJUDGED && end->request_end.answer.shows_end && !signs.is_short) {
+        if (service == SERVICE_UNJUDGED && signs.is_whole && !signs.is_short) {
             continue;
         }
         judged[end->request_end.request] =
             (uint8_t)(signs.may_be_part && service == SERVICE_FAILED ? SERVICE_UNJUDGED : service);
     }
-    if (judged == NULL) {
-        return;
-    }
-    if (all != NULL) {
+    if (judged != NULL) {
         suspect_copies(m, all, SERVICE_FAILED, judged);
         suspect_copies(m, all, SERVICE_UNJUDGED, judged);
         acquit_usual_ones(m, all, judged);
+        fail_cut_answers(m, judged);
     }
-    fail_cut_answers(m, judged);
+    doubt_shrunk_answers(m, all);
 }

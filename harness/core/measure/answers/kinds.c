@@ -8,6 +8,7 @@
 #include "core/measure/answers/kinds.h"
 
 #include "base/text.h"
+#include "core/stats.h"
 
 enum { LATE_PAST_MIN = 10 /* answers */ };
 
@@ -60,41 +61,47 @@ static struct shortest find_shortest(const struct entry_answers *entry)
                              .encoded = unless_outgrown(ever.encoded, lately.encoded)};
 }
 
-/* Nor is a node that never had its data. Returns the most that any node always gave before the
-   first fault, if another one never gave a tenth of that, or else `least`. */
-static uint32_t unless_of_empty_node(const struct measure_state *m,
-                                     const struct entry_answers *entry, bool encoded,
-                                     uint32_t least)
+/* Gives the sorted lengths of the 2xx that a node gave before the first fault. */
+static size_t collect_lengths(const struct measure_state *m, const struct entry_answers *entry,
+                              size_t node, bool encoded, int64_t *lengths)
 {
-    struct node_lengths {
-        uint32_t least, most;
-        size_t count;
-    } *nodes = ARENA_ARRAY(m->scratch, struct node_lengths, m->scenario->node_count + 1);
-    uint32_t emptiest = UINT32_MAX;
-    uint32_t fullest = 0;
+    size_t count = 0;
 
     for (size_t i = 0; i < entry->before; i++) {
         const struct event *end = entry->ends.events[i];
-        const uint32_t length = end->request_end.answer.length;
-        const uint16_t node = m->servers[end->request_end.request];
         if (m->replies[end->request_end.request].mix !=
             m->replies[entry->ends.events[0]->request_end.request].mix) {
-            return least; /* Each path may have a node of its own. */
+            return 0; /* Each path may have a node of its own. */
         }
-        if (node < m->scenario->node_count && answer_is_2xx(end->request_end.status) &&
+        if (m->servers[end->request_end.request] == node &&
+            answer_is_2xx(end->request_end.status) &&
             is_encoded(&end->request_end.answer) == encoded) {
-            struct node_lengths *own = &nodes[node];
-            own->least = own->count++ == 0 || length < own->least ? length : own->least;
-            own->most = length > own->most ? length : own->most;
+            lengths[count++] = end->request_end.answer.length;
         }
     }
-    for (size_t i = 0; i < m->scenario->node_count; i++) {
-        if (nodes[i].count >= LATE_PAST_MIN) {
-            emptiest = nodes[i].most < emptiest ? nodes[i].most : emptiest;
-            fullest = nodes[i].least > fullest ? nodes[i].least : fullest;
+    stats_sort(lengths, count);
+    return count;
+}
+
+/* A node that never had its data is no measure either. If four in five answers of one node were
+   ten times as long as any of another, this returns the shortest of those, and otherwise `least`.
+ */
+static uint32_t shortest_of_full_node(const struct measure_state *m,
+                                      const struct entry_answers *entry, bool encoded,
+                                      uint32_t least)
+{
+    int64_t *lengths = ARENA_ARRAY(m->scratch, int64_t, entry->before + 1);
+    int64_t emptiest = UINT32_MAX;
+    int64_t fullest = 0;
+
+    for (size_t node = 0; node < m->scenario->node_count; node++) {
+        size_t count = collect_lengths(m, entry, node, encoded, lengths);
+        if (count >= LATE_PAST_MIN) {
+            emptiest = lengths[count - 1] < emptiest ? lengths[count - 1] : emptiest;
+            fullest = lengths[count / 5] > fullest ? lengths[count / 5] : fullest;
         }
     }
-    return (uint64_t)emptiest * HOLLOW_PART < fullest ? fullest : least;
+    return emptiest * HOLLOW_PART < fullest ? (uint32_t)fullest : least;
 }
 
 static struct answer_kind kind_of(const struct event *end, bool is_told, struct shortest shortest)
@@ -166,8 +173,8 @@ void measure_answers_sort(struct measure_state *m, struct entry_answers *entry)
 {
     struct shortest shortest = find_shortest(entry);
 
-    shortest.plain = unless_of_empty_node(m, entry, false, shortest.plain);
-    shortest.encoded = unless_of_empty_node(m, entry, true, shortest.encoded);
+    shortest.plain = shortest_of_full_node(m, entry, false, shortest.plain);
+    shortest.encoded = shortest_of_full_node(m, entry, true, shortest.encoded);
     entry->numbers = ARENA_ARRAY(m->scratch, uint8_t, entry->ends.count + 1);
     for (size_t i = 0; i < entry->ends.count; i++) {
         struct answer_kind kind = kind_of(entry->ends.events[i], entry->is_told, shortest);

@@ -12,13 +12,16 @@ enum { KIND_STRICT, KIND_LAX, KINDS };
 
 /* Each is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut a guard
    off cannot read an answer that has none. */
-enum json_flaw { FLAW_LAX, FLAW_GARBLED, FLAW_GUARDED, FLAW_UNGUARDED, FLAWS };
+enum json_flaw { FLAW_LAX, FLAW_GARBLED, FLAW_MARKED, FLAW_GUARDED, FLAW_UNGUARDED, FLAWS };
 
 static bool has_flaw(const struct measure_state *m, const struct answer_facts *answer,
                      enum json_flaw flaw)
 {
     if (flaw == FLAW_GUARDED || flaw == FLAW_UNGUARDED) {
         return answer->is_guarded == (flaw == FLAW_GUARDED);
+    }
+    if (flaw == FLAW_MARKED) {
+        return answer->is_marked;
     }
     if (flaw == FLAW_GARBLED) {
         return answer->is_garbled;

@@ -7,6 +7,7 @@
 struct usual_lengths {
     uint32_t least, most;
     size_t count;
+    bool hides_end; /* one of them did not show its end */
 };
 
 bool measure_answers_has_length(const struct measure_state *m, const struct event *end)
@@ -37,6 +38,7 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
             uint32_t length = end->request_end.answer.length;
             usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
             usual->most = length > usual->most ? length : usual->most;
+            usual->hides_end |= !end->request_end.answer.shows_end;
         }
     }
     return all;
@@ -58,23 +60,22 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
                usual->least;
 }
 
-/* A `field` is found only in JSON that is whole, whatever its type. */
-static bool is_seen_whole(const struct measure_state *m, const struct event *end)
+/* A `field` is found only in JSON that is whole, whatever its type. The text of `has` is no end if
+   usual answers go on behind it: it may be that of each row. */
+static bool is_seen_whole(const struct measure_state *m, const struct usual_lengths *all,
+                          const struct event *end)
 {
     const uint16_t mix = m->replies[end->request_end.request].mix;
+    const struct right_answer *right = &m->scenario->traffic.requests[mix].right;
 
-    return m->scenario->traffic.requests[mix].right.field != NULL ||
-           end->request_end.answer.shows_end;
+    return right->field != NULL ||
+           (end->request_end.answer.shows_end && (right->has == NULL || !all[mix].hides_end));
 }
 
-static bool would_part_look_whole(const struct measure_state *m, const struct usual_lengths *all,
-                                  const struct event *end)
+static bool is_steady(const struct usual_lengths *usual)
 {
-    const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
-
-    return (usual->count < LENGTHS_MIN ||
-            usual->most - usual->least > measure_answers_slack(usual->least)) &&
-           !is_seen_whole(m, end);
+    return usual->count >= LENGTHS_MIN &&
+           usual->most - usual->least <= measure_answers_slack(usual->least);
 }
 
 static struct length_signs *read_heads(const struct measure_state *m)
@@ -95,32 +96,6 @@ static struct length_signs *read_heads(const struct measure_state *m)
     return all;
 }
 
-const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m)
-{
-    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const bool has_proxy = may_have_proxy(m->scenario);
-
-    if (!has_proxy && !scenario_has_fault(m->scenario, FAULT_RUN)) {
-        return NULL;
-    }
-    const struct usual_lengths *usual = find_usual_lengths(m);
-    struct length_signs *all = read_heads(m);
-    for (size_t i = 0; i < ends->count; i++) {
-        const struct event *end = ends->events[i];
-        if (!measure_answers_has_length(m, end)) {
-            continue;
-        }
-        const uint32_t length = end->request_end.answer.length;
-        const bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
-        struct length_signs *signs = &all[end->request_end.request];
-        signs->is_short = (is_open || has_proxy) && is_plainly_short(m, usual, end) &&
-                          (length == 0 || length != signs->announced);
-        signs->may_be_part = has_proxy && signs->left_open && !is_open && !signs->is_short &&
-                             would_part_look_whole(m, usual, end);
-    }
-    return all;
-}
-
 /* Returns an index for the entry of that answer and its node. Those that nobody knows are one. */
 static size_t source_of(const struct measure_state *m, const struct event *end)
 {
@@ -130,17 +105,13 @@ static size_t source_of(const struct measure_state *m, const struct event *end)
     return m->replies[end->request_end.request].mix * (nodes + 1) + (node < nodes ? node : nodes);
 }
 
-void measure_answers_doubt_shrunk(struct measure_state *m)
+/* Returns by source whether any of its answers was not plainly short. */
+static const bool *find_full_sources(const struct measure_state *m,
+                                     const struct usual_lengths *usual)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-
-    if (measure_arrivals_testify(m)) {
-        return;
-    }
-    const struct usual_lengths *usual = find_usual_lengths(m);
-    const struct length_signs *heads = read_heads(m);
-    bool *gave_full = ARENA_ARRAY(
-        m->scratch, bool, m->scenario->traffic.request_count *(m->scenario->node_count + 1) + 1);
+    const size_t sources = m->scenario->traffic.request_count * (m->scenario->node_count + 1);
+    bool *gave_full = ARENA_ARRAY(m->scratch, bool, sources + 1);
 
     for (size_t i = 0; i < ends->count; i++) {
         if (measure_answers_has_length(m, ends->events[i])) {
@@ -148,17 +119,36 @@ void measure_answers_doubt_shrunk(struct measure_state *m)
                 !is_plainly_short(m, usual, ends->events[i]);
         }
     }
-    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault});
-         i < ends->count; i++) {
+    return gave_full;
+}
+
+const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const bool has_proxy = may_have_proxy(m->scenario);
+    const bool has_operation = scenario_has_fault(m->scenario, FAULT_RUN);
+    const struct usual_lengths *usual = find_usual_lengths(m);
+    const bool *gave_full = find_full_sources(m, usual);
+    struct length_signs *all = read_heads(m);
+
+    for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        const uint32_t request = end->request_end.request;
-        if (measure_answers_has_length(m, end) &&
-            ((end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0 ||
-             heads[request].left_open) &&
-            is_plainly_short(m, usual, end) && gave_full[source_of(m, end)] &&
-            !is_seen_whole(m, end)) {
-            m->replies[request].service = SERVICE_UNJUDGED;
-            m->ret->may_have_parts = true;
+        if (!measure_answers_has_length(m, end)) {
+            continue;
         }
+        const uint32_t length = end->request_end.answer.length;
+        const bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
+        const bool is_short = is_plainly_short(m, usual, end);
+        struct length_signs *signs = &all[end->request_end.request];
+
+        signs->is_whole = is_seen_whole(m, usual, end);
+        signs->is_short = is_short && (has_proxy || (is_open && has_operation)) &&
+                          (length == 0 || length != signs->announced);
+        signs->may_be_part = has_proxy && signs->left_open && !is_open && !signs->is_short &&
+                             !signs->is_whole &&
+                             !is_steady(&usual[m->replies[end->request_end.request].mix]);
+        signs->has_shrunk = is_short && (is_open || signs->left_open) && !signs->is_whole &&
+                            end->at >= m->ret->first_fault && gave_full[source_of(m, end)];
     }
+    return all;
 }

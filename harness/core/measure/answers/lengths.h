@@ -10,6 +10,8 @@ struct length_signs {
     bool left_open;     /* it left that node without a length or chunks */
     bool is_short;      /* plainly, beside those before the first fault */
     bool may_be_part; /* it left open and got a proper end, and neither length nor content tells */
+    bool has_shrunk;  /* it left open since the fault, and is short for its node */
+    bool is_whole;    /* by its content */
 };
 
 /* By so much two lengths may differ and be the same: a digit or a letter here and there. */
@@ -18,7 +20,7 @@ static inline uint32_t measure_answers_slack(uint32_t length)
     return length / 50 + 2;
 }
 
-/* Returns them by request, or NULL where callers see for themselves how each answer ends. */
+/* Returns them by request. */
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m);
 
 bool measure_answers_has_length(const struct measure_state *m, const struct event *end);

@@ -175,8 +175,8 @@ static bool come_with_faults(const struct measure_state *m, const struct success
     return is_any_early || certain * 100 > successes;
 }
 
-/* Entries of which something before the nodes answers some would excuse the others. So these are
-   also looked at without them. */
+/* A cache or a proxy answers some entries by itself, and their successes would hide the made-up
+   ones of other entries. So the search is repeated with fewer entries. */
 enum entry_scope {
     SCOPE_ALL,
     SCOPE_UNCACHED, /* those of which all had reached a node before the fault */

@@ -13,7 +13,7 @@ struct copy_progress {
     nanos lag;      /* the least age at which it showed one of the second up to that */
     nanos usual;    /* the stalest read that it got over, before all faults or since they settled */
     nanos behind;   /* the stalest read that it did not get over */
-    bool kept_pace; /* it showed one of that second before the newest began, as no snapshot does */
+    bool kept_pace; /* it got the writes of that second one by one, and not as a snapshot */
     bool is_since_fault; /* it has shown nothing that was written since a fault last came or went */
 };
 

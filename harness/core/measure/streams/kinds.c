@@ -7,10 +7,19 @@
 
 enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
 
+/* A feed may have too many types to learn, or too many sets of members. So it is looked at in each
+   of these ways. */
+enum likeness {
+    BY_TRAITS,
+    BY_FAMILY_AND_TRAITS,
+    BY_FAMILY_AND_MEMBERS,
+    LIKENESSES,
+};
+
 struct usual_kinds {
     const struct event *examples[KINDS_MAX];
     size_t count;
-    bool minds_family;
+    enum likeness likeness;
 };
 
 static int count_bits(uint64_t bits)
@@ -24,20 +33,31 @@ static int count_bits(uint64_t bits)
 }
 
 /* One member may be optional, if others are left beside the type that every event has. */
-bool measure_streams_has_members_of(const struct event *example, const struct event *event)
+static bool has_traits(uint64_t kind, uint64_t traits)
 {
-    uint64_t kind = example->stream.traits;
-    int lacking = count_bits(kind & ~event->stream.traits);
+    int lacking = count_bits(kind & ~traits);
 
     return lacking == 0 ||
            (lacking <= STREAM_BITS_A_TRAIT && count_bits(kind) - lacking > STREAM_BITS_A_TRAIT + 1);
 }
 
+bool measure_streams_is_like(const struct event *example, const struct event *event)
+{
+    return example->stream.family == event->stream.family &&
+           has_traits(example->stream.traits, event->stream.traits);
+}
+
 static bool is_of_kind(const struct usual_kinds *usual, size_t index, const struct event *event)
 {
-    return (!usual->minds_family ||
-            usual->examples[index]->stream.family == event->stream.family) &&
-           measure_streams_has_members_of(usual->examples[index], event);
+    const struct event *example = usual->examples[index];
+
+    if (usual->likeness == BY_TRAITS) {
+        return has_traits(example->stream.traits, event->stream.traits);
+    }
+    /* What else a heartbeat holds matters to nobody. */
+    return measure_streams_is_like(example, event) &&
+           (usual->likeness == BY_FAMILY_AND_TRAITS || example->stream.is_heartbeat ||
+            has_traits(example->stream.members, event->stream.members));
 }
 
 static bool is_usual(const struct usual_kinds *usual, const struct event *event)
@@ -54,7 +74,7 @@ static bool is_usual(const struct usual_kinds *usual, const struct event *event)
    Returns false where the events are too few, or too different, to tell. */
 static bool learn(const struct event_list *past, struct usual_kinds *ret)
 {
-    struct usual_kinds seen = {.minds_family = ret->minds_family};
+    struct usual_kinds seen = {.likeness = ret->likeness};
 
     for (size_t i = 0; i < past->count; i++) {
         const struct event *event = past->events[i];
@@ -205,14 +225,14 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
     }
 }
 
-static void find_strange(struct measure_state *m, uint32_t index, bool minds_family)
+static void find_strange(struct measure_state *m, uint32_t index, enum likeness likeness)
 {
     const struct event_list *all = &m->callers[index].events;
     const struct event_list past = {
         .events = all->events,
         .count =
             measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)})};
-    struct usual_kinds usual = {.minds_family = minds_family};
+    struct usual_kinds usual = {.likeness = likeness};
     struct interval stretch = {INT64_MIN, INT64_MIN}; /* of other kinds */
     nanos lull = 0;
 
@@ -273,9 +293,9 @@ static bool has_run_dry(const struct measure_state *m, uint32_t index)
 void measure_stream_kinds_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
-        /* A feed may have too many types to learn, and the same members in all of them. */
-        find_strange(m, i, true);
-        find_strange(m, i, false);
+        for (enum likeness likeness = 0; likeness < LIKENESSES; likeness++) {
+            find_strange(m, i, likeness);
+        }
         m->ret->streams.has_run_dry |= has_run_dry(m, i);
     }
 }

@@ -170,8 +170,10 @@ static void note_numbered_time(struct stream_oddities *streams, const struct eve
             first = nanos_min(first, last);
         }
     }
-    streams->first_number = streams->has_numbers ? nanos_max(streams->first_number, first) : first;
-    streams->last_number = streams->has_numbers ? nanos_min(streams->last_number, last) : last;
+    streams->numbered_from =
+        streams->has_numbers ? nanos_max(streams->numbered_from, first) : first;
+    streams->numbered_until =
+        streams->has_numbers ? nanos_min(streams->numbered_until, last) : last;
     streams->has_numbers = true;
 }
 

@@ -20,8 +20,7 @@ struct stream_part {
 static bool is_in(struct stream_part part, const struct event *event)
 {
     return !event->stream.is_heartbeat && (!part.is_numbered || event->stream.number > 0) &&
-           (part.example == NULL || (event->stream.family == part.example->stream.family &&
-                                     measure_streams_has_members_of(part.example, event)));
+           (part.example == NULL || measure_streams_is_like(part.example, event));
 }
 
 struct stream_parts {

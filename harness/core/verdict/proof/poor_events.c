@@ -86,11 +86,11 @@ static const char *unspanned_text(const struct review *review)
         if (!record->was_active || scenario_fault_is_slight(review->scenario, fault)) {
             continue;
         }
-        bool is_early = record->applied < measurement->streams.first_number;
+        bool is_early = record->applied < measurement->streams.numbered_from;
         bool needs_sequel = is_first || (record->met_stream &&
                                          record->applied < measurement->traffic_end - QUIET_NS);
         is_first = false;
-        if (is_early || (needs_sequel && record->applied > measurement->streams.last_number)) {
+        if (is_early || (needs_sequel && record->applied > measurement->streams.numbered_until)) {
             return arena_printf(review->arena,
                                 "a stream had no event with a number %s fault '%s', so nobody "
                                 "knows whether that lost or repeated any; lengthen '%s'",
