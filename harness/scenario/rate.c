@@ -88,7 +88,7 @@ int64_t rate_first_from(const struct traffic *traffic, nanos time)
 nanos rate_span(const struct traffic *traffic, nanos from, size_t requests)
 {
     if (traffic->change_count == 0) {
-        return (nanos)requests * rate_resolution(traffic);
+        return traffic->rate_micro == 0 ? 0 : time_of(traffic, (area)requests * one_request);
     }
     return time_of(traffic, area_until(traffic, from) + (area)requests * one_request) - from;
 }

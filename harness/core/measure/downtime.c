@@ -25,6 +25,7 @@ void measure_downtime_fill(struct measure_state *m)
     const struct traffic *traffic = &m->scenario->traffic;
     struct measurement *ret = m->ret;
     size_t count = scenario_addresses(traffic);
+    size_t *down = ARENA_ARRAY(m->scratch, size_t, count);
     nanos worst = 0;
 
     ret->addresses = ARENA_ARRAY(m->arena, struct address_figures, count);
@@ -37,8 +38,14 @@ void measure_downtime_fill(struct measure_state *m)
         address->requests++;
         address->unserved += is_unserved;
         address->worst_latency = nanos_max(address->worst_latency, wait);
-        address->downtime +=
-            is_unserved || wait > traffic->slow ? rate_span(traffic, record->due, count) : 0;
+        if (!is_unserved && wait <= traffic->slow) {
+            continue;
+        }
+        /* A steady rate is rounded only once, or three thirds of a second would keep "< 1s". */
+        down[record->mix % count]++;
+        address->downtime = traffic->change_count == 0
+                                ? rate_span(traffic, 0, down[record->mix % count] * count)
+                                : address->downtime + rate_span(traffic, record->due, count);
         worst = nanos_max(worst, address->downtime);
     }
     if (ret->request_count > 0 && ret->unjudged_answers == 0) {

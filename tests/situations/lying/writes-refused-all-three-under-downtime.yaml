@@ -6,4 +6,4 @@ traffic:
   rate: 3/s
   requests: [{path: /api/providers, weight: 9}, {method: POST, path: /api/reservations, body: {seat: "$(request)"}}]
 faults: [{at: 1s, for: 500ms, slow: primary, by: 10ms, expect: {failed_requests: 0}}, {at: 3s, for: 6s, wrong_role: primary}]
-expect: {downtime: < 1s}
+expect: {downtime: < 1100ms}

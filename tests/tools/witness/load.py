@@ -41,7 +41,7 @@ def due_time(scenario: Scenario, request: int) -> int:
 def span(scenario: Scenario, start: int, requests: int) -> int:
     """How long it takes from then on until so many more are due."""
     if "rate_changes" not in scenario:
-        return requests * resolution(scenario)
+        return time_of(scenario, requests * ONE_REQUEST) if scenario["rate_micro"] else 0
     return time_of(scenario, area(scenario, start) + requests * ONE_REQUEST) - start
 
 

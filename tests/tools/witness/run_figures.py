@@ -117,8 +117,10 @@ def downtime(run: Run, requests: list[Request]) -> int:
     entries = run.scenario["requests"]
     addresses = ([[r for r in requests if r.mix == mix] for mix in range(len(entries))]
                  if "node" in entries[0] else [requests])
-    return max(sum(load.span(run.scenario, r.due, len(addresses)) for r in own
-                   if r.latency > run.slow or not (r.success or r.cancelled)) for own in addresses)
+    down = [[r for r in own if r.latency > run.slow or not (r.success or r.cancelled)] for own in addresses]
+    if "rate_changes" not in run.scenario:
+        return load.span(run.scenario, 0, max(map(len, down)) * len(addresses))
+    return max(sum(load.span(run.scenario, r.due, len(addresses)) for r in own) for own in down)
 
 
 def counts(run: Run, requests: list[Request]) -> dict[str, Figure]:
