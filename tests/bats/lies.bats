@@ -632,3 +632,21 @@ YAML
     bascule run --isolate=auto -o out mute.yaml || true
     has_note out/mute.json 'if it speaks no HTTP'
 }
+
+@test "lies: heartbeats in place of events are no recovery, and a pass tells if there never was more" {
+    local first
+    for first in price ping; do
+        scenario "$first" <<YAML
+duration: 2s
+nodes:
+  - {name: blue, command: [$situations/server, \$(address), \$(port), event=$first]}
+  - {name: green, command: [$situations/server, \$(address), \$(port), event=ping]}
+traffic: {rate: 0/s, slow: 3s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: blue}]
+expect: {stream_gap: < 3s}
+YAML
+        run bascule run --port-base "$(free_ports 2)" -o out "$first.yaml"
+    done
+    report out/price.json '.verdict != "pass" and .runs[-1].disturbances[0].recovered == false'
+    report out/ping.json 'is_busy or .verdict == "pass" and (.notes | tostring | contains("only heartbeats"))'
+}

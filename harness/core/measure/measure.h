@@ -334,6 +334,7 @@ struct stream_oddities {
     nanos numbered_until;    /* ... and from then on one of them got no more */
     bool has_numbers;        /* on an event that is no heartbeat */
     bool has_only_erred;     /* it never had anything else but greetings and heartbeats */
+    bool has_only_heartbeats;
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */
     bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */

@@ -290,6 +290,16 @@ static bool has_run_dry(const struct measure_state *m, uint32_t index)
                                        all->events[all->count - 1]->at - last - 2 * (last - first));
 }
 
+static bool are_only_heartbeats(const struct event_list *messages)
+{
+    size_t count = 0;
+
+    while (count < messages->count && messages->events[count]->stream.is_heartbeat) {
+        count++;
+    }
+    return count > 0 && count == messages->count;
+}
+
 void measure_stream_kinds_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
@@ -297,5 +307,8 @@ void measure_stream_kinds_fill(struct measure_state *m)
             find_strange(m, i, likeness);
         }
         m->ret->streams.has_run_dry |= has_run_dry(m, i);
+        m->ret->streams.has_only_heartbeats |=
+            !m->scenario->traffic.streams[m->callers[i].entry].takes_any_kind &&
+            are_only_heartbeats(&m->callers[i].messages);
     }
 }

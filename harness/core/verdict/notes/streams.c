@@ -64,6 +64,11 @@ void verdict_note_streams(struct arena *arena, const struct journal *journal,
         run->measurement.are_feeders_known) {
         note_spared_entries(arena, run);
         note_restarted_nodes(arena, journal, run);
+        if (run->measurement.streams.has_only_heartbeats) {
+            reason_list_add(&run->notes, arena, REASONS, "stream",
+                            "a stream brought only heartbeats, so just its connection was tried; "
+                            "give its servers something to tell");
+        }
         if (scenario_client_is_seen(&run->scenario->client) &&
             verdict_have_orders_left_streams(run->scenario, journal, &run->measurement)) {
             reason_list_add(&run->notes, arena, REASONS, "stream",
