@@ -9,7 +9,7 @@ enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind
 
 /* A feed may have too many types to learn, or too many sets of members. So it is looked at in each
    of these ways. */
-enum likeness {
+enum message_likeness {
     BY_TRAITS,
     BY_FAMILY_AND_TRAITS,
     BY_FAMILY_AND_MEMBERS,
@@ -19,7 +19,7 @@ enum likeness {
 struct usual_kinds {
     const struct event *examples[KINDS_MAX];
     size_t count;
-    enum likeness likeness;
+    enum message_likeness likeness;
 };
 
 static int count_bits(uint64_t bits)
@@ -225,7 +225,7 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
     }
 }
 
-static void find_strange(struct measure_state *m, uint32_t index, enum likeness likeness)
+static void find_strange(struct measure_state *m, uint32_t index, enum message_likeness likeness)
 {
     const struct event_list *all = &m->callers[index].events;
     const struct event_list past = {
@@ -303,7 +303,7 @@ static bool are_only_heartbeats(const struct event_list *messages)
 void measure_stream_kinds_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
-        for (enum likeness likeness = 0; likeness < LIKENESSES; likeness++) {
+        for (enum message_likeness likeness = 0; likeness < LIKENESSES; likeness++) {
             find_strange(m, i, likeness);
         }
         m->ret->streams.has_run_dry |= has_run_dry(m, i);
