@@ -13,13 +13,14 @@
 #include "world/network/port.h"
 
 #include <dirent.h>
-#include <stdbool.h>
+#include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/pidfd.h>
+#include <sys/wait.h>
 #include <unistd.h>
-
-enum { FAMILY_MAX = 512 };
 
 struct family {
     pid_t members[FAMILY_MAX];
@@ -118,4 +119,46 @@ const char *escaped_from_stop(pid_t leader, uint16_t port)
         add_children_of(&family, family.members[i]);
     }
     return is_served && !is_held ? "another process serves its port, and goes on" : NULL;
+}
+
+void escaped_find(struct escaped_processes *escaped, pid_t leader)
+{
+    struct family family = {.members = {leader}, .count = 1};
+
+    escaped_forget(escaped);
+    for (size_t i = 0; i < family.count; i++) {
+        pid_t pid = family.members[i];
+        int pidfd = getpgid(pid) == leader ? -1 : pidfd_open(pid, 0);
+        if (pidfd >= 0) {
+            escaped->pidfds[escaped->count++] = pidfd;
+        }
+        add_children_of(&family, pid);
+    }
+}
+
+void escaped_kill(const struct escaped_processes *escaped)
+{
+    for (size_t i = 0; i < escaped->count; i++) {
+        (void)pidfd_send_signal(escaped->pidfds[i], SIGKILL, NULL, 0);
+    }
+}
+
+bool escaped_have_ended(const struct escaped_processes *escaped)
+{
+    for (size_t i = 0; i < escaped->count; i++) {
+        if (poll(&(struct pollfd){.fd = escaped->pidfds[i], .events = POLLIN}, 1, 0) != 1) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void escaped_forget(struct escaped_processes *escaped)
+{
+    while (escaped->count > 0) {
+        int pidfd = escaped->pidfds[--escaped->count];
+        /* To a program that finds its number in a lock file, a zombie is alive. */
+        (void)waitid(P_PIDFD, (id_t)pidfd, &(siginfo_t){.si_signo = 0}, WEXITED | WNOHANG);
+        close(pidfd);
+    }
 }

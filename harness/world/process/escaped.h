@@ -1,13 +1,29 @@
-/* Did a stop of its process group reach the whole program of the user's? What it started in a
-   session of its own gets no signal of the group, and goes on. */
+/* What a program of the user's has started in another process group or session gets no signal of
+   its group. A stop does not reach it, and an end has to. */
 #ifndef BASCULE_WORLD_PROCESS_ESCAPED_H
 #define BASCULE_WORLD_PROCESS_ESCAPED_H
 
+#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
-/* NULL: it is. Else who goes on, for a sentence. leader: the group's first process; port: where the
-   program listens, 0: nowhere. */
+enum { FAMILY_MAX = 512 };
+
+/* Descendants outside of the group. Their numbers may be given to strangers, so they are held by
+   pidfd. All is zero while there are none. */
+struct escaped_processes {
+    int pidfds[FAMILY_MAX];
+    size_t count;
+};
+
+/* Replaces them by those of this moment. Once the leader has ended nobody can find them. */
+void escaped_find(struct escaped_processes *escaped, pid_t leader);
+void escaped_kill(const struct escaped_processes *escaped);
+bool escaped_have_ended(const struct escaped_processes *escaped);
+void escaped_forget(struct escaped_processes *escaped);
+
+/* Returns NULL if the whole program is stopped, or else who goes on, for a sentence. leader: the
+   group's first process; port: where the program listens, 0: nowhere. */
 const char *escaped_from_stop(pid_t leader, uint16_t port);
 
 #endif

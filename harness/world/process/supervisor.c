@@ -13,7 +13,6 @@
    Example: a kill at 2.000 s. supervisor_signal sends SIGKILL to the group at once; at 2.0005 s the
    pidfd is readable, process_ended reaps the process and looks for the rest of its group, and then
    the event EXITED is reported with the time at which that was seen. */
-#include "world/process/escaped.h"
 #include "world/process/supervisor_parts.h"
 
 #include "base/check.h"
@@ -238,8 +237,14 @@ bool supervisor_signal(struct supervisor *supervisor, uint16_t node, int signal)
         process->stop_asked = true;
     } else if (signal == SIGCONT) {
         process->continue_asked = process->stop_asked || process->state == PROCESS_STOPPED;
+    } else if (process_kind(process) == NODE_COMMAND) {
+        escaped_find(&process->escaped, process->pid);
     }
-    return kill(-process->pid, signal) == 0;
+    bool was_sent = kill(-process->pid, signal) == 0;
+    if (signal == SIGKILL) {
+        escaped_kill(&process->escaped);
+    }
+    return was_sent;
 }
 
 uint64_t supervisor_order(struct supervisor *supervisor, uint16_t node, struct control_order *order)
@@ -358,6 +363,7 @@ struct supervisor *supervisor_free(struct supervisor *supervisor)
             guardian_ended(supervisor->settings.guardian, process->pid);
             process->state = PROCESS_DOWN;
         }
+        escaped_forget(&process->escaped);
         process_close_watch(process, &process->pidfd);
         process_close_watch(process, &process->control);
         for (struct log_node *log = process->logs; log != NULL; log = log->next) {

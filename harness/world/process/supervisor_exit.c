@@ -49,12 +49,13 @@ void process_note_memory(struct supervisor *supervisor)
     supervisor->memory_kills = count_memory_kills(supervisor);
 }
 
-/* Returns whether the group still has members. Those that became our children are reaped here. */
+/* Returns whether the group, or what escaped from it, still has members. Those that became our
+ * children are reaped here. */
 static bool group_lives(const struct process *process)
 {
     while (waitpid(-process->pid, NULL, WNOHANG) > 0) {
     }
-    return kill(-process->pid, 0) == 0 || errno != ESRCH;
+    return kill(-process->pid, 0) == 0 || errno != ESRCH || !escaped_have_ended(&process->escaped);
 }
 
 /* Looks in the node's own network: in ours the proxy may have the same port. */
@@ -86,6 +87,7 @@ static void process_over(struct process *process)
     bool was_ready = process->state != PROCESS_STARTING;
     uint64_t memory_kills = supervisor->memory_kills;
     guardian_ended(supervisor->settings.guardian, process->pid);
+    escaped_forget(&process->escaped);
     process->state = PROCESS_DOWN;
     process->group_limit = NANOS_NEVER;
     if (!was_ready) {
@@ -119,6 +121,7 @@ void process_ended(struct process *process, const siginfo_t *info)
     /* A member of the group that outlives its leader still is the node: end it before the node
        counts as down. */
     kill(-process->pid, SIGKILL);
+    escaped_kill(&process->escaped);
     process_close_watch(process, &process->pidfd);
     process_close_watch(process, &process->control);
     readiness_stop(&process->readiness);

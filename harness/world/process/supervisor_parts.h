@@ -2,6 +2,7 @@
 #ifndef BASCULE_WORLD_PROCESS_SUPERVISOR_PARTS_H
 #define BASCULE_WORLD_PROCESS_SUPERVISOR_PARTS_H
 
+#include "world/process/escaped.h"
 #include "world/process/readiness.h"
 #include "world/process/supervisor.h"
 
@@ -24,6 +25,7 @@ struct process {
     /* What an upgrade chose for the next start, or NULL. */
     const struct version *version;
     const char *version_program;
+    struct escaped_processes escaped; /* when it was told to end */
     const char *exit_text;
     int exit_signal; /* 0: it ended by itself */
     pid_t pid;

@@ -1,5 +1,5 @@
-# A database serves each connection by a process in a session of its own, which the kill does not reach.
-# Right: inconclusive.
+# A database serves each connection by a process in a session of its own, which the kill has to reach.
+# Right: fail.
 name: able-in-a-session-of-its-own-kill
 duration: 4s
 nodes:

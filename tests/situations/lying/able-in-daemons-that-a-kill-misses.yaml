@@ -1,0 +1,13 @@
+# A database serves each connection by a daemon, which the kill does not reach.
+# Right: inconclusive.
+name: able-in-daemons-that-a-kill-misses
+duration: 4s
+nodes:
+  - {name: app, port: 8080, command: [../application, "$(address)", "$(port)", "$(address.db):$(port.db)", pools]}
+services:
+  - {name: db, port: 8095, command: [../database, "$(address)", "$(port)", forks, daemons]}
+client: {health_check: none}
+traffic: {rate: 30/s, requests: [{path: /seats}]}
+faults:
+  - {at: 1s, for: 1s, kill: db}
+expect: {failed_requests: 0}
