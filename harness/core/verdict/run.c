@@ -60,19 +60,9 @@ bool verdict_disturbance_has_fault(const struct measurement *measurement, uint32
 bool verdict_forbids_relapses(const struct review *review, const struct expectation *expectation,
                               uint32_t disturbance)
 {
-    if (expectation->metric != METRIC_SWITCHOVER || !verdict_is_upper_bound(expectation) ||
-        verdict_is_relapse_at_exit(review->measurement, disturbance, expectation->limit)) {
-        return false;
-    }
-    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
-        const struct expectation *other = &review->scenario->expectations[i];
-        if (other->metric == METRIC_RELAPSES &&
-            (other->fault == FAULT_NONE ||
-             verdict_disturbance_has_fault(review->measurement, disturbance, other->fault))) {
-            return false;
-        }
-    }
-    return true;
+    return expectation->metric == METRIC_SWITCHOVER && verdict_is_upper_bound(expectation) &&
+           !verdict_is_relapse_at_exit(review->measurement, disturbance, expectation->limit) &&
+           !verdict_is_bounded(review, METRIC_RELAPSES, disturbance);
 }
 
 /* ---- One expectation ---- */
