@@ -429,7 +429,7 @@ struct event {
             uint32_t request;           /* REQUEST_NONE: none so far, but the node is watched */
             uint64_t form;              /* see base/request_form.h */
             uint16_t status;            /* of EVENT_REPLIED */
-            bool is_get;                /* of EVENT_ARRIVED, as far as that was seen */
+            bool is_get;                /* the request was, as far as that was seen */
             struct overheard_body body; /* of EVENT_REPLIED */
         } arrived;
         struct {

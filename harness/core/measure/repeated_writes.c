@@ -74,22 +74,6 @@ static uint64_t count_hung_and_repeated(const struct measure_state *m)
     return count;
 }
 
-/* By request: how often was a node seen to turn it away? */
-static uint8_t *count_turned_away(const struct measure_state *m)
-{
-    const struct event_list *replied = &m->events[EVENT_REPLIED];
-    uint8_t *counts = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
-
-    for (size_t i = 0; i < replied->count; i++) {
-        const struct event *event = replied->events[i];
-        if (event->arrived.request < m->request_ids && is_turned_away(event->arrived.status) &&
-            counts[event->arrived.request] < UINT8_MAX) {
-            counts[event->arrived.request]++;
-        }
-    }
-    return counts;
-}
-
 /* A proxy may ask under the number of a write whether its caller may come in. */
 static bool is_beside_a_write(const struct measure_state *m, const struct event *arrived)
 {
@@ -98,6 +82,22 @@ static bool is_beside_a_write(const struct measure_state *m, const struct event 
     return arrived->arrived.is_get && request < m->request_ids &&
            m->record_of[request] != RECORD_NONE &&
            measure_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
+}
+
+/* By request: how often was a node seen to turn the request itself away? */
+static uint8_t *count_turned_away(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    uint8_t *counts = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        if (event->arrived.request < m->request_ids && is_turned_away(event->arrived.status) &&
+            !is_beside_a_write(m, event) && counts[event->arrived.request] < UINT8_MAX) {
+            counts[event->arrived.request]++;
+        }
+    }
+    return counts;
 }
 
 /* What came to servers of the user's, and what the stubs among the nodes have executed. */

@@ -486,6 +486,9 @@ static void add_replied(struct text *line, const struct event *event)
 {
     add_number(line, "request", event->arrived.request);
     add_number(line, "status", event->arrived.status);
+    if (event->arrived.is_get) {
+        add_bool(line, "get", true);
+    }
     if (event->arrived.body.length != 0) {
         add_number(line, "length", event->arrived.body.length);
     }

@@ -44,6 +44,7 @@ struct open_request {
     uint32_t request;
     uint32_t acknowledged; /* when it was sent */
     bool is_open;
+    bool is_get;
     bool is_awaited; /* by the client, whom an answer that we have seen may not have reached */
 };
 
@@ -198,8 +199,9 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
         if (run == arrivals->settings.run) {
             arrivals->any_number = has_number = true;
             if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
-                tell(arrivals, flow.node, request, form, is_read && form != REQUEST_FORM_UNKNOWN,
-                     at);
+                bool is_get = is_read && form != REQUEST_FORM_UNKNOWN;
+                open_request_of(arrivals, &flow)->is_get = is_get;
+                tell(arrivals, flow.node, request, form, is_get, at);
             }
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
         }
@@ -233,6 +235,7 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
                                   .node = flow->node,
                                   .arrived = {.request = open->request,
                                               .status = status,
+                                              .is_get = open->is_get,
                                               .body = overheard_read_body(bytes, size)}});
     }
 }
