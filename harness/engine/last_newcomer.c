@@ -71,8 +71,8 @@ static bool is_kept_from_callers(const struct engine *engine, uint16_t node)
 }
 
 /* Returns what the newcomer asks for, or NULL if it may only connect. */
-static const char *choose_path(const struct engine *engine, uint16_t process,
-                               const struct traffic_request *get)
+static const struct traffic_request *choose_get(const struct engine *engine, uint16_t process,
+                                                const struct traffic_request *get)
 {
     const struct scenario *scenario = engine->scenario;
     const struct traffic_request *common = scenario_common_get(scenario);
@@ -93,7 +93,7 @@ static const char *choose_path(const struct engine *engine, uint16_t process,
             return NULL;
         }
     }
-    return get->path;
+    return get;
 }
 
 /* The requests of callers show how the entrance answers, so any status will do, unless it tells
@@ -115,14 +115,14 @@ static struct event try_to_get_in(struct engine *engine, const struct last_calle
                                   uint16_t process, bool is_entrance)
 {
     const struct scenario *scenario = engine->scenario;
-    const char *path = choose_path(engine, process, last->get);
+    const struct traffic_request *get = choose_get(engine, process, last->get);
     /* A load balancer may try a dead node first, as it did for some callers. */
     nanos detour = scenario->client.profile == PROFILE_DIRECT ? engine->longest_wait : 0;
     nanos patience = nanos_max(PATIENCE_MIN, scenario->traffic.slow) + 2 * last->get_took + detour;
     struct event event = {.asked = {.right = false}};
 
     for (int i = 0; i < TRIES && !event.asked.right; i++) {
-        event = engine->ops->try_connection(engine->world, process, path, patience);
+        event = engine->ops->try_connection(engine->world, process, get, patience);
         event.asked.right = event.asked.outcome == OUTCOME_ANSWER &&
                             lets_in(engine, last, event.asked.status, is_entrance);
         engine_record(engine, event);

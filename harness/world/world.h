@@ -280,10 +280,10 @@ struct world_ops {
     uint16_t (*served_by)(struct world *world, uint32_t request);
     /* Asks a node; LOOKED_UP follows, at the latest at its limit. NULL: a world has no answers. */
     void (*look_up)(struct world *world, const struct world_lookup *lookup);
-    /* Connects to a process after the last request, asks for the path unless that is NULL, and
+    /* Connects to a process after the last request, sends the GET unless that is NULL, and
        waits. It returns the EVENT_NEWCOMER. NULL: the world has no programs of the user's. */
-    struct event (*try_connection)(struct world *world, uint16_t process, const char *path,
-                                   nanos patience);
+    struct event (*try_connection)(struct world *world, uint16_t process,
+                                   const struct traffic_request *get, nanos patience);
     /* After the last request: ends faults that keep nodes from executing what they hold (not those
        that took the process), and gives them up to 1 s for it. finish does so where nobody did.
        NULL: a world has nothing to let go. */

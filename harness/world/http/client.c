@@ -24,8 +24,8 @@ struct http_client {
     struct http_client_attempt *newest;   /* of all that were ever made */
     struct http_client_message *messages; /* one for each of traffic.requests, then a probe's */
     struct http_client_message events;    /* of a stream */
-    /* By whose headers they have, with a body or not, fresh or not. */
-    struct http_client_message questions[QUESTION_HEADERS][2][2];
+    /* By whose headers they have, by their form, and fresh or not. */
+    struct http_client_message questions[QUESTION_HEADERS][QUESTION_FORMS][2];
     struct http_client_targets targets;
     bool *had_caller; /* by pair of client and node */
     size_t process_count;
@@ -71,7 +71,8 @@ static void make_events_message(struct http_client *client)
 }
 
 /* They have the headers of `like`, and ours where it does not name them. */
-static void make_questions(struct http_client *client, struct http_client_message messages[2][2],
+static void make_questions(struct http_client *client,
+                           struct http_client_message messages[QUESTION_FORMS][2],
                            const struct traffic_request *like)
 {
     static const struct http_header ours[] = {
@@ -81,9 +82,12 @@ static void make_questions(struct http_client *client, struct http_client_messag
     for (size_t i = 0; i < like->header_count; i++) {
         headers[i] = like->headers[i];
     }
-    for (size_t i = 0; i < 4; i++) {
+    /* Each question brings its own body. This one only decides on the media type. */
+    const char *body = like->body != NULL ? like->body : "";
+    for (enum question_form form = 0; form < QUESTION_FORMS; form++) {
         struct traffic_request question = {
-            .method = i / 2 ? METHOD_POST : METHOD_GET,
+            .method = form == QUESTION_POST ? METHOD_POST : METHOD_GET,
+            .body = form == QUESTION_GET_WITH_BODY ? body : NULL,
             .headers = headers,
             .header_count = like->header_count,
         };
@@ -92,10 +96,12 @@ static void make_questions(struct http_client *client, struct http_client_messag
                 headers[question.header_count++] = ours[k];
             }
         }
-        struct http_client_message *message = &messages[i / 2][i % 2];
-        http_client_message_init(message, &client->arena, &question, i % 2 == 0);
-        message->path = NULL;
-        message->list = http_client_attempt_lines(&client->arena, message);
+        for (int fresh = 0; fresh < 2; fresh++) {
+            struct http_client_message *message = &messages[form][fresh];
+            http_client_message_init(message, &client->arena, &question, !fresh);
+            message->path = NULL;
+            message->list = http_client_attempt_lines(&client->arena, message);
+        }
     }
 }
 
@@ -373,11 +379,10 @@ struct http_client_attempt *http_client_open(struct http_client *client,
         http_client_attempt_prepare(attempt, &what, &client->events,
                                     http_client_targets_seen(&client->targets, what.node));
     } else {
-        bool posts = question->method == METHOD_POST;
         attempt->path = NULL; /* another one may stand where the last one stood */
-        http_client_attempt_prepare(attempt, &what,
-                                    &client->questions[question->headers][posts][question->fresh],
-                                    http_client_targets_own(&client->targets, what.node));
+        http_client_attempt_prepare(
+            attempt, &what, &client->questions[question->headers][question->form][question->fresh],
+            http_client_targets_own(&client->targets, what.node));
     }
     client->in_flight++;
     await_connection(client, attempt);

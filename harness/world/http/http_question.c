@@ -65,7 +65,7 @@ void http_question_ask(struct http_question *question, struct http_client *http,
     size_t capacity = question->capacity;
     *question = (struct http_question){
         .http = http,
-        .how = {.method = what->body != NULL ? METHOD_POST : METHOD_GET,
+        .how = {.form = what->form,
                 .body = what->body,
                 .headers = what->headers,
                 .fresh = what->fresh},

@@ -17,6 +17,7 @@ struct node_question_what {
     struct http_client *http;             /* with a path */
     const struct node_place *place;       /* where the process listens */
     const char *path;                     /* NULL: a connection is enough */
+    const char *body;                     /* as a search may have; NULL: none */
     const struct right_answer *judged_by; /* NULL: the status is enough */
     enum question_headers headers;
     uint16_t node;  /* whose place it is */
@@ -39,7 +40,7 @@ struct node_question {
     enum body_judgement body; /* these two with `judged_by` */
     bool is_hollow;
     bool is_no_json; /* it has a body of another type */
-    bool is_lax;     /* this and the next two as in the journal */
+    bool is_lax;     /* this and the next three as in the journal */
     bool is_garbled;
     bool is_guarded;
     bool is_marked;

@@ -3,8 +3,8 @@
 #include "world/http/node_question.h"
 #include "world/real/parts.h"
 
-struct event real_try_connection(struct world *world, uint16_t process, const char *path,
-                                 nanos patience)
+struct event real_try_connection(struct world *world, uint16_t process,
+                                 const struct traffic_request *get, nanos patience)
 {
     struct real *real = (struct real *)(void *)world;
     struct node_question question = {.is_on = false};
@@ -13,7 +13,8 @@ struct event real_try_connection(struct world *world, uint16_t process, const ch
         .loop = real->loop,
         .http = real->http,
         .place = &real->places.own[process],
-        .path = path,
+        .path = get != NULL ? get->path : NULL,
+        .body = get != NULL ? get->body : NULL,
         .headers = HEADERS_OF_COMMON_GET,
         .node = process,
         .is_direct = scenario_is_asked_directly(real->settings.scenario, process),

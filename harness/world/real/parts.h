@@ -127,8 +127,8 @@ extern const struct injector_ops real_injector_ops;
 bool real_is_port_used(const struct real *real, uint16_t process, nanos within);
 
 /* last_newcomer.c */
-struct event real_try_connection(struct world *world, uint16_t process, const char *path,
-                                 nanos patience);
+struct event real_try_connection(struct world *world, uint16_t process,
+                                 const struct traffic_request *get, nanos patience);
 
 /* finish.c: collect, release and finish of world_ops. */
 void real_collect(struct world *world, struct journal *journal);
