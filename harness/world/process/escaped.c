@@ -125,8 +125,7 @@ void escaped_find(struct escaped_processes *escaped, pid_t leader)
 {
     struct family family = {.members = {leader}, .count = 1};
 
-    escaped_forget(escaped);
-    for (size_t i = 0; i < family.count; i++) {
+    for (size_t i = 0; i < family.count && escaped->count < FAMILY_MAX; i++) {
         pid_t pid = family.members[i];
         int pidfd = getpgid(pid) == leader ? -1 : pidfd_open(pid, 0);
         if (pidfd >= 0) {
@@ -136,10 +135,10 @@ void escaped_find(struct escaped_processes *escaped, pid_t leader)
     }
 }
 
-void escaped_kill(const struct escaped_processes *escaped)
+void escaped_signal(const struct escaped_processes *escaped, int signal)
 {
     for (size_t i = 0; i < escaped->count; i++) {
-        (void)pidfd_send_signal(escaped->pidfds[i], SIGKILL, NULL, 0);
+        (void)pidfd_send_signal(escaped->pidfds[i], signal, NULL, 0);
     }
 }
 
@@ -153,8 +152,9 @@ bool escaped_have_ended(const struct escaped_processes *escaped)
     return true;
 }
 
-void escaped_forget(struct escaped_processes *escaped)
+void escaped_done(struct escaped_processes *escaped)
 {
+    escaped_signal(escaped, SIGKILL);
     while (escaped->count > 0) {
         int pidfd = escaped->pidfds[--escaped->count];
         /* To a program that finds its number in a lock file, a zombie is alive. */

@@ -16,11 +16,12 @@ struct escaped_processes {
     size_t count;
 };
 
-/* Replaces them by those of this moment. Once the leader has ended nobody can find them. */
+/* Adds those of this moment. Once the leader has ended nobody can find them. */
 void escaped_find(struct escaped_processes *escaped, pid_t leader);
-void escaped_kill(const struct escaped_processes *escaped);
+void escaped_signal(const struct escaped_processes *escaped, int signal);
 bool escaped_have_ended(const struct escaped_processes *escaped);
-void escaped_forget(struct escaped_processes *escaped);
+/* Kills what is left of them. */
+void escaped_done(struct escaped_processes *escaped);
 
 /* Returns NULL if the whole program is stopped, or else who goes on, for a sentence. leader: the
    group's first process; port: where the program listens, 0: nowhere. */

@@ -231,6 +231,7 @@ bool supervisor_signal(struct supervisor *supervisor, uint16_t node, int signal)
         return true;
     }
     if (process->group_limit != NANOS_NEVER) { /* its leader has ended, the rest is ending */
+        escaped_signal(&process->escaped, signal);
         return true;
     }
     if (signal == SIGSTOP) {
@@ -239,10 +240,11 @@ bool supervisor_signal(struct supervisor *supervisor, uint16_t node, int signal)
         process->continue_asked = process->stop_asked || process->state == PROCESS_STOPPED;
     } else if (process_kind(process) == NODE_COMMAND) {
         escaped_find(&process->escaped, process->pid);
+        process->end_signal = signal;
     }
     bool was_sent = kill(-process->pid, signal) == 0;
     if (signal == SIGKILL) {
-        escaped_kill(&process->escaped);
+        escaped_signal(&process->escaped, signal);
     }
     return was_sent;
 }
@@ -363,7 +365,7 @@ struct supervisor *supervisor_free(struct supervisor *supervisor)
             guardian_ended(supervisor->settings.guardian, process->pid);
             process->state = PROCESS_DOWN;
         }
-        escaped_forget(&process->escaped);
+        escaped_done(&process->escaped);
         process_close_watch(process, &process->pidfd);
         process_close_watch(process, &process->control);
         for (struct log_node *log = process->logs; log != NULL; log = log->next) {

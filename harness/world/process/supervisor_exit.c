@@ -87,7 +87,7 @@ static void process_over(struct process *process)
     bool was_ready = process->state != PROCESS_STARTING;
     uint64_t memory_kills = supervisor->memory_kills;
     guardian_ended(supervisor->settings.guardian, process->pid);
-    escaped_forget(&process->escaped);
+    escaped_done(&process->escaped);
     process->state = PROCESS_DOWN;
     process->group_limit = NANOS_NEVER;
     if (!was_ready) {
@@ -121,7 +121,6 @@ void process_ended(struct process *process, const siginfo_t *info)
     /* A member of the group that outlives its leader still is the node: end it before the node
        counts as down. */
     kill(-process->pid, SIGKILL);
-    escaped_kill(&process->escaped);
     process_close_watch(process, &process->pidfd);
     process_close_watch(process, &process->control);
     readiness_stop(&process->readiness);
@@ -132,5 +131,11 @@ void process_ended(struct process *process, const siginfo_t *info)
     process->exit_text = exit_text(process, info);
     process->exit_signal = signal_of(info);
     process->group_limit = loop_clock() + GROUP_WITHIN;
+    /* These may not have heard of the end yet, and get their time to drain. */
+    if (process->escaped.count > 0 && process->end_signal != SIGKILL) {
+        escaped_signal(&process->escaped, process->end_signal);
+        process->group_limit +=
+            process->supervisor->settings.scenario->nodes[process->node].stop.within;
+    }
     process_look_for_group(process, loop_clock());
 }

@@ -25,7 +25,8 @@ struct process {
     /* What an upgrade chose for the next start, or NULL. */
     const struct version *version;
     const char *version_program;
-    struct escaped_processes escaped; /* when it was told to end */
+    struct escaped_processes escaped; /* when it was told to end ... */
+    int end_signal;                   /* ... by this */
     const char *exit_text;
     int exit_signal; /* 0: it ended by itself */
     pid_t pid;
