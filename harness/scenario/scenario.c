@@ -46,8 +46,7 @@ bool scenario_status_acknowledges(const struct traffic_request *request, uint16_
 
 bool scenario_request_is_plain_get(const struct traffic_request *request)
 {
-    return request->method == METHOD_GET && strstr(request->path, "$(") == NULL &&
-           (request->body == NULL || strstr(request->body, "$(") == NULL);
+    return request->method == METHOD_GET && strstr(request->path, "$(") == NULL;
 }
 
 const struct traffic_request *scenario_common_get(const struct scenario *scenario)

@@ -24,8 +24,9 @@ struct http_client {
     struct http_client_attempt *newest;   /* of all that were ever made */
     struct http_client_message *messages; /* one for each of traffic.requests, then a probe's */
     struct http_client_message events;    /* of a stream */
-    /* By whose headers they have, by their form, and fresh or not. */
-    struct http_client_message questions[QUESTION_HEADERS][QUESTION_FORMS][2];
+    /* By whose headers they have, with a body or not, fresh or not. */
+    struct http_client_message questions[QUESTION_HEADERS][2][2];
+    struct http_client_message *searches; /* by entry: the questions for GETs with a body */
     struct http_client_targets targets;
     bool *had_caller; /* by pair of client and node */
     size_t process_count;
@@ -70,38 +71,37 @@ static void make_events_message(struct http_client *client)
     client->events.list = http_client_attempt_lines(&client->arena, &client->events);
 }
 
-/* They have the headers of `like`, and ours where it does not name them. */
-static void make_questions(struct http_client *client,
-                           struct http_client_message messages[QUESTION_FORMS][2],
-                           const struct traffic_request *like)
+/* It has the headers of `like`, and ours where that does not name them. */
+static struct http_client_message make_question(struct arena *arena,
+                                                const struct traffic_request *like,
+                                                enum http_method method, const char *body,
+                                                bool fresh)
 {
     static const struct http_header ours[] = {
         {HTTP_CLIENT_MARK, "yes"}, {"User-Agent", "bascule"}, {"Content-Type", "application/json"}};
-    struct http_header *headers =
-        ARENA_ARRAY(&client->arena, struct http_header, like->header_count + 3);
+    struct http_header *headers = ARENA_ARRAY(arena, struct http_header, like->header_count + 3);
+    struct traffic_request question = {.method = method, .headers = headers, .body = body};
+    struct http_client_message message;
+
     for (size_t i = 0; i < like->header_count; i++) {
-        headers[i] = like->headers[i];
+        headers[question.header_count++] = like->headers[i];
     }
-    /* Each question brings its own body. This one only decides on the media type. */
-    const char *body = like->body != NULL ? like->body : "";
-    for (enum question_form form = 0; form < QUESTION_FORMS; form++) {
-        struct traffic_request question = {
-            .method = form == QUESTION_POST ? METHOD_POST : METHOD_GET,
-            .body = form == QUESTION_GET_WITH_BODY ? body : NULL,
-            .headers = headers,
-            .header_count = like->header_count,
-        };
-        for (size_t k = 0; k < (question.method == METHOD_POST ? 3U : 2U); k++) {
-            if (scenario_header(like, ours[k].name) == NULL) {
-                headers[question.header_count++] = ours[k];
-            }
+    for (size_t i = 0; i < (method == METHOD_POST ? 3U : 2U); i++) {
+        if (scenario_header(like, ours[i].name) == NULL) {
+            headers[question.header_count++] = ours[i];
         }
-        for (int fresh = 0; fresh < 2; fresh++) {
-            struct http_client_message *message = &messages[form][fresh];
-            http_client_message_init(message, &client->arena, &question, !fresh);
-            message->path = NULL;
-            message->list = http_client_attempt_lines(&client->arena, message);
-        }
+    }
+    http_client_message_init(&message, arena, &question, !fresh);
+    message.list = http_client_attempt_lines(arena, &message);
+    return message;
+}
+
+static void make_questions(struct http_client *client, struct http_client_message messages[2][2],
+                           const struct traffic_request *like)
+{
+    for (int fresh = 0; fresh < 2; fresh++) {
+        messages[0][fresh] = make_question(&client->arena, like, METHOD_GET, NULL, fresh);
+        messages[1][fresh] = make_question(&client->arena, like, METHOD_POST, NULL, fresh);
     }
 }
 
@@ -142,6 +142,15 @@ static void make_all_questions(struct http_client *client)
     make_questions(client, client->questions[HEADERS_OF_REGISTER], &scenario->registers.common);
     make_questions(client, client->questions[HEADERS_OF_WRITES], &write);
     make_questions(client, client->questions[HEADERS_OF_COMMON_GET], get != NULL ? get : &nobody);
+    client->searches = ARENA_ARRAY(&client->arena, struct http_client_message,
+                                   scenario->traffic.request_count + 1);
+    for (size_t i = 0; i < scenario->traffic.request_count; i++) {
+        const struct traffic_request *entry = &scenario->traffic.requests[i];
+        if (entry->method == METHOD_GET && entry->body != NULL) {
+            client->searches[i] =
+                make_question(&client->arena, entry, METHOD_GET, entry->body, true);
+        }
+    }
 }
 
 struct http_client *http_client_new(const struct http_client_settings *settings,
@@ -379,10 +388,14 @@ struct http_client_attempt *http_client_open(struct http_client *client,
         http_client_attempt_prepare(attempt, &what, &client->events,
                                     http_client_targets_seen(&client->targets, what.node));
     } else {
+        bool posts = question->method == METHOD_POST;
+        const struct http_client_message *message =
+            question->search != NULL
+                ? &client->searches[question->search - client->settings.scenario->traffic.requests]
+                : &client->questions[question->headers][posts][question->fresh];
         attempt->path = NULL; /* another one may stand where the last one stood */
-        http_client_attempt_prepare(
-            attempt, &what, &client->questions[question->headers][question->form][question->fresh],
-            http_client_targets_own(&client->targets, what.node));
+        http_client_attempt_prepare(attempt, &what, message,
+                                    http_client_targets_own(&client->targets, what.node));
     }
     client->in_flight++;
     await_connection(client, attempt);

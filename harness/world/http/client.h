@@ -60,14 +60,14 @@ enum question_headers {
     QUESTION_HEADERS
 };
 
-enum question_form { QUESTION_GET, QUESTION_GET_WITH_BODY, QUESTION_POST, QUESTION_FORMS };
-
 /* A question of the harness's own, instead of a stream of events. */
 struct http_client_question {
-    enum question_form form;
-    const char *body; /* stays where it is until it has ended */
-    bool fresh;       /* not over a connection that was used before */
+    enum http_method method; /* GET or POST */
+    const char *body;        /* POST: stays where it is until it has ended */
+    bool fresh;              /* not over a connection that was used before */
     enum question_headers headers;
+    /* A GET of the mix with a body, or NULL. It goes with its own headers, on a new connection. */
+    const struct traffic_request *search;
 };
 
 struct http_client_opening {

@@ -155,7 +155,8 @@ void http_client_attempt_prepare(struct http_client_attempt *attempt,
         set_address(attempt);
     }
     if (message->sends_body) {
-        set_body(attempt, what->request);
+        /* A question of the harness asks what the first caller did. */
+        set_body(attempt, attempt->is_question ? 0 : what->request);
     }
     set_lines(attempt);
 }

@@ -65,9 +65,10 @@ void http_question_ask(struct http_question *question, struct http_client *http,
     size_t capacity = question->capacity;
     *question = (struct http_question){
         .http = http,
-        .how = {.form = what->form,
+        .how = {.method = what->body != NULL ? METHOD_POST : METHOD_GET,
                 .body = what->body,
                 .headers = what->headers,
+                .search = what->search,
                 .fresh = what->fresh},
         .sink = {.headers = take_headers, .body = take_body, .ended = take_end},
         .what = *what,

@@ -15,13 +15,13 @@
 
 struct http_question_what {
     const char *path; /* these stay where they are until the question is over */
-    const char *body; /* NULL with QUESTION_GET */
+    const char *body; /* NULL: GET, else POST */
     nanos limit;      /* CLOCK_MONOTONIC; no answer later than that */
     uint16_t node;    /* or service */
     bool fresh;       /* over a connection of its own */
     bool status_only; /* over as soon as the status is known */
-    enum question_form form;
     enum question_headers headers;
+    const struct traffic_request *search; /* as in client.h */
 };
 
 /* It must stay where it is in memory while it is under way. All zero before the first use. */

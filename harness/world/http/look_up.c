@@ -90,7 +90,6 @@ static void ask(struct look_ups *look_ups, struct look_up *look_up, bool fresh)
     const struct http_question_what what = {
         .path = look_up->path,
         .body = look_up->body,
-        .form = look_up->body != NULL ? QUESTION_POST : QUESTION_GET,
         .limit = look_up->what.limit,
         .node = look_up->what.node,
         .fresh = fresh,

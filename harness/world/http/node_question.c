@@ -85,8 +85,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     }
     const struct http_question_what asked = {
         .path = what->path,
-        .body = what->body,
-        .form = what->body != NULL ? QUESTION_GET_WITH_BODY : QUESTION_GET,
+        .search = what->get != NULL && what->get->body != NULL ? what->get : NULL,
         .limit = what->limit,
         .node = what->is_direct ? NODE_NONE : what->node,
         .headers = what->headers,

@@ -17,7 +17,7 @@ struct node_question_what {
     struct http_client *http;             /* with a path */
     const struct node_place *place;       /* where the process listens */
     const char *path;                     /* NULL: a connection is enough */
-    const char *body;                     /* as a search may have; NULL: none */
+    const struct traffic_request *get;    /* whose path that is; NULL: of no caller */
     const struct right_answer *judged_by; /* NULL: the status is enough */
     enum question_headers headers;
     uint16_t node;  /* whose place it is */

@@ -51,7 +51,7 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
         .place = &settings->places->own[node],
         .is_direct = is_direct,
         .path = !is_direct && is_only_connected_to(ability, node) ? NULL : path,
-        .body = ability->get != NULL ? ability->get->body : NULL,
+        .get = ability->get,
         .judged_by = wants_body && !asked->is_too_much ? ability->right : NULL,
         .headers = HEADERS_OF_COMMON_GET,
         .node = node,

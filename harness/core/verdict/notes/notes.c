@@ -198,7 +198,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     if (run->scenario->process_count > 0 && scenario_gets_newcomers(run->scenario, 0) &&
         scenario_common_get(run->scenario) == NULL) {
         add(arena, run,
-            "without a GET that is always the same, newcomers only connected, which shows no "
+            "without a GET of a fixed path, newcomers only connected, which shows no "
             "certificate and no answer; "
             "'client: {keepalive: false}' tries these too");
     } else if (scenario_addresses(&run->scenario->traffic) > 1 &&
