@@ -173,7 +173,7 @@ def seen_whole(run: Run, requests: list[Request]) -> set[int]:
     told, usual = usual_answers(run, requests)
     rights = [entry.get("right") or {} for entry in run.scenario["requests"]]
     going_on = {mix for mix, answers in usual.items()
-                if rights[mix].get("has") and not all(r.facts.get("shows_end") for r in answers)}
+                if rights[mix].get("has") and 5 * sum("shows_end" not in r.facts for r in answers) > len(answers)}
     return {r.number for r in told
             if rights[r.mix].get("field") or (r.facts.get("shows_end") and r.mix not in going_on)}
 

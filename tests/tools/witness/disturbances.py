@@ -110,7 +110,8 @@ class Scene:
         self.dues = [request.due for request in requests
                      if not request.unavoidable and not request.cancelled]
         if not requests:
-            self.dues = sorted(time for caller in self.callers for time, _, _ in caller.events)
+            self.dues = sorted(time for caller in self.callers for time in caller.messages
+                               if time <= caller.events[-1][0])
         self.successes = [request for request in requests if request.success]
 
 

@@ -33,6 +33,7 @@ class Caller:
     interval: int
     events: list[tuple[int, int, int]] = field(default_factory=list)  # time, number, node
     numbered: list[tuple[int, int, bool]] = field(default_factory=list)  # time, number, is a heartbeat
+    messages: list[int] = field(default_factory=list)  # the times, with those of all heartbeats
     openings: list[Opening] = field(default_factory=list)
 
     def open_at(self, moment: int) -> list[Opening]:
@@ -96,6 +97,8 @@ def read_callers(run: Run) -> list[Caller]:
     beating = {event["stream"] for event in run.events["stream_event"] if event.get("heartbeat")}
     regular = {number: needs_no_heartbeats(run, callers[number]) for number in beating}
     for event in run.events["stream_event"]:
+        if not event["dropped"]:
+            callers[event["stream"]].messages.append(event["at"])
         if not event["dropped"] and event["number"] > 0:
             callers[event["stream"]].numbered.append((event["at"], event["number"], "heartbeat" in event))
         if not event["dropped"] and not (event.get("heartbeat") and regular[event["stream"]]):

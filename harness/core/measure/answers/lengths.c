@@ -7,7 +7,7 @@
 struct usual_lengths {
     uint32_t least, most;
     size_t count;
-    bool hides_end; /* one of them did not show its end */
+    size_t endless; /* so many did not show their end */
 };
 
 bool measure_answers_has_length(const struct measure_state *m, const struct event *end)
@@ -38,7 +38,7 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
             uint32_t length = end->request_end.answer.length;
             usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
             usual->most = length > usual->most ? length : usual->most;
-            usual->hides_end |= !end->request_end.answer.shows_end;
+            usual->endless += !end->request_end.answer.shows_end;
         }
     }
     return all;
@@ -61,15 +61,15 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
 }
 
 /* A `field` is found only in JSON that is whole, whatever its type. The text of `has` is no end if
-   usual answers go on behind it: it may be that of each row. */
+   over a fifth of the usual answers go on behind it: it may be that of each row. */
 static bool is_seen_whole(const struct measure_state *m, const struct usual_lengths *all,
                           const struct event *end)
 {
     const uint16_t mix = m->replies[end->request_end.request].mix;
     const struct right_answer *right = &m->scenario->traffic.requests[mix].right;
 
-    return right->field != NULL ||
-           (end->request_end.answer.shows_end && (right->has == NULL || !all[mix].hides_end));
+    return right->field != NULL || (end->request_end.answer.shows_end &&
+                                    (right->has == NULL || all[mix].endless * 5 <= all[mix].count));
 }
 
 static bool is_steady(const struct usual_lengths *usual)

@@ -105,15 +105,16 @@ void measure_streams_read(struct measure_state *m)
             m->callers[caller].messages = m->callers[caller].events = events[caller];
             m->callers[caller].hiccup = measure_streams_find_hiccup(m, &m->callers[caller]);
             drop_heartbeats(m, caller);
-            for (size_t k = 0; k < m->callers[caller].events.count; k++) {
-                m->event_times[m->event_time_count++] = m->callers[caller].events.events[k]->at;
-            }
         }
     }
-    stats_sort(m->event_times, m->event_time_count);
     for (size_t i = 0; i < all.count; i++) {
         nanos at = all.events[i]->at;
         if (caller_of(m, all.events[i]) < m->caller_count) {
+            /* Heartbeats that no event follows prove no recovery. */
+            const struct event_list *own = &m->callers[caller_of(m, all.events[i])].events;
+            if (at <= own->events[own->count - 1]->at) {
+                m->event_times[m->event_time_count++] = at;
+            }
             m->ret->stream_events += at >= 0;
             m->ret->baseline_events += at < m->ret->first_fault;
         }
