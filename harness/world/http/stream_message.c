@@ -139,8 +139,8 @@ static uint16_t family_of(const char *type, const json_t *value)
     return (uint16_t)(hash % UINT16_MAX + 1);
 }
 
-/* A message that names its type is known by that alone, and so is one that tells an error. What is
-   no object of JSON has only one trait: figures, or none. */
+/* The traits of a message that names its type, or tells an error, are that alone. What is no object
+   of JSON has only one: figures, or none. */
 static void set_traits(struct stream_message *message, const char *type, json_t *value,
                        const char *bytes, size_t length)
 {

@@ -50,7 +50,7 @@ void process_note_memory(struct supervisor *supervisor)
 }
 
 /* Returns whether the group, or what escaped from it, still has members. Those that became our
- * children are reaped here. */
+   children are reaped here. */
 static bool group_lives(const struct process *process)
 {
     while (waitpid(-process->pid, NULL, WNOHANG) > 0) {

@@ -172,8 +172,8 @@ def seen_whole(run: Run, requests: list[Request]) -> set[int]:
     """The text of `has` is no end where usual answers go on behind it."""
     told, usual = usual_answers(run, requests)
     rights = [entry.get("right") or {} for entry in run.scenario["requests"]]
-    going_on = {mix for mix, answers in usual.items()
-                if rights[mix].get("has") and 5 * sum("shows_end" not in r.facts for r in answers) > len(answers)}
+    going_on = {mix for mix, answers in usual.items() if rights[mix].get("has")
+                and 5 * sum("shows_end" not in r.facts for r in answers) > len(answers)}
     return {r.number for r in told
             if rights[r.mix].get("field") or (r.facts.get("shows_end") and r.mix not in going_on)}
 

@@ -7,7 +7,7 @@
 struct usual_lengths {
     uint32_t least, most;
     size_t count;
-    size_t endless; /* so many did not show their end */
+    size_t unended; /* so many did not show their end */
 };
 
 bool measure_answers_has_length(const struct measure_state *m, const struct event *end)
@@ -38,7 +38,7 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
             uint32_t length = end->request_end.answer.length;
             usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
             usual->most = length > usual->most ? length : usual->most;
-            usual->endless += !end->request_end.answer.shows_end;
+            usual->unended += !end->request_end.answer.shows_end;
         }
     }
     return all;
@@ -69,7 +69,7 @@ static bool is_seen_whole(const struct measure_state *m, const struct usual_leng
     const struct right_answer *right = &m->scenario->traffic.requests[mix].right;
 
     return right->field != NULL || (end->request_end.answer.shows_end &&
-                                    (right->has == NULL || all[mix].endless * 5 <= all[mix].count));
+                                    (right->has == NULL || all[mix].unended * 5 <= all[mix].count));
 }
 
 static bool is_steady(const struct usual_lengths *usual)
