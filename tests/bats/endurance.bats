@@ -14,6 +14,8 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
     finish endurance 0 1 3
     cat endurance.out
     local file=endurance.reports/soak-switches.json events
+    # If switches are missing, this tells whether the primary was up for long enough.
+    jq -c '.runs[-1] | .harness, [.nodes[0].states[].at_ms | round]' "$file"
     report "$file" '.runs[-1].metrics | .stream_lost == 0 and .stream_duplicated == 0'
     is_sanitized || report "$file" 'is_busy or (.runs[-1].metrics | .failed_requests == 0 and .switches >= 100)'
     [ "$(grep -c '"stream_open"' endurance.reports/soak-switches.journal.jsonl)" -ge 20 ]

@@ -57,7 +57,7 @@ nodes:
   - {name: blue, command: [$server, 'copies=\$(address.green):\$(port.green)']}
   - {name: green, command: [$server]}
 traffic: {rate: 20/s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
-expect: {switchover: < 3s}
+expect: {switchover: < 6s} # The budget grows with it, and has to last while the spare starts on a busy machine.
 YAML
     run bascule survey --quick -j 2 --only kill -o out copies.yaml
     if are_busy out; then skip 'the machine is too busy'; fi

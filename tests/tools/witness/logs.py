@@ -14,7 +14,7 @@ from . import load
 from .ability import States
 from .disturbance_figures import failback, outage, outage_begins
 from .disturbances import Disturbance, Scene
-from .journal import MS, Event, Figure, Run
+from .journal import MS, S, Event, Figure, Run
 
 LEAST_TOLERANCE_NS = 250 * MS  # an answer may wait that long for its caller on a busy machine
 
@@ -66,8 +66,21 @@ def figures(scene: Scene, disturbance: Disturbance, states: States,
             lambda delay: first_success(served, disturbance, delay), within)
     yield "failback_ms", allowed(
         lambda delay: [failback(scene, disturbance, states,
-                                [(a.node, a.due + late, a.end + delay) for a in served])
+                                [(a.node, a.due + late, a.end + delay) for a in some])
+                       for some in (served, without_doubtful_trials(served, within))
                        for late in (0, within)], within)  # a late harness starts after the due time
+
+
+def without_doubtful_trials(served: list[Answer], within: int) -> list[Answer]:
+    """A trial is no return if callers then stay away for a second. Where it was about that long, as after
+    an ejection, a log cannot tell on which side of the second the client saw it."""
+    doubtful: set[Answer] = set()
+    for node in {answer.node for answer in served}:
+        own = [answer for answer in served if answer.node == node]
+        for last, following in zip(own, own[1:]):
+            if abs(following.end - last.end - S) <= within:
+                doubtful.update(answer for answer in own if 0 <= last.end - answer.end <= within)
+    return [answer for answer in served if answer not in doubtful]
 
 
 def allowed(find: Callable[[int], list[Figure]], within: int) -> list[Figure]:
