@@ -650,3 +650,24 @@ YAML
     report out/price.json '.verdict != "pass" and .runs[-1].disturbances[0].recovered == false'
     report out/ping.json 'is_busy or .verdict == "pass" and (.notes | tostring | contains("only heartbeats"))'
 }
+
+@test "lies: a program is neither ended nor frozen while its child of another user goes on" {
+    local fault stranger='setpriv --reuid 65534 --regid 65534 --clear-groups'
+    $stranger true || skip 'only root can start a process as another user'
+    # shellcheck disable=SC2034 # for start
+    under=(setpriv --bounding-set -kill --inh-caps -kill)
+    for fault in kill pause; do
+        # The child lives as long as bascule does.
+        scenario "$fault" <<YAML
+duration: 4s
+nodes: 1
+services: [{name: worker, command: [sh, -c, "$stranger tail -s 0.01 --pid \$PPID -f /dev/null; true"]}]
+traffic: {rate: 20/s, slow: 3s}
+faults: [{at: 500ms, $fault: worker}]
+expect: {failed_requests: 0}
+YAML
+        start "$fault" --port-base "$(free_ports 1)" "$fault.yaml"
+        finish "$fault" 3
+        report "$fault.reports/$fault.json" 'any(.reasons[]; .text | contains("as another user goes on"))'
+    done
+}

@@ -59,9 +59,10 @@ static void injection_saw_exit(struct injector *injector, struct injection *inje
 {
     if (injection->stage == STAGE_EXIT && !planned) {
         injection_failed(injector, injection, "the process had ended by itself before");
-    } else if (injection->stage == STAGE_EXIT && event->port_is_served) {
-        injection_failed(injector, injection,
-                         "the process ended, but somebody goes on serving its port");
+    } else if (injection->stage == STAGE_EXIT && event->escaped != NULL) {
+        injection_failed(
+            injector, injection,
+            arena_printf(injector->settings.arena, "the process ended, but %s", event->escaped));
     } else if (injection->stage == STAGE_EXIT) {
         injection->kill_at = NANOS_NEVER;
         injection->stage = STAGE_HOLDS;
@@ -161,13 +162,13 @@ static void saw_not_ready(struct injector *injector, const struct process_event 
 static void saw_stop(struct injector *injector, struct injection *injection,
                      const struct process_event *event)
 {
-    if (event->text != NULL) {
+    if (event->escaped != NULL) {
         injector_node_signal(injector, injection->node, SIGCONT);
         injection_failed(injector, injection,
                          arena_printf(injector->settings.arena,
                                       "the program was stopped, but %s; make the server itself the "
                                       "'command'",
-                                      event->text));
+                                      event->escaped));
         return;
     }
     injection->stage = STAGE_HOLDS;

@@ -13,6 +13,7 @@
 #include "world/network/port.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -21,6 +22,8 @@
 #include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+static const char of_another_user[] = "a process that it started as another user goes on";
 
 struct family {
     pid_t members[FAMILY_MAX];
@@ -68,8 +71,14 @@ static void add_children_of(struct family *family, pid_t pid)
     }
 }
 
-/* proc(5): "pid (name) state parent group ..."; a name may hold anything. */
-static bool goes_on(pid_t pid, pid_t group)
+/* Returns whether a signal of ours to the group gets to that process. */
+static bool is_reached(pid_t pid, pid_t group)
+{
+    return getpgid(pid) == group && kill(pid, 0) == 0;
+}
+
+/* proc(5): "pid (name) state ..."; a name may hold anything. */
+static bool goes_on(pid_t pid)
 {
     char path[64];
     char line[512];
@@ -83,9 +92,7 @@ static bool goes_on(pid_t pid, pid_t group)
     if (state == NULL || strlen(state) < 4) {
         return false; /* it has ended */
     }
-    char *rest = NULL;
-    (void)strtol(state + 3, &rest, 10);
-    return strtol(rest, NULL, 10) != group && strchr("TtZX", state[2]) == NULL;
+    return strchr("TtZX", state[2]) == NULL;
 }
 
 /* Where its descriptors may not be looked at, as of programs with rights of their own, it may be
@@ -113,26 +120,44 @@ const char *escaped_from_stop(pid_t leader, uint16_t port)
     bool is_held = false;
     for (size_t i = 0; i < family.count; i++) {
         is_held = is_held || (is_served && may_hold(family.members[i], link));
-        if (goes_on(family.members[i], leader)) {
-            return "a process that it started in a session of its own goes on";
+        if (!is_reached(family.members[i], leader) && goes_on(family.members[i])) {
+            return getpgid(family.members[i]) == leader
+                       ? of_another_user
+                       : "a process that it started in a session of its own goes on";
         }
         add_children_of(&family, family.members[i]);
     }
     return is_served && !is_held ? "another process serves its port, and goes on" : NULL;
 }
 
-void escaped_find(struct escaped_processes *escaped, pid_t leader)
+static void hold(struct escaped_processes *escaped, pid_t pid, bool freezes)
+{
+    int pidfd = escaped->count < FAMILY_MAX ? pidfd_open(pid, 0) : -1;
+
+    if (pidfd < 0) {
+        escaped->lacks_some |= escaped->count == FAMILY_MAX || errno == EMFILE || errno == ENFILE;
+        return;
+    }
+    escaped->pidfds[escaped->count++] = pidfd;
+    if (freezes) {
+        (void)pidfd_send_signal(pidfd, SIGSTOP, NULL, 0);
+    }
+}
+
+void escaped_find(struct escaped_processes *escaped, pid_t leader, bool freezes)
 {
     struct family family = {.members = {leader}, .count = 1};
 
-    for (size_t i = 0; i < family.count && escaped->count < FAMILY_MAX; i++) {
-        pid_t pid = family.members[i];
-        int pidfd = getpgid(pid) == leader ? -1 : pidfd_open(pid, 0);
-        if (pidfd >= 0) {
-            escaped->pidfds[escaped->count++] = pidfd;
-        }
-        add_children_of(&family, pid);
+    if (freezes) {
+        kill(-leader, SIGSTOP);
     }
+    for (size_t i = 0; i < family.count; i++) {
+        if (!is_reached(family.members[i], leader)) {
+            hold(escaped, family.members[i], freezes);
+        }
+        add_children_of(&family, family.members[i]);
+    }
+    escaped->lacks_some |= family.count == FAMILY_MAX;
 }
 
 void escaped_signal(const struct escaped_processes *escaped, int signal)
@@ -142,18 +167,35 @@ void escaped_signal(const struct escaped_processes *escaped, int signal)
     }
 }
 
+static bool has_ended(int pidfd)
+{
+    return poll(&(struct pollfd){.fd = pidfd, .events = POLLIN}, 1, 0) == 1;
+}
+
 bool escaped_have_ended(const struct escaped_processes *escaped)
 {
     for (size_t i = 0; i < escaped->count; i++) {
-        if (poll(&(struct pollfd){.fd = escaped->pidfds[i], .events = POLLIN}, 1, 0) != 1) {
+        if (!has_ended(escaped->pidfds[i])) {
             return false;
         }
     }
     return true;
 }
 
+const char *escaped_from_end(const struct escaped_processes *escaped)
+{
+    for (size_t i = 0; i < escaped->count; i++) {
+        if (pidfd_send_signal(escaped->pidfds[i], 0, NULL, 0) < 0 &&
+            !has_ended(escaped->pidfds[i])) {
+            return of_another_user;
+        }
+    }
+    return escaped->lacks_some ? "it had started more processes than bascule can follow" : NULL;
+}
+
 void escaped_done(struct escaped_processes *escaped)
 {
+    escaped->lacks_some = false;
     escaped_signal(escaped, SIGKILL);
     while (escaped->count > 0) {
         int pidfd = escaped->pidfds[--escaped->count];

@@ -7,19 +7,23 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-enum { FAMILY_MAX = 512 };
+enum { FAMILY_MAX = 4096 };
 
-/* Descendants outside of the group. Their numbers may be given to strangers, so they are held by
-   pidfd. All is zero while there are none. */
+/* Descendants that are outside of the group, or another user's. Their numbers may be given to
+   strangers, so they are held by pidfd. All is zero while there are none. */
 struct escaped_processes {
     int pidfds[FAMILY_MAX];
     size_t count;
+    bool lacks_some;
 };
 
-/* Adds those of this moment. Once the leader has ended nobody can find them. */
-void escaped_find(struct escaped_processes *escaped, pid_t leader);
+/* Adds those of this moment. Once the leader has ended nobody can find them. That takes time, in
+   which a program that is to be killed must not serve or fork: `freezes` stops all that is met. */
+void escaped_find(struct escaped_processes *escaped, pid_t leader, bool freezes);
 void escaped_signal(const struct escaped_processes *escaped, int signal);
 bool escaped_have_ended(const struct escaped_processes *escaped);
+/* Returns NULL if all have ended or can be killed, or else who goes on, for a sentence. */
+const char *escaped_from_end(const struct escaped_processes *escaped);
 /* Kills what is left of them. */
 void escaped_done(struct escaped_processes *escaped);
 

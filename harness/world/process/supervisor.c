@@ -28,6 +28,9 @@
 /* How often a process is asked whether it has stopped or goes on, as its pidfd tells neither. */
 #define STOP_POLL (100 * NANOS_PER_US)
 
+/* What has escaped from a group may drain for many seconds. */
+#define DRAIN_POLL NANOS_PER_MS
+
 void process_tell(struct process *process, struct process_event event)
 {
     if (process->supervisor->stopping) {
@@ -239,7 +242,7 @@ bool supervisor_signal(struct supervisor *supervisor, uint16_t node, int signal)
     } else if (signal == SIGCONT) {
         process->continue_asked = process->stop_asked || process->state == PROCESS_STOPPED;
     } else if (process_kind(process) == NODE_COMMAND) {
-        escaped_find(&process->escaped, process->pid);
+        escaped_find(&process->escaped, process->pid, signal == SIGKILL);
         process->end_signal = signal;
     }
     bool was_sent = kill(-process->pid, signal) == 0;
@@ -274,7 +277,8 @@ nanos supervisor_deadline(const struct supervisor *supervisor, nanos now)
         deadline = nanos_min(deadline, process->kill_at);
         deadline = nanos_min(deadline, readiness_deadline(&process->readiness));
         if (process->group_limit != NANOS_NEVER) {
-            deadline = nanos_min(deadline, now + STOP_POLL);
+            deadline =
+                nanos_min(deadline, now + (process->escaped.count > 0 ? DRAIN_POLL : STOP_POLL));
         }
         if (process->stop_asked || process->continue_asked) {
             deadline = nanos_min(deadline, now + STOP_POLL);
@@ -299,7 +303,7 @@ static void look_for_stop(struct process *process)
                                 ? escaped_from_stop(process->pid, process_port(process))
                                 : NULL;
         process_tell(process, (struct process_event){
-                                  .at = now, .kind = PROCESS_EVENT_STOPPED, .text = awake});
+                                  .at = now, .kind = PROCESS_EVENT_STOPPED, .escaped = awake});
     }
     if (info.si_code == CLD_CONTINUED && process->continue_asked) {
         process->continue_asked = false;

@@ -58,15 +58,14 @@ struct process_event {
     nanos at;
     enum process_event_kind kind;
     uint16_t node;
-    bool port_is_served; /* EXITED: somebody takes, or still has, connections to its port */
     bool was_ready;      /* EXITED: it had been ready since it was started */
     bool out_of_memory;  /* EXITED by SIGKILL: the kernel had run out of memory */
     bool port_was_taken; /* NOT_READY */
     int signal;          /* EXITED: by which it ended, also by its own word; 0: by itself */
     uint64_t sequence;   /* ACK: of the order */
     uint64_t hits;       /* ACK */
-    const char *text;    /* EXITED, NOT_READY: why; STOPPED: who goes on all the same, NULL: nobody;
-                            lives as long as the supervisor */
+    const char *text;    /* EXITED, NOT_READY: why; lives as long as the supervisor */
+    const char *escaped; /* EXITED, STOPPED: who goes on all the same; NULL: nobody */
 };
 
 struct supervisor;

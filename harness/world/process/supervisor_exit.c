@@ -86,6 +86,8 @@ static void process_over(struct process *process)
     nanos at = loop_clock();
     bool was_ready = process->state != PROCESS_STARTING;
     uint64_t memory_kills = supervisor->memory_kills;
+    const char *escaped = is_port_served(process) ? "somebody goes on serving its port"
+                                                  : escaped_from_end(&process->escaped);
     guardian_ended(supervisor->settings.guardian, process->pid);
     escaped_done(&process->escaped);
     process->state = PROCESS_DOWN;
@@ -102,7 +104,7 @@ static void process_over(struct process *process)
                  (struct process_event){.at = at,
                                         .kind = PROCESS_EVENT_EXITED,
                                         .was_ready = was_ready,
-                                        .port_is_served = is_port_served(process),
+                                        .escaped = escaped,
                                         .signal = process->exit_signal,
                                         .out_of_memory = process->exit_signal == SIGKILL &&
                                                          supervisor->memory_kills > memory_kills,

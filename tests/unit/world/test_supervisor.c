@@ -45,7 +45,7 @@ TEST(last_words_of_a_dying_node_are_heard_first)
     assert_true(told->port_was_taken);
     assert_non_null(strstr(told->text, "is taken by"));
     assert_false(exited->was_ready);
-    assert_false(exited->port_is_served);
+    assert_null(exited->escaped);
     nodes_settle(nodes);
     assert_int_equal(nodes_count_events(nodes, PROCESS_EVENT_NOT_READY), 1);
 }

@@ -176,7 +176,7 @@ TEST(a_server_gets_ready_and_is_killed_with_its_children)
     assert_true(supervisor_signal(fixture.supervisor, 0, SIGKILL));
     const struct process_event *exited = await(2, PROCESS_EVENT_EXITED);
     assert_true(exited->was_ready);
-    assert_false(exited->port_is_served);
+    assert_null(exited->escaped);
     assert_int_equal(supervisor_state(fixture.supervisor, 0), PROCESS_DOWN);
     supervisor_start(fixture.supervisor, 0);
     (void)await(3, PROCESS_EVENT_READY);
@@ -189,7 +189,7 @@ TEST(terminated_is_the_whole_group)
 {
     start_server();
     assert_true(supervisor_signal(fixture.supervisor, 0, SIGTERM));
-    assert_false(await(2, PROCESS_EVENT_EXITED)->port_is_served);
+    assert_null(await(2, PROCESS_EVENT_EXITED)->escaped);
     expect_text(&fixture.told[1], "ended by signal 15");
 }
 
