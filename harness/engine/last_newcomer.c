@@ -26,8 +26,8 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
     engine->was_any_unanswered |= !is_answer && end->at > engine->traffic_end - PATIENCE_MIN;
     engine->was_any_error |=
         end->request_end.status >= 500 && end->at > engine->traffic_end - PATIENCE_MIN;
-    last->was_turned_down |=
-        end->request_end.status / 100 == 4 && entry == scenario_common_get(scenario);
+    engine->was_turned_down[entry - scenario->traffic.requests] |=
+        end->request_end.status / 100 == 4;
     if (!is_answer && request < last->request) {
         return; /* Later callers were answered, so this one may have been a newcomer itself. */
     }
@@ -75,14 +75,8 @@ static const struct traffic_request *choose_get(const struct engine *engine, uin
                                                 const struct traffic_request *get)
 {
     const struct scenario *scenario = engine->scenario;
-    const struct traffic_request *common = scenario_common_get(scenario);
 
     if (get == NULL || scenario->nodes[process].kind == NODE_STUB) {
-        return NULL;
-    }
-    /* It carries the headers of the common GET, which may be secrets for another node. */
-    if (scenario_names_nodes(&scenario->traffic) && get != common &&
-        get->header_count + common->header_count > 0) {
         return NULL;
     }
     /* Behind a load balancer a request might be the only hit of a fault, and so confirm it, or fail
@@ -101,10 +95,9 @@ static const struct traffic_request *choose_get(const struct engine *engine, uin
 static bool lets_in(const struct engine *engine, const struct last_caller *last, uint16_t status,
                     bool is_entrance)
 {
-    /* Only the common GET has the very headers of callers, and one more may be over a rate limit.
-     */
-    if (status / 100 == 4 && status != 429 && !last->was_turned_down &&
-        last->get == scenario_common_get(engine->scenario)) {
+    /* One more request may be over a rate limit. */
+    if (status / 100 == 4 && status != 429 &&
+        !engine->was_turned_down[last->get - engine->scenario->traffic.requests]) {
         return false;
     }
     return is_entrance ? status < 502 || status > 504 || engine->was_any_error : status < 300;

@@ -74,7 +74,6 @@ struct last_caller {
     nanos get_took;
     uint32_t request; /* the latest that has ended */
     bool was_answered;
-    bool was_turned_down; /* the common GET has had a 4xx */
 };
 
 struct engine {
@@ -107,6 +106,7 @@ struct engine {
     nanos turned_away_at;             /* when a newcomer last failed during an operation */
     nanos longest_wait;               /* of any request */
     struct last_caller *last_callers; /* one a node where the mix names them, else only the first */
+    bool *was_turned_down;            /* by entry of the mix: a caller of it got a 4xx */
     struct request_slot *requests;
     struct fault_slot *faults;
     struct id_map attempts; /* that are out, by their id: each comes back exactly once */

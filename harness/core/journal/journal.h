@@ -159,23 +159,34 @@ enum body_judgement {
 /* A body of less than this part of the shortest usual one is hollow. */
 enum { HOLLOW_PART = 10 };
 
+/* Why some callers may be unable to read a text of JSON. */
+enum json_flaw {
+    JSON_LAX,     /* a strict reader refuses it */
+    JSON_GARBLED, /* it has foreign bytes: NaN, a warning */
+    JSON_BOM,     /* it stands behind a byte-order mark */
+    JSON_GUARDED, /* it stands behind `while(1);` or the like */
+    JSON_FLAWS
+};
+
 /* Far more than a scenario has nodes and services. */
-#define ANSWER_LEADS_TO_MASK 0x7fffU
+#define ANSWER_LEADS_TO_MASK 0xfffU
 
 struct answer_facts {
-    const char *media_type; /* small letters, no parameters; NULL: none, or not told */
-    uint32_t length;        /* bytes of the body as they came; UINT32_MAX: that many or more */
-    uint16_t leads_to : 15; /* a node or service, if ANSWER_LEADS_ON */
-    bool is_marked : 1;     /* JSON behind a byte-order mark */
-    uint8_t flags;          /* ANSWER_... */
+    const char *media_type;      /* small letters, no parameters; NULL: none, or not told */
+    uint32_t length;             /* bytes of the body as they came; UINT32_MAX: that many or more */
+    uint16_t leads_to : 12;      /* a node or service, if ANSWER_LEADS_ON */
+    uint16_t flaws : JSON_FLAWS; /* a bit for each */
+    uint8_t flags;               /* ANSWER_... */
     enum body_judgement body : 2;
     bool is_unclosed : 1; /* JSON that ends within an object, a list or a string */
     bool shows_end : 1;   /* JSON that is closed, or a body that ends with the text of `has` */
-    bool is_lax : 1;      /* JSON that a strict reader refuses */
-    bool is_garbled : 1;  /* JSON with foreign bytes: NaN, a warning */
-    bool is_guarded : 1;  /* JSON behind `while(1);` or the like */
     bool is_circle : 1;   /* a redirect to the very path and host that were asked */
 };
+
+static inline bool answer_has_flaw(const struct answer_facts *answer, enum json_flaw flaw)
+{
+    return (answer->flaws & 1U << flaw) != 0;
+}
 
 static inline bool answer_needs_location(uint16_t status)
 {

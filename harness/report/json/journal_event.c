@@ -164,6 +164,10 @@ static void add_attempt_end(struct text *line, const struct event *event)
 /* How much is known of an answer differs from client to client. */
 static void add_answer_facts(struct text *line, const struct answer_facts *answer)
 {
+    static const char *const flaws[JSON_FLAWS] = {[JSON_LAX] = "lax",
+                                                  [JSON_GARBLED] = "garbled",
+                                                  [JSON_BOM] = "marked",
+                                                  [JSON_GUARDED] = "guarded"};
     bool is_told = (answer->flags & ANSWER_TOLD) != 0;
     bool is_hollow = (answer->flags & ANSWER_HOLLOW) != 0;
     bool is_encoded = (answer->flags & ANSWER_ENCODED) != 0;
@@ -184,20 +188,13 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     if (answer->is_circle) {
         add_bool(line, "circle", true);
     }
-    if (answer->is_lax) {
-        add_bool(line, "lax", true);
-    }
-    if (answer->is_garbled) {
-        add_bool(line, "garbled", true);
+    for (unsigned flaw = 0; flaw < JSON_FLAWS; flaw++) {
+        if (answer_has_flaw(answer, flaw)) {
+            add_bool(line, flaws[flaw], true);
+        }
     }
     if (answer->shows_end) {
         add_bool(line, "shows_end", true);
-    }
-    if (answer->is_marked) {
-        add_bool(line, "marked", true);
-    }
-    if (answer->is_guarded) {
-        add_bool(line, "guarded", true);
     }
     if (answer->is_unclosed) {
         add_bool(line, "unclosed", true);

@@ -102,10 +102,8 @@ void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts)
 {
     if (json_is_claimed(status, facts->media_type)) {
-        facts->is_lax = json_syntax_is_lax(&body->syntax, json_allows_several(facts->media_type));
-        facts->is_garbled = body->syntax.is_garbled;
-        facts->is_marked = body->syntax.is_marked;
-        facts->is_guarded = body->syntax.is_guarded;
+        facts->flaws = json_syntax_flaws(&body->syntax, json_allows_several(facts->media_type)) %
+                       (1U << JSON_FLAWS);
     }
 }
 

@@ -26,7 +26,7 @@ struct http_client {
     struct http_client_message events;    /* of a stream */
     /* By whose headers they have, with a body or not, fresh or not. */
     struct http_client_message questions[QUESTION_HEADERS][2][2];
-    struct http_client_message *searches; /* by entry: the questions for GETs with a body */
+    struct http_client_message *gets; /* by entry: the questions that repeat a GET */
     struct http_client_targets targets;
     bool *had_caller; /* by pair of client and node */
     size_t process_count;
@@ -135,20 +135,17 @@ static void make_all_questions(struct http_client *client)
 {
     static const struct traffic_request nobody;
     const struct scenario *scenario = client->settings.scenario;
-    const struct traffic_request *get = scenario_common_get(scenario);
     const struct traffic_request write = like_verified_write(client);
 
     make_questions(client, client->questions[HEADERS_OF_NOBODY], &nobody);
     make_questions(client, client->questions[HEADERS_OF_REGISTER], &scenario->registers.common);
     make_questions(client, client->questions[HEADERS_OF_WRITES], &write);
-    make_questions(client, client->questions[HEADERS_OF_COMMON_GET], get != NULL ? get : &nobody);
-    client->searches = ARENA_ARRAY(&client->arena, struct http_client_message,
-                                   scenario->traffic.request_count + 1);
+    client->gets = ARENA_ARRAY(&client->arena, struct http_client_message,
+                               scenario->traffic.request_count + 1);
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         const struct traffic_request *entry = &scenario->traffic.requests[i];
-        if (entry->method == METHOD_GET && entry->body != NULL) {
-            client->searches[i] =
-                make_question(&client->arena, entry, METHOD_GET, entry->body, true);
+        if (scenario_request_is_plain_get(entry)) {
+            client->gets[i] = make_question(&client->arena, entry, METHOD_GET, entry->body, true);
         }
     }
 }
@@ -390,8 +387,8 @@ struct http_client_attempt *http_client_open(struct http_client *client,
     } else {
         bool posts = question->method == METHOD_POST;
         const struct http_client_message *message =
-            question->search != NULL
-                ? &client->searches[question->search - client->settings.scenario->traffic.requests]
+            question->get != NULL
+                ? &client->gets[question->get - client->settings.scenario->traffic.requests]
                 : &client->questions[question->headers][posts][question->fresh];
         attempt->path = NULL; /* another one may stand where the last one stood */
         http_client_attempt_prepare(attempt, &what, message,

@@ -55,8 +55,7 @@ struct http_client_sink {
 enum question_headers {
     HEADERS_OF_NOBODY,
     HEADERS_OF_REGISTER,
-    HEADERS_OF_WRITES,     /* the first that `verify` asks for */
-    HEADERS_OF_COMMON_GET, /* scenario_common_get */
+    HEADERS_OF_WRITES, /* the first that `verify` asks for */
     QUESTION_HEADERS
 };
 
@@ -66,8 +65,8 @@ struct http_client_question {
     const char *body;        /* POST: stays where it is until it has ended */
     bool fresh;              /* not over a connection that was used before */
     enum question_headers headers;
-    /* A GET of the mix with a body, or NULL. It goes with its own headers, on a new connection. */
-    const struct traffic_request *search;
+    /* A GET of the mix, or NULL. It goes with its own headers and body, on a new connection. */
+    const struct traffic_request *get;
 };
 
 struct http_client_opening {

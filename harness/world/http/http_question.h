@@ -21,7 +21,7 @@ struct http_question_what {
     bool fresh;       /* over a connection of its own */
     bool status_only; /* over as soon as the status is known */
     enum question_headers headers;
-    const struct traffic_request *search; /* as in client.h */
+    const struct traffic_request *get; /* as in client.h */
 };
 
 /* It must stay where it is in memory while it is under way. All zero before the first use. */

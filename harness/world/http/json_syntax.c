@@ -1,5 +1,7 @@
 #include "world/http/json_syntax.h"
 
+#include "core/journal/journal.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -123,7 +125,7 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
 {
     if (is_space(byte) || (state == START && may_precede(byte))) {
         syntax->is_guarded |= !json_is_blank((char)byte);
-        syntax->is_marked |= json_is_blank((char)byte) && !is_space(byte);
+        syntax->has_bom |= json_is_blank((char)byte) && !is_space(byte);
         return state;
     }
     if (state == START && (byte == 'w' || byte == 'f')) {
@@ -323,9 +325,12 @@ bool json_allows_several(const char *media_type)
     return false;
 }
 
-bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several)
+unsigned json_syntax_flaws(const struct json_syntax *syntax, bool allows_several)
 {
-    return syntax->has_mistake || (syntax->has_several && !allows_several);
+    bool is_lax = syntax->has_mistake || (syntax->has_several && !allows_several);
+
+    return (unsigned)(is_lax << JSON_LAX | syntax->is_garbled << JSON_GARBLED |
+                      syntax->has_bom << JSON_BOM | syntax->is_guarded << JSON_GUARDED);
 }
 
 bool json_syntax_is_unclosed(const struct json_syntax *syntax)

@@ -19,7 +19,7 @@ struct json_syntax {
     bool has_mistake;
     bool is_guarded;  /* something before it keeps pages from running it as a script */
     bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning */
-    bool is_marked;   /* it has a byte-order mark */
+    bool has_bom;     /* a byte-order mark */
     bool has_several; /* another value follows the first */
 };
 
@@ -30,8 +30,8 @@ bool json_allows_several(const char *media_type);
 /* Returns whether the byte is a blank of JSON, or part of a byte-order mark. */
 bool json_is_blank(char byte);
 void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t length);
-/* Returns whether there was a mistake so far. To break off is none. */
-bool json_syntax_is_lax(const struct json_syntax *syntax, bool allows_several);
+/* Returns a bit for each json_flaw so far. To break off is none. */
+unsigned json_syntax_flaws(const struct json_syntax *syntax, bool allows_several);
 /* Returns whether the bytes so far end within an object, a list or a string. */
 bool json_syntax_is_unclosed(const struct json_syntax *syntax);
 /* Returns whether the bytes so far are a guard, and nothing else. */

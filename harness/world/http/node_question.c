@@ -72,10 +72,7 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->body = BODY_UNJUDGED;
     question->is_hollow = false;
     question->is_no_json = false;
-    question->is_lax = false;
-    question->is_garbled = false;
-    question->is_guarded = false;
-    question->is_marked = false;
+    question->flaws = 0;
     question->length = SIZE_MAX;
     question->os_errno = 0;
     question->refusal = NULL;
@@ -85,10 +82,9 @@ void node_question_ask(struct node_question *question, const struct node_questio
     }
     const struct http_question_what asked = {
         .path = what->path,
-        .search = what->get != NULL && what->get->body != NULL ? what->get : NULL,
+        .get = what->get,
         .limit = what->limit,
         .node = what->is_direct ? NODE_NONE : what->node,
-        .headers = what->headers,
         .fresh = true,
         .status_only = what->judged_by == NULL,
     };
@@ -107,11 +103,8 @@ static void judge_body(struct node_question *question)
     question->length = question->http.length;
     question->is_no_json = question->length > 0 && !question->http.claims_json;
     bool must_be_strict = question->http.claims_json && question->what.judged_by->has == NULL;
-    question->is_lax =
-        must_be_strict && json_syntax_is_lax(&body.syntax, question->http.allows_several);
-    question->is_garbled = must_be_strict && body.syntax.is_garbled;
-    question->is_guarded = must_be_strict && body.syntax.is_guarded;
-    question->is_marked = must_be_strict && body.syntax.is_marked;
+    question->flaws =
+        must_be_strict ? json_syntax_flaws(&body.syntax, question->http.allows_several) : 0;
     bool is_unclosed = question->http.claims_json && json_syntax_is_unclosed(&body.syntax);
     question->body = is_unclosed ? BODY_WRONG : answer_body_judge(&body);
     answer_body_done(&body);

@@ -19,8 +19,7 @@ struct node_question_what {
     const char *path;                     /* NULL: a connection is enough */
     const struct traffic_request *get;    /* whose path that is; NULL: of no caller */
     const struct right_answer *judged_by; /* NULL: the status is enough */
-    enum question_headers headers;
-    uint16_t node;  /* whose place it is */
+    uint16_t node;                        /* whose place it is */
     bool is_direct; /* The path is asked at client.direct, which leads to that node. */
     nanos limit;    /* CLOCK_MONOTONIC; no answer later than that */
 };
@@ -39,11 +38,8 @@ struct node_question {
     uint16_t status;
     enum body_judgement body; /* these two with `judged_by` */
     bool is_hollow;
-    bool is_no_json; /* it has a body of another type */
-    bool is_lax;     /* this and the next three as in the journal */
-    bool is_garbled;
-    bool is_guarded;
-    bool is_marked;
+    bool is_no_json;     /* it has a body of another type */
+    unsigned flaws;      /* a bit for each json_flaw */
     size_t length;       /* of the body; SIZE_MAX: not looked at */
     const char *refusal; /* why the TLS handshake failed, or NULL */
     int os_errno;        /* of the connection; 0: none */

@@ -53,7 +53,6 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
         .path = !is_direct && is_only_connected_to(ability, node) ? NULL : path,
         .get = ability->get,
         .judged_by = wants_body && !asked->is_too_much ? ability->right : NULL,
-        .headers = HEADERS_OF_COMMON_GET,
         .node = node,
         .limit = nanos_add(now, limit),
     };

@@ -26,17 +26,10 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
     } else if (answer->length > 0) {
         usual->last[ODDITY_NO_JSON] = usual->count;
     }
-    if (answer->is_garbled) {
-        usual->last[ODDITY_GARBLED] = usual->count;
-    }
-    if (answer->is_guarded) {
-        usual->last[ODDITY_GUARDED] = usual->count;
-    }
-    if (answer->is_marked) {
-        usual->last[ODDITY_MARKED] = usual->count;
-    }
-    if (answer->is_lax) {
-        usual->last[ODDITY_LAX] = usual->count;
+    for (unsigned flaw = 0; flaw < JSON_FLAWS; flaw++) {
+        if (answer_has_flaw(answer, flaw)) {
+            usual->last[flaw] = usual->count;
+        }
     }
 }
 
@@ -52,10 +45,7 @@ unsigned usual_bodies_oddities(const struct usual_bodies *usual,
 
     return (is_hollow ? 1U << ODDITY_HOLLOW : 0) |
            (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
-           (usual->saw_json && question->is_lax ? 1U << ODDITY_LAX : 0) |
-           (usual->saw_json && question->is_guarded ? 1U << ODDITY_GUARDED : 0) |
-           (usual->saw_json && question->is_marked ? 1U << ODDITY_MARKED : 0) |
-           (usual->saw_json && question->is_garbled ? 1U << ODDITY_GARBLED : 0);
+           (usual->saw_json ? question->flaws : 0);
 }
 
 bool usual_bodies_excuse(const struct usual_bodies *usual, unsigned oddities, uint32_t row)

@@ -5,15 +5,8 @@
 
 #include "world/http/node_question.h"
 
-enum body_oddity {
-    ODDITY_HOLLOW,
-    ODDITY_NO_JSON,
-    ODDITY_LAX,
-    ODDITY_GUARDED,
-    ODDITY_GARBLED,
-    ODDITY_MARKED,
-    ODDITIES
-};
+/* Each json_flaw is an oddity too. */
+enum { ODDITY_HOLLOW = JSON_FLAWS, ODDITY_NO_JSON, ODDITIES };
 
 /* All is zero before the first answer. */
 struct usual_bodies {

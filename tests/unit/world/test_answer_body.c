@@ -97,7 +97,7 @@ static bool is_lax(const char *text)
     for (; *text != '\0'; text++) {
         json_syntax_add(&syntax, text, 1);
     }
-    return json_syntax_is_lax(&syntax, false);
+    return (json_syntax_flaws(&syntax, false) & 1U << JSON_LAX) != 0;
 }
 
 TEST(what_a_strict_reader_refuses_is_lax)

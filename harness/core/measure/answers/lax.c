@@ -10,29 +10,27 @@
 
 enum { KIND_STRICT, KIND_LAX, KINDS };
 
-/* Each is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut a guard
-   off cannot read an answer that has none. */
-enum json_flaw { FLAW_LAX, FLAW_GARBLED, FLAW_MARKED, FLAW_GUARDED, FLAW_UNGUARDED, FLAWS };
+/* Each json_flaw is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut
+   a guard off cannot read an answer that has none, which makes one more. */
+enum { FLAW_UNGUARDED = JSON_FLAWS, FLAWS };
 
 static bool has_flaw(const struct measure_state *m, const struct answer_facts *answer,
-                     enum json_flaw flaw)
+                     unsigned flaw)
 {
-    if (flaw == FLAW_GUARDED || flaw == FLAW_UNGUARDED) {
-        return answer->is_guarded == (flaw == FLAW_GUARDED);
+    if (flaw == FLAW_UNGUARDED) {
+        return !answer_has_flaw(answer, JSON_GUARDED);
     }
-    if (flaw == FLAW_MARKED) {
-        return answer->is_marked;
-    }
-    if (flaw == FLAW_GARBLED) {
-        return answer->is_garbled;
+    if (flaw != JSON_LAX) {
+        return answer_has_flaw(answer, flaw);
     }
     if ((answer->flags & ANSWER_HOLLOW) != 0 && answer->length < strlen("[]") &&
         (answer->flags & ANSWER_TOLD) != 0) {
         return answer->media_type != NULL && strstr(answer->media_type, "json") != NULL;
     }
     /* JSON that breaks off has failed or is `corrupted`, unless the route of a stub gives it so. */
-    return answer->is_lax || (answer->is_unclosed && measure_arrivals_testify(m) &&
-                              scenario_client_is_seen(&m->scenario->client));
+    return answer_has_flaw(answer, JSON_LAX) ||
+           (answer->is_unclosed && measure_arrivals_testify(m) &&
+            scenario_client_is_seen(&m->scenario->client));
 }
 
 /* Where load is spread, the share of a node that never gave good JSON need not grow. Counts are by
@@ -49,8 +47,7 @@ static bool is_one_node_lax(const struct measure_state *m, const size_t *counts)
     return any_lax && any_strict;
 }
 
-static bool has_become_lax(const struct measure_state *m, size_t mix, enum json_flaw flaw,
-                           uint8_t *kinds)
+static bool has_become_lax(const struct measure_state *m, size_t mix, unsigned flaw, uint8_t *kinds)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     struct series series = {.kinds = kinds};
@@ -84,8 +81,7 @@ const struct traffic_request *measure_answers_find_lax(const struct measure_stat
         return NULL;
     }
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        for (enum json_flaw flaw = 0; traffic->requests[mix].right.has == NULL && flaw < FLAWS;
-             flaw++) {
+        for (unsigned flaw = 0; traffic->requests[mix].right.has == NULL && flaw < FLAWS; flaw++) {
             if (has_become_lax(m, mix, flaw, kinds)) {
                 return &traffic->requests[mix];
             }
