@@ -124,6 +124,15 @@ TEST(what_the_harness_saw_of_nodes)
                 "\"outcome\":\"answer\",\"status\":503,\"right\":false}");
 }
 
+TEST(a_hint_at_an_error_tells_whether_it_is_vague)
+{
+    assert_line(*state,
+                (struct event){.kind = EVENT_STREAM_EVENT, .stream = {.hint = ERROR_HINT_VAGUE}},
+                "{\"at\":0,\"seq\":0,\"event\":\"stream_event\",\"node\":\"primary\",\"stream\":0,"
+                "\"opening\":0,\"client\":0,\"number\":0,\"dropped\":false,\"hint\":true,"
+                "\"vague\":true}");
+}
+
 TEST(attempts)
 {
     assert_line(
