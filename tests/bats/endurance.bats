@@ -31,9 +31,10 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
         and .seen[1].least.timers == .seen[0].least.timers
         and .seen[1].least.close_wait == 0' endurance.out
     events=$(wc -l <endurance.reports/soak-switches.journal.jsonl)
-    # An event of the journal takes 64 bytes, and two thirds of them come between the looks. A harness that was held
-    # up sends a burst of requests, and keeps their memory for the next.
-    if jq -e "any(.reasons[]; .code | IN($noise)) or .runs[-1].metrics.switches < 100" "$file"; then
+    # An event of the journal takes 64 bytes, and two thirds of them come between the looks. Where harness or stubs were
+    # held up, many requests are under way at once, and their memory is kept for the next.
+    if jq -e "any(.reasons[]; .code | IN($noise)) or
+        (.runs[-1].metrics | .switches < 100 or .[\"latency.max\"] > 100)" "$file"; then
         skip 'the machine is too busy to judge memory'
     elif ! is_sanitized; then
         jq -e --argjson events "$events" \
