@@ -30,9 +30,10 @@ export const saysError = (text, name) => wordsOf(name).test(text.trim().replace(
 /** Playwright holds a pattern against the source, where any white space may lie between two words, and none between
  * two lines or boxes. People read one blank. @param {Page} page @param {RegExp} words */
 async function readAcrossLines(page, words) {
-    const rewritten = (/** @type {Record<string, string>} */ signs) => new RegExp(
-        words.source.replace(/\\.|\[(\\.|[^\]])*]|[ ^$]/g, (part) => signs[part] ?? part), `${words.flags}s`);
-    const { content } = await read(page.getByText(rewritten({ ' ': '(?:\\s*)', '^': '^\\s*', $: '\\s*$' })), words);
+    const rewritten = (/** @type {Record<string, string>} */ signs, flags = words.flags) => new RegExp(
+        words.source.replace(/\\.|\[(\\.|[^\]])*]|[ ^$]/g, (part) => signs[part] ?? part), `${flags}s`);
+    // A style may draw the letters in another case.
+    const { content } = await read(page.getByText(rewritten({ ' ': '(?:\\s*)', '^': '^\\s*', $: '\\s*$' }, 'i')), words);
     return content?.replace(/\s+/g, ' ').match(rewritten({ '^': '', $: '' }))?.[0];
 }
 

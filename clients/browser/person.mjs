@@ -31,6 +31,7 @@ export class Person {
     /** @type {Sight} */ #sight = { since: 0, changes: 0, isWatching: false };
     /** @type {{ look?: string, reason?: string }} */ #told = {};
     /** @type {Promise<unknown>} */ #repetition = Promise.resolve();
+    /** @type {{ content?: string, drawing?: string }} */ #shown = {};
     #toldAt = 0;
     #lookedAt = 0;
     #triedAt = 0;
@@ -67,9 +68,19 @@ export class Person {
             : this.tab.page.locator(changes ?? 'html');
     }
 
+    /** While nothing new is drawn, the content stays what it was. @param {import('playwright-core').Locator} wanted */
+    async #read(wanted) {
+        const found = await read(wanted);
+        if (found.content === undefined) {
+            return found;
+        }
+        this.#shown = found.drawing === this.#shown.drawing ? this.#shown : found;
+        return { ...found, content: this.#shown.content };
+    }
+
     /** What is there before the last step does not count. @param {Sight} sight */
     async #beginLastStep(sight) {
-        sight.content = (await read(this.#wanted(sight))).content;
+        sight.content = (await this.#read(this.#wanted(sight))).content;
         sight.since = this.#triedAt = now();
     }
 
@@ -131,7 +142,7 @@ export class Person {
         const hadError = sight.error !== undefined;
         if (sight.step === undefined) {
             this.#lookedAt = now();
-            const { content, at } = await read(this.#wanted(sight));
+            const { content, at } = await this.#read(this.#wanted(sight));
             const former = sight.content ?? sight.lastTrue; // A figure may go, and come back as it was.
             if (content === undefined && (see ?? changes) !== undefined) {
                 sight.changedAt = undefined;
@@ -356,7 +367,7 @@ export class Person {
     async #awaitChange(changes) {
         const since = this.#toldAt;
         const { content } = this.#sight.isWatching ? this.#sight
-            : await read(this.tab.page.locator(changes)).catch(() => this.#sight);
+            : await this.#read(this.tab.page.locator(changes)).catch(() => this.#sight);
         this.#sight = { since, changes: 0, isWatching: true, content, lastTrue: content };
         const hasChanged = await this.#persist(since);
         if (hasChanged) {

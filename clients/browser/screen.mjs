@@ -53,12 +53,13 @@ export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.lo
 
 /**
  * Gives what the visible ones of these elements show, and when that changed last. `content` is undefined if none is.
+ * It has the text of children that are transparent or folded away, so it is new only if `drawing` is new too.
  * @param {Locator} locator
  * @param {RegExp} [words] Those of an error. A text finds only the innermost element, which may be hidden. One around
  *     it that has these words itself counts too.
  */
 export async function read(locator, words) {
-    const { content, at } = await locator.evaluateAll((found, wanted) => {
+    const { content, drawing, at } = await locator.evaluateAll((found, wanted) => {
         /** @param {Element} element @returns {Element[]} */
         const parentsOf = ({ parentElement }) => (parentElement ? [parentElement, ...parentsOf(parentElement)] : []);
         const all = [...found, ...found.flatMap(parentsOf).filter(({ childNodes }) =>
@@ -118,16 +119,35 @@ export async function read(locator, words) {
             const clips = (width <= 1 && overflowX !== 'visible') || (height <= 1 && overflowY !== 'visible');
             return (clips && display !== 'contents' && display !== 'inline') || isFoldedAway(box);
         };
+        /** @param {Node} node @returns {string} */
+        const drawingOf = (node) => {
+            if (!(node instanceof Element)) {
+                const box = node instanceof Text && node.data.trim() !== '' && isSeenText(node) && boxAround(node);
+                return box && isSeen(box) && !isFoldedAway(box) ? node.textContent ?? '' : '';
+            }
+            // A bar, a wheel of digits or a chart may stand for a text that only screen readers get.
+            const shape = node instanceof SVGSVGElement ? node.outerHTML
+                : node instanceof HTMLCanvasElement ? node.parentElement?.textContent
+                    : Reflect.get(node, 'currentSrc') || Reflect.get(node, 'value') || node.getAttribute('style');
+            return [shape && isSeen(node) ? shape : '',
+                ...[...node.childNodes, ...node.shadowRoot?.childNodes ?? []].map(drawingOf)].join('');
+        };
         const elements = all.filter((element) =>
             (isSeen(element) && !isFoldedAway(element)) || (wanted !== undefined && blocksPage(element)));
         const contents = elements.map((element) => (element instanceof HTMLCanvasElement ? element.toDataURL()
             : Reflect.get(element, 'innerText') || Reflect.get(element, 'value') || element.outerHTML));
+        const drawings = elements.map((element, index) =>
+            (element.tagName !== 'HTML' && Reflect.get(element, 'innerText') ? drawingOf(element) : contents[index]));
         /** @type {{ node: Node, at: number }[]} */
         const changes = Reflect.get(window, 'basculeChanges') ?? [];
         const theirs = changes.filter(({ node }) => elements.some((one) => one.contains(node) || node.contains(one)));
-        return { content: elements.length > 0 ? contents.join(' ') : undefined, at: theirs.at(-1)?.at ?? 0 };
+        return {
+            content: elements.length > 0 ? contents.join(' ') : undefined,
+            drawing: drawings.join(' '),
+            at: theirs.at(-1)?.at ?? 0,
+        };
     }, words);
-    return { content, at: now() - (Date.now() - at) };
+    return { content, drawing, at: now() - (Date.now() - at) };
 }
 
 /** Gives the beginning of the page's text, and whether it shows nothing at all. @param {Page} page */

@@ -89,6 +89,24 @@ for (const name of ['as a style that is placed apart', 'as a transparent backdro
         mistaken.push(`a success ${name}`);
     }
 }
+await page.setContent(box('text-transform: uppercase', 'No server'));
+if (await readError(page, '/NO SERVER/') === undefined || await readError(page, '/no server/') !== undefined) {
+    mistaken.push('capitals by a style');
+}
+const forReaders = box('position: absolute; width: 1px; height: 1px; overflow: hidden', 'N');
+const changing = [box('', 'N'), box('display: contents', 'N'), box(collapsed, box('position: fixed', 'N')),
+    box('height: 9px; width: N%', forReaders), `${forReaders}<canvas></canvas>`, forReaders + box('', shadow('N'))];
+const still = [box('opacity: 0', 'N'), box(collapsed, 'N'), box(collapsed, '<b>N</b>'), forReaders];
+for (const figure of [...changing, ...still]) {
+    const drawings = new Set();
+    for (const value of ['10', '20']) {
+        await page.setContent(`<main>Visitors ${figure.replaceAll('N', value)}</main>`);
+        drawings.add((await read(page.locator('main'))).drawing);
+    }
+    if ((drawings.size === 2) !== changing.includes(figure)) {
+        mistaken.push(figure);
+    }
+}
 await browser.close();
 assert.deepEqual(mistaken, []);
 
