@@ -26,10 +26,12 @@ const VALUES_KEPT = 50;
  * @property {boolean} isStream
  * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or a service's answer
  * @property {boolean} isBeacon such a part, of which only the status matters
+ * @property {boolean} isRecording `<audio>` or `<video>` asks
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
  * @property {boolean} [isFetchedStream] its answer is a stream of events, which the page reads by `fetch`
- * @property {boolean} [isJson] its answer says that it is a whole text of JSON
+ * @property {boolean} [isJson] its answer has to be a whole text of JSON
+ * @property {boolean} [mustHaveBytes] it is a part whose head does not tell whether it is empty
  * @property {number} [missedSince] of a stream: since when the page had been without it, when it was opened
  * @property {number} [toldAt] when its data were last told of
  * @property {boolean} [hasHung] and that was told
@@ -108,6 +110,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
         isPart: from === undefined &&
             (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
         isBeacon: type === 'Ping',
+        isRecording: type === 'Media',
         isStream,
     };
 }

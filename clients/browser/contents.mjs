@@ -90,6 +90,17 @@ export class Feed {
 export class JsonAnswers {
     /** @type {Map<string, string>} The patterns whose JSON could once be read, each with the guard before it. */
     #readable = new Map();
+    /** @type {Set<string>} */ #claimed = new Set();
+
+    /** Returns whether an answer says that it is JSON, or takes the place of one that did.
+     * @param {string} likeness what such answers have in common @param {string} [type] */
+    isDue(likeness, type = '') {
+        if (/[/+]json$/.test(type)) {
+            this.#claimed.add(likeness);
+            return true;
+        }
+        return type === 'text/plain' && this.#claimed.has(likeness);
+    }
 
     /** Returns whether the whole answer cannot be read, as those before it could.
      * @param {import('./call.mjs').Call} call @param {() => Promise<{ body: string, base64Encoded: boolean }>} ask */

@@ -1,7 +1,7 @@
 // The client program of a scenario whose client is a page. bascule starts it as
 //   node driver.mjs BROWSER PLAYWRIGHT PRIVATE-FOLDER
 // It tells what it sees; figures and verdict are bascule's.
-//   person.mjs     repeats the task         tab.mjs       a tab, its storage and its pictures
+//   person.mjs     repeats the task         tab.mjs       a tab and its pictures
 //   screen.mjs     finds things in a page   network.mjs   follows the page's requests
 //   flaws.mjs      says why it is unwell    call.mjs      says what a request is
 //   owed.mjs       knows what is missing    loads.mjs     sees error pages
@@ -10,6 +10,7 @@
 //   contents.mjs   knows useless data       errors.mjs    finds what `not` names
 //   early-visitor.mjs  has the page open before each fault
 //   downloads.mjs      waits for files, and weighs them
+//   storage.mjs        puts cookies and storage back
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';

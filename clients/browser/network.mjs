@@ -15,6 +15,7 @@ const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its
 const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
 const BINARY = 2; // the opcode of such frames of a WebSocket, which may hold JSON all the same
 const TELL_EVERY = 250; // of the data that go on coming over one call
+const PLAYABLE = 16384; // bytes of a recording, which a player need never read to its end
 const GIVEN_UP = 'given up by the page';
 const CLOSED = 'closed';
 const KEPT = 500; // of each list
@@ -50,6 +51,7 @@ export class Network {
     caughtUp = Promise.resolve();
     /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
+    hasPlayed = false;
 
     /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
     constructor(options, note) {
@@ -135,6 +137,10 @@ export class Network {
                 call.bytes += dataLength;
                 this.#receive(call, timestamp, false);
             }
+            if (call?.isPart && call.isRecording && !call.failure && call.bytes >= PLAYABLE) {
+                this.owed.learn(call);
+                this.owed.settle(call);
+            }
         });
         on('Network.eventSourceMessageReceived', (event) => this.#hear(event, event.data, event.eventName));
         on('Network.webSocketFrameReceived', (event) =>
@@ -142,14 +148,22 @@ export class Network {
                 ? Buffer.from(event.response.payloadData, 'base64').toString() : event.response.payloadData));
         on('Network.loadingFinished', async (event) => {
             const call = this.open.get(event.requestId);
-            const isSpoiled = call?.isJson && !call.failure && await this.#jsonAnswers.isSpoiled(call, () =>
-                session.send('Network.getResponseBody', { requestId: event.requestId }));
-            this.#end(event, isSpoiled ? 'JSON that cannot be read' : undefined);
+            this.#end(event, call && !call.failure ? await this.#findDefect(call, () =>
+                session.send('Network.getResponseBody', { requestId: event.requestId })) : undefined);
         });
         on('Network.webSocketClosed', (event) => this.#end(event));
         on('Network.loadingFailed', (event) => this.#end(event,
             event.canceled ? GIVEN_UP : event.corsErrorStatus ? 'refused by CORS' : event.errorText));
         await session.send('Network.enable');
+    }
+
+    /** Says what is wrong with a whole answer, if anything.
+     * @param {Call} call @param {() => Promise<{ body: string, base64Encoded: boolean }>} askForBody */
+    async #findDefect(call, askForBody) {
+        if (call.isJson && await this.#jsonAnswers.isSpoiled(call, askForBody)) {
+            return 'JSON that cannot be read';
+        }
+        return call.mustHaveBytes && call.bytes === 0 ? 'a 200 without a byte' : undefined;
     }
 
     /** @param {string} id @param {{ url: string, method: string, postData?: string }} request
@@ -166,6 +180,7 @@ export class Network {
             this.#tellData(redirected, at, 0);
         }
         this.open.set(id, call);
+        this.hasPlayed ||= call.isRecording;
         this.owed.miss(call, at);
         if (call.isStray) {
             this.#strays.set(name, call.place);
@@ -202,7 +217,10 @@ export class Network {
             this.owed.settle(call);
         }
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
-        call.isJson = call.isScripted && status < 300 && status !== 206 && /[/+]json$/.test(mimeType ?? '');
+        call.isJson = call.isScripted && status < 300 && status !== 206 &&
+            this.#jsonAnswers.isDue(`${status} ${call.name} ${call.question}`, mimeType);
+        call.mustHaveBytes = call.isPart && !call.isScripted && status === 200 &&
+            headerOf(headers, 'content-length') === undefined;
         const mustEnd = !call.isStream && this.#ending.has(`${call.pattern} ${call.isFetchedStream}`);
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);
@@ -268,8 +286,7 @@ export class Network {
 
     /** @param {'accepted' | 'refused'} sign @param {Call} call @param {number} at */
     #tellHead(sign, call, at) {
-        const span = sign === 'accepted' ? this.owed.makeGood(call) : undefined;
-        this.note(sign, { at, span, text: oneLine(call.pattern), question: questionNumber(call) });
+        this.note(sign, { at, text: oneLine(call.pattern), question: questionNumber(call) });
     }
 
     /** @param {Call} call @param {number} at @param {number} [bytes] of the whole answer */

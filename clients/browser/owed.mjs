@@ -1,5 +1,6 @@
 // Keeps account of what a page has had before and now has to do without: an answer, a picture, an open stream.
 // A page that looks well meanwhile is not.
+import { questionNumber } from './call.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on ...
@@ -50,7 +51,7 @@ export class Owed {
     #rows = new Map();
     /** @type {Map<string, number>} The refusals in a row of each call with ids that had been answered well. */
     #refusals = new Map();
-    /** @type {Map<string, number>} Since when each call has had no answer that was told as missing, in any load. */
+    /** @type {Map<string, Debt>} What was told as missing, and has had no good answer in any load since. */
     #told = new Map();
 
     /** @param {number} allowed @param {(sign: string, facts: object) => void} note */
@@ -188,6 +189,7 @@ export class Owed {
         const trials = this.#replaced(call).filter(({ first }) => habit?.sideBySide.size === 1 &&
             first.isStream && first.question === call.question && !this.#learned.has(first));
         this.#settlers.add(call);
+        this.#makeGood(call);
         for (const debt of [...own, ...this.#replaced(call).slice(0, room), ...trials]) {
             this.#debts.delete(debt);
             if (debt.first !== call && this.#learned.has(debt.first)) {
@@ -225,12 +227,19 @@ export class Owed {
         return this.#find(call)?.since;
     }
 
-    /** Returns for how long this very call was missed, if that was told. @param {Call} call that is answered */
-    makeGood(call) {
-        const key = this.#told.has(this.#keyOf(call)) ? this.#keyOf(call) : call.pattern;
-        const since = this.#told.get(key);
-        this.#told.delete(key);
-        return since === undefined ? undefined : now() - since;
+    /** Tells for how long this very call was missed. A head is too little for that, since what follows it may be of no
+     * use. @param {Call} call that is settled */
+    #makeGood(call) {
+        const { status = Infinity, pattern } = call;
+        if (call.failure || call.isStream || (status >= 300 && status !== 304)) {
+            return;
+        }
+        for (const [key, { since, isExact, call: missed }] of this.#told) {
+            if (missed.pattern === pattern && (!isExact || this.#keyOf(missed) === this.#keyOf(call))) {
+                this.#told.delete(key);
+                this.note('accepted', { span: now() - since, text: oneLine(pattern), question: questionNumber(call) });
+            }
+        }
     }
 
     /** @param {Call} call @param {number} at */
@@ -255,8 +264,10 @@ export class Owed {
             const usual = hasFailed ? 0 : habit?.quickest.get(isExact ? question : pattern) ?? 0;
             if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
-                this.note('unanswered', { at: now(), span: now() - since, text: oneLine(pattern), bytes });
-                this.#told.set(isExact ? this.#keyOf(debt.call) : pattern, since);
+                // Of a part no answer was told, so its number says that it had one, and that its return will be told.
+                const number = debt.call.isPart && !debt.call.isBeacon ? questionNumber(debt.call) : undefined;
+                this.note('unanswered', { span: now() - since, text: oneLine(pattern), bytes, question: number });
+                this.#told.set(isExact ? this.#keyOf(debt.call) : pattern, { ...debt });
                 debt.since = now();
                 if (!habit?.isStream && (this.#rows.get(pattern)?.count ?? 0) < POLLED_FROM) {
                     this.#debts.delete(debt);

@@ -1,15 +1,18 @@
-// Misses a picture that people have seen and that is broken now. It looks at the elements, since requests do not tell
-// everything: a 200 may be no picture, and a live picture may end with its node.
+// Misses a picture or recording that people have had and that is broken now. It looks at the elements, since requests
+// do not tell everything: a 200 may be no picture, and a live picture may end with its node.
 import { describeCall, withoutIds } from './call.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const LOOK_EVERY = 400;
 
-/** Runs in the page. @param {(HTMLImageElement & { basculeMark?: number })[]} images */
-const describeImages = (images) => images
-    .filter((image) => image.complete && image.currentSrc.startsWith('http') && image.checkVisibility())
-    .map((image) =>
-        ({ url: image.currentSrc, element: image.basculeMark ??= Math.random(), isDrawn: image.naturalWidth > 0 }));
+/** Runs in the page. @param {((HTMLImageElement | HTMLMediaElement) & { basculeMark?: number })[]} elements */
+const describeElements = (elements) => elements.flatMap((one) => {
+    const [isDecided, isDrawn] = one instanceof HTMLImageElement
+        ? [one.complete && one.checkVisibility(), one.naturalWidth > 0]
+        : [one.readyState > 0 || (one.error !== null && Boolean(one.getAttribute('src'))), one.error === null];
+    return isDecided && one.currentSrc.startsWith('http')
+        ? [{ url: one.currentSrc, element: one.basculeMark ??= Math.random(), isDrawn }] : [];
+});
 
 export class Pictures {
     /** @type {Map<string, number | undefined>} Those that were drawn: since when is each broken? */
@@ -28,7 +31,7 @@ export class Pictures {
             return;
         }
         this.#lookedAt = now();
-        const shown = await page.locator('img').evaluateAll(describeImages);
+        const shown = await page.locator('img, audio, video').evaluateAll(describeElements);
         const parts = shown.flatMap(({ url, element, isDrawn }) => {
             const request = { url, method: 'GET' };
             const { name, pattern, isPart } = describeCall(request, 'Image', now(), this.options, new Set());

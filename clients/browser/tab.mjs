@@ -1,23 +1,13 @@
 // One tab with a storage of its own: it can begin afresh, tells what goes wrong in it, and takes pictures.
-import { readFileSync } from 'node:fs';
 import { Loads } from './loads.mjs';
 import { Network } from './network.mjs';
 import { Pictures } from './pictures.mjs';
 import { recordChanges } from './screen.mjs';
+import { TabStorage } from './storage.mjs';
 import { now, oneLine, tell, within } from './tell.mjs';
 
 const VIEWPORT = { width: 1024, height: 640 };
 const NOTES_A_SECOND = 50; // of each kind, since a page in a loop would fill the journal
-const STORES = 'cookies,local_storage,indexeddb,cache_storage,file_systems';
-
-/** Runs in each document. The mark is gone when the driver has cleared the storage.
- * @param {{ origin: string, entries: string[][] }} preset */
-function presetStorage({ origin, entries }) {
-    if (location.origin === origin && localStorage.getItem('bascule') === null) {
-        sessionStorage.clear();
-        [...entries, ['bascule', '1']].forEach(([name, value]) => localStorage.setItem(name, value));
-    }
-}
 
 /** A hundred products must not crowd out the one call that is empty or refused.
  * @param {string} sign @param {{ node?: string, text?: string, question?: number, bytes?: number }} facts */
@@ -29,7 +19,6 @@ function kindOf(sign, { node, text, question, bytes }) {
 export class Tab {
     /** @type {import('playwright-core').Page} */ page = /** @type {any} */ (undefined);
     /** @type {import('playwright-core').CDPSession} */ #session = /** @type {any} */ (undefined);
-    /** @type {import('playwright-core').Cookie[]} */ #cookies = [];
     /** @type {Promise<unknown>} */ #picture = Promise.resolve();
     /** @type {{ text: string, isAlert: boolean, at: number }[]} */ dialogs = [];
     /** @type {Map<string, number>} of this second, by kind */ #notes = new Map();
@@ -43,26 +32,21 @@ export class Tab {
         const origin = `http://localhost:${options.port}`;
         // What a service worker asks cannot be seen from its page.
         const context = await browser.newContext({ baseURL: origin, viewport: VIEWPORT, serviceWorkers: 'block' });
-        const tab = new Tab(context, number, origin, options);
-        /** @type {Partial<Awaited<ReturnType<typeof context.storageState>>>} */
-        const { cookies = [], origins = [] } = options.session ? JSON.parse(readFileSync(options.session, 'utf8')) : {};
-        const saved = (origins.find((one) => one.origin === origin) ?? origins[0])?.localStorage ?? [];
-        const entries = [...saved.map(({ name, value }) => [name, value]), ...options.storage];
-        tab.#cookies = cookies;
+        const tab = new Tab(context, number, options);
         context.setDefaultTimeout(0); // the person's patience is the only limit
         context.on('page', (page) => page.on('crash', () => die('a tab has crashed')));
-        await context.addInitScript(presetStorage, { origin, entries });
+        await tab.storage.prepare(options);
         await context.addInitScript(recordChanges);
         await tab.loads.downloads.listen(context);
         return tab;
     }
 
-    /** @param {import('playwright-core').BrowserContext} context @param {number} number @param {string} origin
+    /** @param {import('playwright-core').BrowserContext} context @param {number} number
      * @param {import('./tell.mjs').Options} options */
-    constructor(context, number, origin, options) {
+    constructor(context, number, options) {
         this.context = context;
         this.number = number;
-        this.origin = origin;
+        this.storage = new TabStorage(context);
         this.network = new Network(options, (sign, facts) => this.#note(sign, facts));
         this.pictures = new Pictures(options, (sign, facts) => this.#note(sign, facts));
         this.loads = new Loads(() => this.network.isRehearsing);
@@ -107,17 +91,15 @@ export class Tab {
         await this.#picture;
         await this.network.caughtUp;
         this.network.forget();
-        // Behind a window that it has opened the page would hardly be drawn.
-        mustClose ||= this.context.pages().length > 1;
+        // Behind a window that it has opened the page would hardly be drawn, and a player remembers even `no-store`.
+        mustClose ||= this.context.pages().length > 1 || this.network.hasPlayed;
         if (mustClose || !await within(2000, this.page.goto('about:blank').then(() => true, () => false))) {
             await this.#replacePage();
         }
         this.network.forget();
         this.loads.forget();
         this.dialogs = [];
-        await this.#session.send('Storage.clearDataForOrigin', { origin: this.origin, storageTypes: STORES });
-        await this.context.clearCookies();
-        await this.context.addCookies(this.#cookies);
+        await this.storage.putBack(this.#session);
     }
 
     /** A page that cannot be drawn has no picture. @param {'before' | 'worst' | 'after'} sign */

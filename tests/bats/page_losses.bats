@@ -339,3 +339,47 @@ YAML
     # A click that meets the short absence fails.
     report "$result" '.verdict == "fail" or (.reasons | tostring | contains("not seen to do without it"))'
 }
+
+# extras NAMES HABITS [SLOW]: with a SLOW of 3s there is time for one absence only.
+extras() {
+    page "open: '/extras.html?$1', see: Welcome, every: 100ms" < <(fed "$2" && echo "traffic: {slow: ${3:-3s}}")
+    judge it.yaml
+    skip_if_busy
+}
+
+@test "page: a long recording is missed if it stays with the dead node, or if the second one has spoiled it" {
+    extras jingle recordings=whole
+    is_doubted_for 'GET /recording has failed or hung'
+    extras recording recordings=spoiled 1500ms
+    is_doubted_for 'has failed or hung'
+}
+
+@test "page: one absence of a script is enough, and a head without its JSON makes nothing good" {
+    extras plugin plugin=
+    is_doubted_for 'GET /plugin.js has failed or hung'
+    extras list 'type=text/plain body=closed'
+    is_doubted_for 'GET /list has failed or hung'
+}
+
+@test "page: recordings, scripts without a length and JSON of another type that fail over are a pass" {
+    extras recording,plugin,list type=text/plain 1500ms
+    report "$result" '.verdict == "pass"'
+}
+
+@test "page: a figure that counts on while it is transparent stands still" {
+    page "open: /tile.html, changes: '#tile', every: 300ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (tostring | contains("page_stale"))'
+}
+
+@test "page: each repetition has the storage of the first at another origin too" {
+    page 'open: /moved.html, see: Welcome, not: Sorry, storage: {theme: dark}, every: 100ms' <<'YAML'
+duration: 3s
+traffic: {slow: 9s}
+expect: {failed_requests: 0}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}

@@ -13,7 +13,7 @@ export default [
     { files: ['**/*.mjs'], languageOptions: { globals: globals.nodeBuiltin } },
     // Functions in these files run in the page.
     {
-        files: ['tests/{browser,page}/*.mjs', 'clients/browser/{screen,tab}.mjs', 'clients/page/src/*.mjs',
+        files: ['tests/{browser,page}/*.mjs', 'clients/browser/{pictures,screen,storage}.mjs', 'clients/page/src/*.mjs',
             'harness/monitor/page/*.mjs'],
         languageOptions: { globals: globals.browser },
     },

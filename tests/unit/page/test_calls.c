@@ -274,6 +274,16 @@ TEST(one_failure_is_enough_if_the_call_had_no_answer_under_that_fault)
     }
 }
 
+TEST(so_is_one_of_a_script_whose_answers_were_not_told)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << PRIMARY, 4 * S, 7 * S);
+    tell(5 * S, NODE_NONE, (struct page_facts){.sign = PAGE_UNANSWERED, .question = 1});
+    assert_non_null(builder_measure()->page.unanswered);
+    tell(6 * S, NODE_NONE, (struct page_facts){.sign = PAGE_ACCEPTED, .span = S});
+    assert_null(builder_measure()->page.unanswered);
+}
+
 TEST(so_is_one_call_that_hangs_until_its_node_thaws)
 {
     begin();

@@ -1,0 +1,58 @@
+// Gives each repetition the cookies and storage of the first, at every origin to which the page leads.
+import { readFileSync } from 'node:fs';
+
+const STORES = 'cookies,local_storage,indexeddb,cache_storage,file_systems';
+
+/** @typedef {Awaited<ReturnType<import('playwright-core').BrowserContext['storageState']>>} Saved */
+
+/** Runs in each document. The mark is gone when the driver has cleared the storage. A session that was saved at
+ * another address is meant for the page's own.
+ * @param {{ port: number, origins: Saved['origins'], entries: string[][] }} preset */
+function presetStorage({ port, origins, entries }) {
+    try {
+        if (location.protocol.startsWith('http') && localStorage.getItem('bascule') === null) {
+            const savedAt = (/** @type {string} */ wanted) => origins.find(({ origin }) => origin === wanted);
+            const saved = savedAt(location.origin) ??
+                (Number(location.port || 80) === port ? savedAt(`http://localhost:${port}`) ?? origins[0] : undefined);
+            sessionStorage.clear();
+            [...saved?.localStorage?.map(({ name, value }) => [name, value]) ?? [], ...entries, ['bascule', '1']]
+                .forEach(([name, value]) => localStorage.setItem(name, value));
+        }
+    } catch (error) {
+        if (window === top) { // A frame may have no right to any storage.
+            throw error;
+        }
+    }
+}
+
+export class TabStorage {
+    /** @type {Saved['cookies']} */ #cookies = [];
+    /** @type {Set<string>} */ #origins = new Set();
+
+    /** @param {import('playwright-core').BrowserContext} context */
+    constructor(context) {
+        this.context = context;
+    }
+
+    /** @param {import('./tell.mjs').Options} options */
+    async prepare({ port, session, storage }) {
+        /** @type {Partial<Saved>} */
+        const { cookies = [], origins = [] } = session ? JSON.parse(readFileSync(session, 'utf8')) : {};
+        this.#cookies = cookies;
+        this.context.on('request', (request) => {
+            if (request.isNavigationRequest() && request.url().startsWith('http')) {
+                this.#origins.add(new URL(request.url()).origin);
+            }
+        });
+        await this.context.addInitScript(presetStorage, { port, origins, entries: storage });
+    }
+
+    /** @param {import('playwright-core').CDPSession} session */
+    async putBack(session) {
+        for (const origin of this.#origins) {
+            await session.send('Storage.clearDataForOrigin', { origin, storageTypes: STORES });
+        }
+        await this.context.clearCookies();
+        await this.context.addCookies(this.#cookies);
+    }
+}
