@@ -150,16 +150,13 @@ static unsigned count_claims(struct engine *engine, nanos limit)
 }
 
 /* An old leader may step down first, and drop its writes only when it hears from the next. Where
-   none is elected, nobody will take writes back. One that is starting may yet claim to lead. */
+   none is elected, nobody will take writes back. */
 void engine_leader_await_one(struct engine *engine)
 {
     nanos limit = engine->now + SPLIT_LIMIT;
     unsigned claims = 0;
-    bool was_starting = false;
 
-    while (engine->leaders != NULL && engine->signal == 0 && (claims != 1 || was_starting) &&
-           engine->now < limit) {
-        was_starting = engine->ops->is_restarting(engine->world);
+    while (engine->leaders != NULL && engine->signal == 0 && claims != 1 && engine->now < limit) {
         claims = count_claims(engine, limit);
     }
     if (claims > 1 && engine->signal == 0) {

@@ -216,6 +216,9 @@ void engine_do_world_events(struct engine *engine);
 void engine_wait_once(struct engine *engine, nanos until);
 /* Goes on so until that time, unless the user wants to stop. */
 void engine_wait_until(struct engine *engine, nanos until);
+/* A node that is ending or starting may yet take writes back. Waits for such nodes, and returns
+   whether there was one. */
+bool engine_wait_for_returns(struct engine *engine);
 
 /* The lookup of every question for the leader; those of verification are places. */
 #define LOOKUP_LEADER UINT32_MAX

@@ -34,18 +34,13 @@ struct read_backs {
     struct read_back *kept;
 };
 
-/* Waits for the nodes that are starting. Returns the state of each node. */
-static uint8_t *await_nodes(struct engine *engine)
+/* Returns the state of each node. */
+static uint8_t *find_states(const struct engine *engine)
 {
     const struct journal *journal = engine->settings->journal;
     const size_t nodes = engine->scenario->node_count;
-    const nanos limit = engine->now + GRACE;
     uint8_t *states = memset(arena_alloc(engine->arena, nodes), NODE_STATE_READY, nodes);
 
-    while (engine->ops->is_restarting(engine->world) && engine->now < limit &&
-           engine->signal == 0) {
-        engine_wait_once(engine, limit);
-    }
     if (scenario_has_fault(engine->scenario, FAULT_RUN)) {
         return states; /* An operation may have started a server in the place of any that ended. */
     }
@@ -292,10 +287,10 @@ void engine_read_back(struct engine *engine)
     }
     engine->ops->release(engine->world);
     engine_wait_once(engine, engine->now);
+    const bool has_waited = engine_wait_for_returns(engine) || engine->leaders != NULL;
     engine_leader_await_one(engine);
-    engine_wait_until(engine,
-                      (engine->leaders != NULL ? engine->now : run->written_at) + settings->settle);
-    const uint8_t *states = await_nodes(engine);
+    engine_wait_until(engine, (has_waited ? engine->now : run->written_at) + settings->settle);
+    const uint8_t *states = find_states(engine);
     const bool awaits_writes = engine->ops->is_resending != NULL &&
                                engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);
     struct read_backs reading = read_all(engine, states);

@@ -195,6 +195,7 @@ static void try_last_write(struct engine *engine, nanos limit)
    stop. */
 static bool let_nodes_settle(struct engine *engine)
 {
+    (void)engine_wait_for_returns(engine);
     engine_leader_await_one(engine);
     engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
     return engine->signal == 0;

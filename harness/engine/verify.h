@@ -50,7 +50,7 @@ bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 /* Has that fault no end, or one that did not come while traffic lasted? */
 bool engine_verify_is_for_good(const struct engine *engine, uint32_t index);
 void engine_verify_find_home(struct engine *engine);
-/* By node: does one of several clients stay there, or a kept connection behind a balancer? */
+/* By node: does one of several clients or entries stay there, or a balancer's kept connection? */
 const enum stay *engine_verify_find_stays(const struct engine *engine);
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);

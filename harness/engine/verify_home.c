@@ -170,6 +170,17 @@ static enum stay stay_of_silent(const struct engine *engine, uint16_t client, ui
     return so_far == STAY_SURE ? STAY_LIKELY : so_far;
 }
 
+/* Callers never leave the node that their entry names. Readers may not need these writes there. */
+static void find_stays_by_name(const struct scenario *scenario, enum stay *stays)
+{
+    for (size_t i = 0; i < scenario->traffic.request_count; i++) {
+        const struct traffic_request *entry = &scenario->traffic.requests[i];
+        enum stay *stay = &stays[scenario_node_index(scenario, entry->node)];
+        *stay = *stay == STAY_SURE || scenario_request_is_numbered_write(entry) ? STAY_SURE
+                                                                                : STAY_LIKELY;
+    }
+}
+
 const enum stay *engine_verify_find_stays(const struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
@@ -192,6 +203,9 @@ const enum stay *engine_verify_find_stays(const struct engine *engine)
     if (scenario->client.profile == PROFILE_DIRECT && scenario->client.keepalive &&
         scenario->node_count > 1) {
         find_stays_of_pool(engine, stays);
+    }
+    if (scenario_names_nodes(&scenario->traffic)) {
+        find_stays_by_name(scenario, stays);
     }
     return stays;
 }

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#define RETURN_LIMIT (60 * NANOS_PER_S)
+
 static void attempt_ended(struct engine *engine, const struct world_event *seen)
 {
     struct attempt_out attempt = engine_attempt_back(engine, seen->attempt.ref.id);
@@ -262,4 +264,23 @@ void engine_wait_until(struct engine *engine, nanos until)
     while (engine->now < until && engine->signal == 0) {
         engine_wait_once(engine, until);
     }
+}
+
+bool engine_wait_for_returns(struct engine *engine)
+{
+    const nanos limit = engine->now + RETURN_LIMIT;
+    bool has_waited = false;
+
+    while (engine->signal == 0 && !engine->run_invalid &&
+           engine->ops->is_restarting(engine->world)) {
+        if (engine->now >= limit) {
+            engine_record_problem(engine, engine->now, NODE_NONE, REASON_NOT_MEASURED,
+                                  "a node was still ending or starting a minute after the traffic, "
+                                  "so nobody knows which writes will last; lengthen 'duration'");
+            break;
+        }
+        engine_wait_once(engine, limit);
+        has_waited = true;
+    }
+    return has_waited;
 }

@@ -15,7 +15,8 @@ struct toy {
     bool is_deaf[3];          /* These nodes give readers no answer. */
     bool refuses[3];          /* These nodes take no write. */
     uint32_t reads;
-    bool lacks[3];            /* These nodes say 404 to readers. */
+    bool lacks[3]; /* These nodes say 404 to readers. */
+    bool never_starts;
     bool stutters;            /* No node answers the first question about a write. */
     uint32_t drops_below;     /* The first node gives no answer about earlier writes. */
     bool holds_zero;          /* What readers find is 0. */
@@ -84,6 +85,12 @@ static void toy_release(struct world *world)
     toy.released++;
 }
 
+static bool toy_is_restarting(struct world *world)
+{
+    (void)world;
+    return toy.never_starts;
+}
+
 static void toy_look_up(struct world *world, const struct world_lookup *lookup)
 {
     bool deaf = toy.is_deaf[lookup->node] || (toy.stutters && !toy.asked[lookup->request]) ||
@@ -115,6 +122,7 @@ static const struct world_ops toy_ops = {
     .cancel_attempt = toy_cancel_attempt,
     .look_up = toy_look_up,
     .release = toy_release,
+    .is_restarting = toy_is_restarting,
     .finish = agenda_finish,
 };
 
@@ -289,6 +297,20 @@ TEST(without_any_answer_nobody_knows)
 
 /* There are more writes than silent nodes can be asked about in a minute. The check ends all the
    same. */
+TEST(a_node_that_starts_for_over_a_minute_leaves_a_doubt)
+{
+    size_t doubts = 0;
+
+    toy.never_starts = true;
+    run();
+    for (size_t i = 0; i < stage.journal.count; i++) {
+        const struct event *event = journal_at(&stage.journal, i);
+        doubts += event->kind == EVENT_PROBLEM && event->problem.reason == REASON_NOT_MEASURED;
+    }
+    assert_int_equal(doubts, 1);
+    assert_in_range(toy.agenda.now, 60 * NANOS_PER_S, 70 * NANOS_PER_S);
+}
+
 TEST(it_is_given_up_in_the_end)
 {
     stage.scenario.duration = 5 * NANOS_PER_S;
