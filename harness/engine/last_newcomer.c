@@ -95,8 +95,11 @@ static const struct traffic_request *choose_get(const struct engine *engine, uin
 static bool lets_in(const struct engine *engine, const struct last_caller *last, uint16_t status,
                     bool is_entrance)
 {
-    /* One more request may be over a rate limit. */
-    if (status / 100 == 4 && status != 429 &&
+    /* One more request may be over a rate limit, and a path may demand the id that callers have. */
+    bool may_be_our_fault =
+        status == 429 || (status == 400 && last->get != scenario_common_get(engine->scenario));
+
+    if (status / 100 == 4 && !may_be_our_fault &&
         !engine->was_turned_down[last->get - engine->scenario->traffic.requests]) {
         return false;
     }
