@@ -26,6 +26,7 @@ const VALUES_KEPT = 50;
  * @property {boolean} isStream
  * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or a service's answer
  * @property {boolean} isBeacon such a part, of which only the status matters
+ * @property {boolean} isPicture
  * @property {boolean} isRecording `<audio>` or `<video>` asks
  * @property {number} begunAt
  * @property {number} bytes of its answer so far
@@ -110,6 +111,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
         isPart: from === undefined &&
             (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
         isBeacon: type === 'Ping',
+        isPicture: type === 'Image',
         isRecording: type === 'Media',
         isStream,
     };

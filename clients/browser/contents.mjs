@@ -92,14 +92,15 @@ export class JsonAnswers {
     #readable = new Map();
     /** @type {Set<string>} */ #claimed = new Set();
 
-    /** Returns whether an answer says that it is JSON, or takes the place of one that did.
-     * @param {string} likeness what such answers have in common @param {string} [type] */
-    isDue(likeness, type = '') {
+    /** Returns whether an answer says that it is JSON, or takes the place of one that did. That to a write may well
+     * be a plain "OK". @param {import('./call.mjs').Call} call @param {number} status @param {string} [type] */
+    isDue({ name, question }, status, type = '') {
+        const likeness = `${status} ${name} ${question}`;
         if (/[/+]json$/.test(type)) {
             this.#claimed.add(likeness);
             return true;
         }
-        return type === 'text/plain' && this.#claimed.has(likeness);
+        return type === 'text/plain' && name.startsWith('GET ') && this.#claimed.has(likeness);
     }
 
     /** Returns whether the whole answer cannot be read, as those before it could.

@@ -32,8 +32,10 @@ export const saysError = (text, name) => wordsOf(name).test(text.trim().replace(
 async function readAcrossLines(page, words) {
     const rewritten = (/** @type {Record<string, string>} */ signs, flags = words.flags) => new RegExp(
         words.source.replace(/\\.|\[(\\.|[^\]])*]|[ ^$]/g, (part) => signs[part] ?? part), `${flags}s`);
+    const find = (/** @type {string} */ flags) =>
+        page.getByText(rewritten({ ' ': '(?:\\s*)', '^': '^\\s*', $: '\\s*$' }, flags));
     // A style may draw the letters in another case.
-    const { content } = await read(page.getByText(rewritten({ ' ': '(?:\\s*)', '^': '^\\s*', $: '\\s*$' }, 'i')), words);
+    const { content } = await read(words.ignoreCase ? find('i') : find('').or(find('i')), words);
     return content?.replace(/\s+/g, ' ').match(rewritten({ '^': '', $: '' }))?.[0];
 }
 

@@ -137,7 +137,8 @@ export class Network {
                 call.bytes += dataLength;
                 this.#receive(call, timestamp, false);
             }
-            if (call?.isPart && call.isRecording && !call.failure && call.bytes >= PLAYABLE) {
+            if (call?.isPart && call.isRecording && !call.failure && call.bytes >= PLAYABLE &&
+                !this.#whole.has(call.pattern)) {
                 this.owed.learn(call);
                 this.owed.settle(call);
             }
@@ -218,7 +219,7 @@ export class Network {
         }
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
         call.isJson = call.isScripted && status < 300 && status !== 206 &&
-            this.#jsonAnswers.isDue(`${status} ${call.name} ${call.question}`, mimeType);
+            this.#jsonAnswers.isDue(call, status, mimeType);
         call.mustHaveBytes = call.isPart && !call.isScripted && status === 200 &&
             headerOf(headers, 'content-length') === undefined;
         const mustEnd = !call.isStream && this.#ending.has(`${call.pattern} ${call.isFetchedStream}`);

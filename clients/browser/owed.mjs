@@ -265,7 +265,9 @@ export class Owed {
             if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
                 // Of a part no answer was told, so its number says that it had one, and that its return will be told.
-                const number = debt.call.isPart && !debt.call.isBeacon ? questionNumber(debt.call) : undefined;
+                // A picture may return under any address, which only its element shows.
+                const { isPart, isBeacon, isPicture } = debt.call;
+                const number = isPart && !isBeacon && !isPicture ? questionNumber(debt.call) : undefined;
                 this.note('unanswered', { span: now() - since, text: oneLine(pattern), bytes, question: number });
                 this.#told.set(isExact ? this.#keyOf(debt.call) : pattern, { ...debt });
                 debt.since = now();

@@ -7,11 +7,17 @@ const LOOK_EVERY = 400;
 
 /** Runs in the page. @param {((HTMLImageElement | HTMLMediaElement) & { basculeMark?: number })[]} elements */
 const describeElements = (elements) => elements.flatMap((one) => {
-    const [isDecided, isDrawn] = one instanceof HTMLImageElement
-        ? [one.complete && one.checkVisibility(), one.naturalWidth > 0]
-        : [one.readyState > 0 || (one.error !== null && Boolean(one.getAttribute('src'))), one.error === null];
-    return isDecided && one.currentSrc.startsWith('http')
-        ? [{ url: one.currentSrc, element: one.basculeMark ??= Math.random(), isDrawn }] : [];
+    const describe = (/** @type {string} */ type, /** @type {boolean} */ isDrawn) => (one.currentSrc.startsWith('http')
+        ? [{ url: one.currentSrc, element: one.basculeMark ??= Math.random(), type, isDrawn }] : []);
+    if (one instanceof HTMLImageElement) {
+        return one.complete && one.checkVisibility() ? describe('Image', one.naturalWidth > 0) : [];
+    }
+    if (one.error === null) {
+        return one.readyState > 0 ? describe('Media', true) : [];
+    }
+    // A page gives a player up by taking its address away, or by turning from a hidden one to a spare.
+    const hasSpare = elements.some((other) => other instanceof HTMLMediaElement && other.readyState > 0 && !other.error);
+    return one.getAttribute('src') === '' || (hasSpare && !one.checkVisibility()) ? [] : describe('Media', false);
 });
 
 export class Pictures {
@@ -32,9 +38,9 @@ export class Pictures {
         }
         this.#lookedAt = now();
         const shown = await page.locator('img, audio, video').evaluateAll(describeElements);
-        const parts = shown.flatMap(({ url, element, isDrawn }) => {
+        const parts = shown.flatMap(({ url, element, type, isDrawn }) => {
             const request = { url, method: 'GET' };
-            const { name, pattern, isPart } = describeCall(request, 'Image', now(), this.options, new Set());
+            const { name, pattern, isPart } = describeCall(request, type, now(), this.options, new Set());
             // It is known by its element, else by its address, of which ever more may be new each time.
             const keys = [`${element} ${pattern}`, name + new URL(url).search, name, withoutIds(name)];
             return isPart ? [{ pattern, isDrawn, keys }] : [];

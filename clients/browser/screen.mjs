@@ -129,15 +129,19 @@ export async function read(locator, words) {
             const shape = node instanceof SVGSVGElement ? node.outerHTML
                 : node instanceof HTMLCanvasElement ? node.parentElement?.textContent
                     : Reflect.get(node, 'currentSrc') || Reflect.get(node, 'value') || node.getAttribute('style');
-            return [shape && isSeen(node) ? shape : '',
+            const generated = ['::before', '::after'].map((part) => getComputedStyle(node, part).content);
+            return [...isSeen(node) ? [shape, ...generated] : [],
                 ...[...node.childNodes, ...node.shadowRoot?.childNodes ?? []].map(drawingOf)].join('');
         };
         const elements = all.filter((element) =>
             (isSeen(element) && !isFoldedAway(element)) || (wanted !== undefined && blocksPage(element)));
         const contents = elements.map((element) => (element instanceof HTMLCanvasElement ? element.toDataURL()
             : Reflect.get(element, 'innerText') || Reflect.get(element, 'value') || element.outerHTML));
+        // Looking so closely at a large table would keep the page waiting.
+        const isSmall = elements.reduce((sum, one) => sum + 1 + one.querySelectorAll('*').length, 0) <= 200;
         const drawings = elements.map((element, index) =>
-            (element.tagName !== 'HTML' && Reflect.get(element, 'innerText') ? drawingOf(element) : contents[index]));
+            (isSmall && element.tagName !== 'HTML' && Reflect.get(element, 'innerText') ? drawingOf(element)
+                : contents[index]));
         /** @type {{ node: Node, at: number }[]} */
         const changes = Reflect.get(window, 'basculeChanges') ?? [];
         const theirs = changes.filter(({ node }) => elements.some((one) => one.contains(node) || node.contains(one)));

@@ -9,6 +9,12 @@ const STORES = 'cookies,local_storage,indexeddb,cache_storage,file_systems';
  * another address is meant for the page's own.
  * @param {{ port: number, origins: Saved['origins'], entries: string[][] }} preset */
 function presetStorage({ port, origins, entries }) {
+    // A page that clears its storage begins no new repetition by that.
+    const { clear } = Storage.prototype;
+    Storage.prototype.clear = function keepMark() {
+        clear.call(this);
+        localStorage.setItem('bascule', '1');
+    };
     try {
         if (location.protocol.startsWith('http') && localStorage.getItem('bascule') === null) {
             const savedAt = (/** @type {string} */ wanted) => origins.find(({ origin }) => origin === wanted);

@@ -347,11 +347,13 @@ extras() {
     skip_if_busy
 }
 
-@test "page: a long recording is missed if it stays with the dead node, or if the second one has spoiled it" {
+@test "page: a recording is missed if it stays with the dead node, or if the second one spoils or stalls it" {
     extras jingle recordings=whole
     is_doubted_for 'GET /recording has failed or hung'
     extras recording recordings=spoiled 1500ms
-    is_doubted_for 'has failed or hung'
+    is_doubted_for 'GET /recording has failed or hung'
+    extras clip recordings=stalling
+    is_doubted_for 'GET /clip has failed or hung'
 }
 
 @test "page: one absence of a script is enough, and a head without its JSON makes nothing good" {

@@ -93,9 +93,14 @@ await page.setContent(box('text-transform: uppercase', 'No server'));
 if (await readError(page, '/NO SERVER/') === undefined || await readError(page, '/no server/') !== undefined) {
     mistaken.push('capitals by a style');
 }
+await page.setContent('<p><b>No</b><br><b>server</b> <a>Why is there no server?</a></p>');
+if (await readError(page, '/No server/') === undefined) {
+    mistaken.push('beside the same words in another case');
+}
 const forReaders = box('position: absolute; width: 1px; height: 1px; overflow: hidden', 'N');
 const changing = [box('', 'N'), box('display: contents', 'N'), box(collapsed, box('position: fixed', 'N')),
-    box('height: 9px; width: N%', forReaders), `${forReaders}<canvas></canvas>`, forReaders + box('', shadow('N'))];
+    box('height: 9px; width: N%', forReaders), `${forReaders}<canvas></canvas>`, forReaders + box('', shadow('N')),
+    `${forReaders}<style>b::after {content: attr(title)}</style><b title="N"></b>`];
 const still = [box('opacity: 0', 'N'), box(collapsed, 'N'), box(collapsed, '<b>N</b>'), forReaders];
 for (const figure of [...changing, ...still]) {
     const drawings = new Set();
