@@ -92,9 +92,9 @@ export class JsonAnswers {
     #readable = new Map();
     /** @type {Set<string>} */ #claimed = new Set();
 
-    /** Returns whether an answer says that it is JSON, or takes the place of one that did. That to a write may well
-     * be a plain "OK". @param {import('./call.mjs').Call} call @param {number} status @param {string} [type] */
-    isDue({ name, question }, status, type = '') {
+    /** Returns whether an answer says that it is JSON, or takes the place of one that did. A write may well
+     * get a plain "OK". @param {import('./call.mjs').Call} call @param {number} status @param {string} [type] */
+    mustBeJson({ name, question }, status, type = '') {
         const likeness = `${status} ${name} ${question}`;
         if (/[/+]json$/.test(type)) {
             this.#claimed.add(likeness);

@@ -18,6 +18,7 @@ const TELL_EVERY = 250; // of the data that go on coming over one call
 const PLAYABLE = 16384; // bytes of a recording, which a player need never read to its end
 const GIVEN_UP = 'given up by the page';
 const CLOSED = 'closed';
+const EMPTY = 'a 200 without a byte';
 const KEPT = 500; // of each list
 
 /** @typedef {import('./call.mjs').Call} Call */
@@ -164,7 +165,7 @@ export class Network {
         if (call.isJson && await this.#jsonAnswers.isSpoiled(call, askForBody)) {
             return 'JSON that cannot be read';
         }
-        return call.mustHaveBytes && call.bytes === 0 ? 'a 200 without a byte' : undefined;
+        return call.mustHaveBytes && call.bytes === 0 ? EMPTY : undefined;
     }
 
     /** @param {string} id @param {{ url: string, method: string, postData?: string }} request
@@ -219,7 +220,7 @@ export class Network {
         }
         call.isFetchedStream = !call.isStream && /event-stream|ndjson/.test(mimeType ?? '');
         call.isJson = call.isScripted && status < 300 && status !== 206 &&
-            this.#jsonAnswers.isDue(call, status, mimeType);
+            this.#jsonAnswers.mustBeJson(call, status, mimeType);
         call.mustHaveBytes = call.isPart && !call.isScripted && status === 200 &&
             headerOf(headers, 'content-length') === undefined;
         const mustEnd = !call.isStream && this.#ending.has(`${call.pattern} ${call.isFetchedStream}`);
@@ -239,7 +240,7 @@ export class Network {
             this.owed.learn(call);
             this.owed.settle(call);
         } else if (call.isPart && !call.isWanted && status === 200 && headerOf(headers, 'content-length') === '0') {
-            this.#fail(call, event.timestamp, 'a 200 without a byte');
+            this.#fail(call, event.timestamp, EMPTY);
         } else if ((call.isData || (call.isPart && !call.isScripted)) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
             const how = call.node ? `of the type ${mimeType}` : "that is no node's";

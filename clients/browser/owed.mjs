@@ -264,8 +264,8 @@ export class Owed {
             const usual = hasFailed ? 0 : habit?.quickest.get(isExact ? question : pattern) ?? 0;
             if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
-                // Of a part no answer was told, so its number says that it had one, and that its return will be told.
-                // A picture may return under any address, which only its element shows.
+                // The journal has no answers of parts, so a number marks those of which one absence is enough.
+                // Pictures get none, since a page may load one again under any address.
                 const { isPart, isBeacon, isPicture } = debt.call;
                 const number = isPart && !isBeacon && !isPicture ? questionNumber(debt.call) : undefined;
                 this.note('unanswered', { span: now() - since, text: oneLine(pattern), bytes, question: number });

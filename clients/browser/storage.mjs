@@ -18,10 +18,13 @@ function presetStorage({ port, origins, entries }) {
     try {
         if (location.protocol.startsWith('http') && localStorage.getItem('bascule') === null) {
             const savedAt = (/** @type {string} */ wanted) => origins.find(({ origin }) => origin === wanted);
+            const isOwn = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname) &&
+                Number(location.port || 80) === port;
             const saved = savedAt(location.origin) ??
-                (Number(location.port || 80) === port ? savedAt(`http://localhost:${port}`) ?? origins[0] : undefined);
+                (isOwn ? savedAt(`http://localhost:${port}`) ?? origins[0] : undefined);
+            const given = isOwn ? entries : []; // Who is sent to a standby's origin has no token there.
             sessionStorage.clear();
-            [...saved?.localStorage?.map(({ name, value }) => [name, value]) ?? [], ...entries, ['bascule', '1']]
+            [...saved?.localStorage?.map(({ name, value }) => [name, value]) ?? [], ...given, ['bascule', '1']]
                 .forEach(([name, value]) => localStorage.setItem(name, value));
         }
     } catch (error) {

@@ -287,9 +287,9 @@ void engine_read_back(struct engine *engine)
     }
     engine->ops->release(engine->world);
     engine_wait_once(engine, engine->now);
-    const bool has_waited = engine_wait_for_returns(engine) || engine->leaders != NULL;
+    const bool counts_from_now = engine_wait_for_returns(engine) || engine->leaders != NULL;
     engine_leader_await_one(engine);
-    engine_wait_until(engine, (has_waited ? engine->now : run->written_at) + settings->settle);
+    engine_wait_until(engine, (counts_from_now ? engine->now : run->written_at) + settings->settle);
     const uint8_t *states = find_states(engine);
     const bool awaits_writes = engine->ops->is_resending != NULL &&
                                engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);

@@ -385,3 +385,8 @@ YAML
     skip_if_busy
     report "$result" '.verdict == "pass"'
 }
+
+@test "page: one that fails over to another origin does not find its token there" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/origins.mjs" "$tree/clients/page" "$(command -v chromium)"
+}
