@@ -86,8 +86,9 @@ struct traffic_stream {
     enum stream_kind kind;
     const char *path;
     uint32_t count;
-    nanos interval;      /* an event is due this long after the one before */
-    bool takes_any_kind; /* of message for an event, and not only those of its past */
+    nanos interval;       /* an event is due this long after the one before */
+    bool takes_any_kind;  /* of message for an event, and not only those of its past */
+    bool takes_any_order; /* of numbered events, and not only that of its past */
 };
 
 /* From `at` on the rate goes evenly to a new one, which it has reached `over` later. */

@@ -428,6 +428,7 @@ void measure_stream_pauses_fill(struct measure_state *m);
 /* Is that longer than `slow` and the caller's interval? */
 bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
 void measure_stream_numbers_fill(struct measure_state *m);
+void measure_stream_order_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
 void measure_stream_errors_fill(struct measure_state *m);
 void measure_stream_substance_fill(struct measure_state *m);

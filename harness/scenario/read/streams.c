@@ -17,6 +17,7 @@ const struct setting stream_keys[] = {
     KEY("count", COUNT, count, .min = 1, .max = SCENARIO_STREAMS_MAX, .about = "so many of them"),
     KEY("interval", DURATION, interval, .min = 10 * NANOS_PER_MS, .max = NANOS_PER_HOUR, .about = "an event is due so long after the one before; nodes are asked for that by `?interval=`"),
     KEY("messages", BOOL, takes_any_kind, .words = taken, .about = "which kinds may stand for events: those that came before the fault, or any but heartbeats"),
+    KEY("order", BOOL, takes_any_order, .words = taken, .about = "whether numbered events may overtake each other: only as they did before the fault, or in any way"),
     {0},
 };
 /* clang-format on */

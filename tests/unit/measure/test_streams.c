@@ -297,3 +297,35 @@ TEST(silence_in_the_aftermath_is_a_relapse)
     ASSERT_VALUE(disturbance->figures[METRIC_SLOW_REQUESTS], 0);
     ASSERT_ABSENT(disturbance->figures[METRIC_STREAM_SWITCHOVER]);
 }
+
+/* Event 55 is left out at 500 ms, and comes at the given time instead. */
+static const struct stream_oddities *after_overtaking(nanos comes_at, nanos first_fault)
+{
+    begin(3 * S);
+    builder_fault(FAULT_KILL, 1U << BACKUP_2, first_fault, 3 * S);
+    flows(0, 0, 500 * MS, PRIMARY);
+    flows(0, 600 * MS, 3 * S, PRIMARY);
+    flows(1, 0, 3 * S, PRIMARY);
+    for (nanos again = 0; again <= S; again += S) {
+        tell(EVENT_STREAM_EVENT, comes_at + again, PRIMARY,
+             (struct event){.stream = {.stream = 0, .number = 55}});
+    }
+    builder_traffic();
+    return &builder_measure()->streams;
+}
+
+TEST(an_overtaken_event_is_late_since_the_next_came_and_its_copy_is_not)
+{
+    const struct stream_oddities *streams = after_overtaking(1450 * MS, 450 * MS);
+
+    assert_int_equal(streams->overtaken_for, 850 * MS);
+    assert_int_equal(streams->out_of_order, 1);
+}
+
+TEST(disorder_before_the_first_fault_is_usual)
+{
+    const struct stream_oddities *streams = after_overtaking(650 * MS, 1 * S);
+
+    assert_int_equal(streams->overtaken_for, 50 * MS);
+    assert_int_equal(streams->out_of_order, 0);
+}

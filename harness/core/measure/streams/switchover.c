@@ -231,6 +231,7 @@ static void find_struck(struct measure_state *m, uint32_t index)
 void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
+    measure_stream_order_fill(m);
     measure_streams_compare_messages(m);
     measure_stream_pauses_fill(m);
     if (scenario_client_is_external(&m->scenario->client)) {

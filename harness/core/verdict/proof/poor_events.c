@@ -70,6 +70,28 @@ static const char *errors_text(const struct review *review)
                                  : NULL;
 }
 
+/* The wait for an event that was overtaken is in no figure, since others came meanwhile. */
+static const char *order_text(const struct review *review)
+{
+    const struct stream_oddities *streams = &review->measurement->streams;
+    const struct expectation *bound =
+        verdict_tightest_bound(review, METRIC_STREAM_GAP, DISTURBANCE_NONE);
+
+    if (streams->overtaken_for > (bound != NULL ? bound->limit : VERDICT_PATIENCE_NS)) {
+        return arena_printf(review->arena,
+                            "an event of a stream came %s after a later one; a node has to send "
+                            "what was missed before what is new, or else 'stream_gap' has to allow "
+                            "that wait",
+                            verdict_nanos_text(review->arena, streams->overtaken_for));
+    }
+    return streams->out_of_order == 0
+               ? NULL
+               : arena_printf(review->arena,
+                              "since the fault %llu of the events of streams came after later "
+                              "ones; if callers sort them, add to the stream: 'order: any'",
+                              (unsigned long long)streams->out_of_order);
+}
+
 /* Only numbers on both sides of a fault tell what it did to the events between them. */
 static const char *unspanned_text(const struct review *review)
 {
@@ -152,6 +174,7 @@ const char *verdict_poor_events(const struct review *review)
     }
     const char *text = padded_text(review);
     text = text != NULL ? text : errors_text(review);
+    text = text != NULL ? text : order_text(review);
     text = text != NULL ? text : unspanned_text(review);
     return text != NULL ? text : verdict_lag(review);
 }
