@@ -100,7 +100,7 @@ export class JsonAnswers {
             this.#claimed.add(likeness);
             return true;
         }
-        return type === 'text/plain' && name.startsWith('GET ') && this.#claimed.has(likeness);
+        return name.startsWith('GET ') && this.#claimed.has(likeness);
     }
 
     /** Returns whether the whole answer cannot be read, as those before it could.

@@ -243,7 +243,8 @@ export class Network {
             this.#fail(call, event.timestamp, EMPTY);
         } else if ((call.isData || (call.isPart && !call.isScripted)) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
-            const how = call.node ? `of the type ${mimeType}` : "that is no node's";
+            const how = status === 202 ? 'in the place of data'
+                : call.node ? `of the type ${mimeType}` : "that is no node's";
             this.#fail(call, event.timestamp, `a ${status} ${how}`);
         }
         if (!call.failure && (call.isData || (call.isPart && call.isWanted))) {

@@ -28,6 +28,9 @@ export class StandIns {
         const guess = call.node || isRehearsing ? undefined : this.#guessUsual(answer);
         const usual = this.#usual.get(call.pattern) ?? guess ?? answer;
         this.#usual.set(call.pattern, usual);
+        if (answer.status === 202 && usual.status !== 202 && call.name.startsWith('GET ')) {
+            return true; // It only promises what this call used to bring.
+        }
         // Another status may well come with another type, but a page for people is no answer to a script.
         const isOtherType = answer.type !== usual.type && (answer.status === usual.status || answer.type === 'text/html');
         return call.node ? isOtherType && answer.type === 'text/html'

@@ -363,6 +363,13 @@ extras() {
     is_doubted_for 'GET /list has failed or hung'
 }
 
+@test "page: neither XML nor a 202 stands in for the JSON of a GET" {
+    extras list 'type=application/xml body=<list><item>api-1</item></list>'
+    is_doubted_for 'GET /list has failed or hung'
+    extras list status=202
+    is_doubted_for 'GET /list has failed or hung'
+}
+
 @test "page: recordings, scripts without a length and JSON of another type that fail over are a pass" {
     extras recording,plugin,list type=text/plain 1500ms
     report "$result" '.verdict == "pass"'
