@@ -19,9 +19,21 @@ static nanos usual_pace(const struct measure_state *m, uint32_t index, size_t be
                      (last - all->events[0]->at) / (nanos)(before - 1));
 }
 
+static bool has_fault_come_or_gone(const struct measurement *ret, nanos from, nanos to)
+{
+    for (size_t i = 0; i < ret->fault_count; i++) {
+        const struct fault_record *fault = &ret->faults[i];
+        if (fault->was_active && ((from < fault->applied && fault->applied <= to) ||
+                                  (from < fault->cleared && fault->cleared <= to))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A stream may keep each bound on silence, and yet fall behind. One long silence is an outage,
-   after which a stream may begin anew; of several in a row only what is skipped is no lag. A batch
-   of events does not end such a row. */
+   after which a stream may begin anew. Of those that follow it, in a row or without a fault of
+   their own, only what is skipped is no lag. A batch of events does not end a row. */
 static void find_lag(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
@@ -29,6 +41,7 @@ static void find_lag(struct measure_state *m, uint32_t index)
         measure_events_before(all, (struct moment){.at = measure_streams_usual_until(m, all)});
     nanos lag = 0;
     nanos batch_until = INT64_MIN;
+    nanos resumed = NANOS_NEVER; /* after the last long silence */
 
     if (before < 2) {
         return;
@@ -40,12 +53,17 @@ static void find_lag(struct measure_state *m, uint32_t index)
         bool is_long = measure_streams_is_too_long(m, index, event->at - last->at);
         bool is_next = event->stream.opening == last->stream.opening &&
                        event->stream.number <= last->stream.number + 1;
-        if (!is_long || (last->at <= batch_until && is_next)) {
+        bool is_relapse =
+            is_long && resumed != NANOS_NEVER &&
+            (last->at <= batch_until || !has_fault_come_or_gone(m->ret, resumed, event->at));
+        if (!is_long || (is_relapse && is_next)) {
             lag = measure_lag_after(lag, event->at - last->at, pace);
             m->ret->streams.lag = nanos_max(m->ret->streams.lag, lag);
         }
-        batch_until =
-            is_long ? event->at + nanos_min(event->at - last->at, QUIET_NS) / 4 : batch_until;
+        if (is_long) {
+            resumed = event->at;
+            batch_until = event->at + nanos_min(event->at - last->at, QUIET_NS) / 4;
+        }
     }
     m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, lag);
 }
