@@ -162,7 +162,7 @@ enum { HOLLOW_PART = 10 };
 /* Why some callers may be unable to read a text of JSON. */
 enum json_flaw {
     JSON_LAX,     /* a strict reader refuses it */
-    JSON_GARBLED, /* it has foreign bytes: NaN, a warning */
+    JSON_GARBLED, /* it has foreign bytes: NaN, a warning; or it is other text, and binary */
     JSON_BOM,     /* it stands behind a byte-order mark */
     JSON_GUARDED, /* it stands behind `while(1);` or the like */
     JSON_FLAWS

@@ -385,8 +385,9 @@ struct measurement {
     uint64_t unhashed;          /* successes since the first fault that newly lack a hash */
     uint64_t damaged_at_stubs;  /* writes lost or doubled there, where no figure tells */
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
-    /* Since the first fault its JSON is such as a strict reader refuses; NULL: there is none. */
+    /* Since the first fault its JSON or text is such as a strict reader refuses; NULL: none. */
     const struct traffic_request *lax_entry;
+    bool is_lax_by_binary;      /* what it has is other text, which has become binary */
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */

@@ -346,7 +346,7 @@ enum service measure_answers_judge_status(const struct traffic_request *entry, u
    cut off. */
 void measure_answers_judge_redirects(struct measure_state *m);
 void measure_answers_judge_unclosed(struct measure_state *m);
-const struct traffic_request *measure_answers_find_lax(const struct measure_state *m);
+void measure_answers_find_lax(struct measure_state *m);
 /* Returns the name of a node or service that right redirects led to while it answered badly, or
    NULL. */
 const char *measure_answers_find_ailing(const struct measure_state *m);

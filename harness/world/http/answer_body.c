@@ -9,6 +9,7 @@
 
 enum {
     GUARD_BYTES_MAX = 16,
+    SNIFFED_BYTES = 64, /* fewer than 1 in 1,000 compressed bodies have no control byte in these */
     FIRST_BYTES = 4096,
     LASTING_BYTES = 64 * 1024, /* room that stays for the next answer */
 };
@@ -21,6 +22,7 @@ void answer_body_begin(struct answer_body *body, const struct right_answer *righ
     body->length = 0;
     body->sign_count = 0;
     body->ends_as_asked = false;
+    body->is_binary = false;
     body->syntax = (struct json_syntax){.open = 0};
 }
 
@@ -60,6 +62,15 @@ static void read_syntax(struct answer_body *body, const char *bytes, size_t leng
     }
 }
 
+/* Text has no control bytes but blanks, and the escape of a terminal. */
+static void sniff(struct answer_body *body, const char *bytes, size_t length)
+{
+    for (size_t i = 0; i < length && body->length + i < SNIFFED_BYTES; i++) {
+        const unsigned char byte = (unsigned char)bytes[i];
+        body->is_binary |= byte < '\t' || (byte > '\r' && byte < ' ' && byte != '\033');
+    }
+}
+
 void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
 {
     if ((body->right != NULL || body->field != NULL) &&
@@ -67,6 +78,7 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
         keep(body, bytes, length);
     }
     read_syntax(body, bytes, length);
+    sniff(body, bytes, length);
     body->length += length;
 }
 
@@ -98,12 +110,22 @@ bool answer_body_shows_end(const struct answer_body *body, uint16_t status, cons
            (is_one_value && was_opened && !json_syntax_is_unclosed(&body->syntax));
 }
 
+static bool is_text(const char *media_type)
+{
+    return media_type != NULL &&
+           (strncmp(media_type, "text/", strlen("text/")) == 0 ||
+            strstr(media_type, "/xml") != NULL || strstr(media_type, "+xml") != NULL ||
+            strstr(media_type, "/javascript") != NULL);
+}
+
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts)
 {
     if (json_is_claimed(status, facts->media_type)) {
         facts->flaws = json_syntax_flaws(&body->syntax, json_allows_several(facts->media_type)) %
                        (1U << JSON_FLAWS);
+    } else if (body->is_binary && is_text(facts->media_type)) {
+        facts->flaws = 1U << JSON_GARBLED;
     }
 }
 

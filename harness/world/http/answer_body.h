@@ -25,6 +25,7 @@ struct answer_body {
     char signs[ANSWER_BODY_SIGNS]; /* its first characters, blanks apart */
     uint8_t sign_count;
     bool ends_as_asked; /* once it is judged: with the text of `has`, and nowhere else holds it */
+    bool is_binary;     /* by its first bytes */
     struct json_syntax syntax;
     char *kept;
     size_t kept_max; /* bytes that there is room for */
@@ -41,7 +42,7 @@ bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,
                              const char *media_type);
 /* Once it is judged: would it have shown if its end were missing? */
 bool answer_body_shows_end(const struct answer_body *body, uint16_t status, const char *media_type);
-/* Sets the facts that tell of its JSON. They must have their media type. */
+/* Sets the facts that tell of its JSON, or of other text. They must have their media type. */
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
                                struct answer_facts *facts);
 /* To be called once the body is complete. BODY_UNJUDGED: nothing was asked of it, or it is too

@@ -203,3 +203,22 @@ TEST(json_is_read_behind_an_endless_loop)
     assert_true(is_lax("warning [1]"));
     assert_true(is_lax("fatal"));
 }
+
+static bool is_garbled(const char *bytes, const char *media_type)
+{
+    struct answer_body body = {.right = NULL};
+    struct answer_facts facts = {.media_type = media_type};
+
+    (void)judge_pieces(&body, NULL, bytes, 1);
+    answer_body_tell_mistakes(&body, 200, &facts);
+    return answer_has_flaw(&facts, JSON_GARBLED);
+}
+
+TEST(only_text_is_garbled_by_being_binary)
+{
+    assert_true(is_garbled("\x1f\x8b\x08", "text/html"));
+    assert_true(is_garbled("(\xb5/\xfd\x04", "image/svg+xml"));
+    assert_false(is_garbled("\x1f\x8b\x08", "application/gzip"));
+    assert_false(is_garbled("\x1f\x8b\x08", NULL));
+    assert_false(is_garbled("\t\033[1mcaf\xe9\r\n", "text/plain"));
+}

@@ -79,7 +79,7 @@ void measure_answers_judge(struct measure_state *m)
     measure_answers_judge_redirects(m);
     measure_answers_judge_unclosed(m);
     measure_answers_judge_cut(m);
-    m->ret->lax_entry = measure_answers_find_lax(m);
+    measure_answers_find_lax(m);
     fill_records(m);
     measure_answers_count_unproven(m);
 }

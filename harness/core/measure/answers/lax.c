@@ -3,6 +3,7 @@
 
      {"mean": 4.5}   {"mean": 4.5}   ┤ fault ├   {"mean": NaN}   {"mean": NaN}
 
+   Other text has one such flaw: it is binary, as when its Content-Encoding is lost.
    docs/metrics.md, "Right answers". */
 #include "core/measure/parts.h"
 
@@ -13,6 +14,11 @@ enum { KIND_STRICT, KIND_LAX, KINDS };
 /* Each json_flaw is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut
    a guard off cannot read an answer that has none, which makes one more. */
 enum { FLAW_UNGUARDED = JSON_FLAWS, FLAWS };
+
+static bool is_json(const struct answer_facts *answer)
+{
+    return answer->media_type != NULL && strstr(answer->media_type, "json") != NULL;
+}
 
 static bool has_flaw(const struct measure_state *m, const struct answer_facts *answer,
                      unsigned flaw)
@@ -25,7 +31,7 @@ static bool has_flaw(const struct measure_state *m, const struct answer_facts *a
     }
     if ((answer->flags & ANSWER_HOLLOW) != 0 && answer->length < strlen("[]") &&
         (answer->flags & ANSWER_TOLD) != 0) {
-        return answer->media_type != NULL && strstr(answer->media_type, "json") != NULL;
+        return is_json(answer);
     }
     /* JSON that breaks off has failed or is `corrupted`, unless the route of a stub gives it so. */
     return answer_has_flaw(answer, JSON_LAX) ||
@@ -71,21 +77,37 @@ static bool has_become_lax(const struct measure_state *m, size_t mix, unsigned f
             measure_answers_are_new_and_many(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2));
 }
 
-const struct traffic_request *measure_answers_find_lax(const struct measure_state *m)
+static bool has_binary_text(const struct measure_state *m, size_t mix)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix &&
+            answer_has_flaw(&end->request_end.answer, JSON_GARBLED) &&
+            !is_json(&end->request_end.answer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void measure_answers_find_lax(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
     uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, m->events[EVENT_REQUEST_END].count + 1);
 
     /* What `corrupt` does to bodies has rules of its own. */
     if (scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
-        return NULL;
+        return;
     }
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         for (unsigned flaw = 0; traffic->requests[mix].right.has == NULL && flaw < FLAWS; flaw++) {
             if (has_become_lax(m, mix, flaw, kinds)) {
-                return &traffic->requests[mix];
+                m->ret->lax_entry = &traffic->requests[mix];
+                m->ret->is_lax_by_binary = flaw == JSON_GARBLED && has_binary_text(m, mix);
+                return;
             }
         }
     }
-    return NULL;
 }

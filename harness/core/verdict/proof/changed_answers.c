@@ -215,14 +215,16 @@ bool verdict_find_wrong_answers(const struct review *review)
         }
     }
     if (measurement->lax_entry != NULL) {
-        VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM,
-                           "since the first fault, or at one node, answers to '%s %s' hold what "
-                           "JSON does not allow, such as NaN, a warning, a byte-order mark, a "
-                           "second value or none, or gain or lose a "
-                           "guard like while(1); if your callers read that, say at the request "
-                           "what they need: 'right: {has: \"TEXT\"}'",
-                           http_method_word(measurement->lax_entry->method),
-                           measurement->lax_entry->path);
+        VERDICT_ADD_REASON(
+            review, REASON_UNBOUNDED_HARM,
+            "since the first fault, or at one node, answers to '%s %s' %s; if your callers read "
+            "that, say at the request "
+            "what they need: 'right: {has: \"TEXT\"}'",
+            http_method_word(measurement->lax_entry->method), measurement->lax_entry->path,
+            measurement->is_lax_by_binary
+                ? "are binary although their type is text, as when Content-Encoding is lost"
+                : "hold what JSON does not allow, such as NaN, a warning, a byte-order mark, a "
+                  "second value or none, or gain or lose a guard like while(1)");
     }
     return measurement->lax_entry != NULL;
 }
