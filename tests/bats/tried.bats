@@ -17,6 +17,17 @@ setup() {
     judge "$situations/tried" reports
 }
 
+@test "tried: the second opinion agrees on figures that are pooled, or added up over the phases of a flap" {
+    local made judged=0
+    run -1 bascule simulate --seed 1 --report --journal --cures none -o reports \
+        "$situations"/{honest,lying}/{pooled,budget-of-a-flap}-*.yaml "$situations"/lying/dark-for-all-*.yaml
+    for made in reports/*.journal.jsonl; do
+        "$python" "$root/tests/tools/recompute.py" "${made%.journal.jsonl}.json" "$made"
+        judged=$((judged + 1))
+    done
+    [ "$judged" -ge 9 ]
+}
+
 @test "tried: whatever meets by chance is judged, as the second opinion does, and no broken standby passes" {
     local made judged=0
     "$situations/combine" drawn "${FIRST_SEED:-41}" "${SEEDS:-50}"

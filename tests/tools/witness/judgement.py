@@ -56,18 +56,33 @@ def summary(measured: dict[int, Event]) -> dict[str, Event]:
     return {metric: pool(values) for metric, values in pools.items() if values}
 
 
+def met_by_chance(runs: list[Event]) -> list[Event]:
+    """The runs in which a fault met callers that chance had aimed, as its changing targets show."""
+    aims = {(fault["id"], *fault["targets"]) for one in runs for fault in one["faults"]}
+    drawn = {aim[0] for aim in aims for other in aims if aim[0] == other[0] and aim != other}
+    return [one for one in runs
+            if any(d["was_active"] and drawn.intersection(d["faults"]) for d in one["disturbances"])]
+
+
 def candidates(measured: dict[int, Event],
                expectation: Event) -> list[tuple[Figure, Figure]]:
     """(figure, error) pairs that an expectation of the report may rest on, nanoseconds."""
     name, run, fault = expectation["metric"], expectation["run"], expectation["fault"]
     metric, _, pooled = name.rpartition(".")
     if run is None:
-        values = samples(counted(measured), metric)
-        return [(pool(values)[pooled], None)] if values else [(None, None)]
+        runs = counted(measured)
+        pools = [samples(runs, metric), samples(met_by_chance(runs), metric) if pooled[0] == "p" else []]
+        figures = [pool(values)[pooled] for values in pools if values]
+        worst = max if expectation["op"] in ("<", "<=", "==") else min
+        return [(worst(figures, key=lambda x: INFINITE if x == UNRECOVERED else x, default=None), None)]
     one = measured[run]
     found = [(d[disturbance_key(name)], d["error"]) for d in one["disturbances"]
              if d["was_active"] and disturbance_key(name) in d
              and (fault is None or fault in d["faults"])]
+    if fault is not None and name in COUNTS | {"failed_requests"}:  # of all phases together
+        found += [(sum(figure or 0 for figure, _ in found), error) for _, error in found]
+    if name == "switchover" and all(d["kind"] == "recovery" for d in one["disturbances"] if d["was_active"]):
+        found.append((None, 0))  # No node was left to switch to.
     if name in one["metrics"] and (name != "failed_requests" or fault is None):
         found = [(one["metrics"][name], one["error"])]
     if any(fault in d["faults"][1:] for d in one["disturbances"]):
@@ -79,6 +94,13 @@ def all_gave_one(measured: dict[int, Event], expectation: Event) -> bool:
     """Has every run that counts a figure to pool? One of a fault may be of its disturbances alone."""
     metric = expectation["metric"].rpartition(".")[0]
     return all(samples([one], metric) for one in counted(measured))
+
+
+def any_hurt_without_one(measured: dict[int, Event], expectation: Event) -> bool:
+    """Does a fault that hurt callers lack the figure?"""
+    key = disturbance_key(expectation["metric"].rpartition(".")[0])
+    return any(d.get(key, 0) is None and (d["failed_requests"] or d["slow_requests"])
+               for one in counted(measured) for d in one["disturbances"] if d["was_active"])
 
 
 def is_hollow(report: Event, reported: Event, one: Event) -> bool:
@@ -111,8 +133,10 @@ def is_consistent(expectation: Event, measured: dict[int, Event]) -> bool:
     if expectation["run"] is None and expectation["fault"] is None and measured:
         if expectation["verdict"] == "pass" and not all_gave_one(measured, expectation):
             return False
-        if expectation["verdict"] == "inconclusive" and not all_gave_one(measured, expectation):
-            return True
+        if expectation["verdict"] == "inconclusive" and (
+                not all_gave_one(measured, expectation) or any_hurt_without_one(measured, expectation)
+                or str(expectation["why"]).startswith("too few runs prove")):
+            return True  # The rules of proof, which the last stands for, are not repeated here.
     actual, limit = expectation["actual"], expectation["limit"]
     if actual is None:
         return expectation["verdict"] == "inconclusive"
