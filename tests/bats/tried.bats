@@ -19,8 +19,9 @@ setup() {
 
 @test "tried: the second opinion agrees on figures that are pooled, or added up over the phases of a flap" {
     local made judged=0
-    run -1 bascule simulate --seed 1 --report --journal --cures none -o reports \
-        "$situations"/{honest,lying}/{pooled,budget-of-a-flap}-*.yaml "$situations"/lying/dark-for-all-*.yaml
+    mkdir chosen # In a folder, what cannot be simulated is skipped.
+    cp "$situations"/{honest,lying}/{pooled,budget-of-a-flap}-*.yaml "$situations"/lying/dark-for-all-under-* chosen
+    run -1 bascule simulate --seed 1 --report --journal --cures none -o reports chosen
     for made in reports/*.journal.jsonl; do
         "$python" "$root/tests/tools/recompute.py" "${made%.journal.jsonl}.json" "$made"
         judged=$((judged + 1))

@@ -125,7 +125,7 @@ def judge_redirects(run: Run, requests: list[Request], attempts: dict[int, Attem
         unable = any(e.start <= request.ended < e.end for e in blocks) and not (
             run.looked_into and node == request.node and is_back_early(run, request, blocks))
         so_far = [gave for gave in given[node, request.mix] if gave[0] <= request.ended]
-        if unable or (node != request.node and so_far and max(so_far)[1]):
+        if unable or (node != run.node(request.facts) and so_far and max(so_far)[1]):
             request.service = FAILED
 
 

@@ -82,8 +82,8 @@ def returns(disturbance: Disturbance, states: States) -> Iterable[tuple[int, int
     """(node, when it was able again) for each fault and target, also after the end of the disturbance."""
     for fault in disturbance.faults:
         for node, target in fault.targets.items():
-            if node >= len(states):
-                continue  # a service serves nobody itself
+            if not 0 <= node < len(states):
+                continue  # A service serves nobody itself, and an operation names no node.
             able = next((time for time, state, _ in states[node][1:]
                          if state == "able" and time >= target.cleared), NEVER)
             if able != NEVER:
