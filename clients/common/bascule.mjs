@@ -8,7 +8,7 @@ import { reasonOf } from './reasons.mjs';
 export { reasonOf };
 
 const BODY_TOLD = 1024 * 1024; // bytes
-const JSON_TOLD = 16 * 1024; // So much is told unasked, and bascule sees whether it breaks off.
+const TEXT_TOLD = 16 * 1024; // So much is told unasked, and bascule sees whether it breaks off or is binary.
 
 /**
  * @typedef {{ name: string, url: string }} Node
@@ -64,7 +64,7 @@ export function tellAnswer({ status, headers, bytes }, order) {
         ...(bytes && {
             length: bytes.length,
             body_sha256: createHash('sha256').update(bytes).digest('hex'),
-            body: order.want === 'body' || (type.includes('json') && bytes.length <= JSON_TOLD)
+            body: order.want === 'body' || (/json|text\/|xml|javascript/.test(type) && bytes.length <= TEXT_TOLD)
                 ? beginning(bytes) : undefined,
         }),
     };

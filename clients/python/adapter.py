@@ -19,7 +19,7 @@ Order = Dict[str, Any]
 
 FEATURES = ["status", "switch", "telemetry"]
 BODY_TOLD = 1024 * 1024  # bytes
-JSON_TOLD = 16 * 1024  # So much is told unasked, and bascule sees whether it breaks off.
+TEXT_TOLD = 16 * 1024  # So much is told unasked, and bascule sees whether it breaks off or is binary.
 lock = threading.Lock()
 
 
@@ -55,8 +55,8 @@ def told(answer: urllib3.HTTPResponse, order: Order) -> Dict[str, Any]:
         "encoding": answer.headers.get("Content-Encoding"),
         "location": answer.headers.get("Location", "" if 300 <= answer.status < 400 else None),
     }
-    is_short_json = "json" in str(what["type"]) and len(data) <= JSON_TOLD
-    if order.get("want") == "body" or is_short_json:
+    is_text = any(word in str(what["type"]) for word in ("json", "text/", "xml", "javascript"))
+    if order.get("want") == "body" or (is_text and len(data) <= TEXT_TOLD):
         what["body"] = data[:BODY_TOLD].decode(errors="replace")
     return what
 
