@@ -329,3 +329,48 @@ TEST(disorder_before_the_first_fault_is_usual)
     assert_int_equal(streams->overtaken_for, 50 * MS);
     assert_int_equal(streams->out_of_order, 0);
 }
+
+/* Since a fault at 1 s, stream 0 has five events and then a silence of 1 s, four times over. The
+   function gives the number of the nth event since then. */
+static nanos lag_of_stalls(uint64_t (*number_of)(uint64_t))
+{
+    begin(8 * S);
+    builder_fault(FAULT_KILL, 1U << BACKUP_2, 1 * S, 8 * S);
+    flows(0, 0, 1 * S, PRIMARY);
+    flows(1, 0, 8 * S, PRIMARY);
+    for (uint32_t n = 0; n < 25; n++) {
+        tell(EVENT_STREAM_EVENT, 1 * S + n * INTERVAL + n / 5 * 900 * MS, PRIMARY,
+             (struct event){.stream = {.number = 60 + number_of(n)}});
+    }
+    builder_traffic();
+    return builder_measure()->streams.lag;
+}
+
+static uint64_t in_order(uint64_t n)
+{
+    return n;
+}
+
+static uint64_t each_five_reversed(uint64_t n)
+{
+    return n / 5 * 5 + 4 - n % 5;
+}
+
+static uint64_t skipping_two(uint64_t n)
+{
+    return n + n / 5 * 2;
+}
+
+static uint64_t skipping_all(uint64_t n)
+{
+    return n + n / 5 * 9;
+}
+
+/* The first silence is an outage. Each other adds 875 ms, and the events between take off 100. */
+TEST(stalls_are_a_lag_but_for_the_numbers_that_they_skip)
+{
+    assert_int_equal(lag_of_stalls(in_order), 2425 * MS);
+    assert_int_equal(lag_of_stalls(each_five_reversed), 2425 * MS);
+    assert_int_equal(lag_of_stalls(skipping_two), 1825 * MS);
+    assert_int_equal(lag_of_stalls(skipping_all), 0);
+}
