@@ -12,8 +12,10 @@ struct requests_met verdict_requests_met(const struct scenario *scenario,
         if (request->ended < from) {
             continue;
         }
+        const nanos wait = request->ended - request->due;
+        met.shortest = met.any ? nanos_min(met.shortest, wait) : wait;
+        met.longest = nanos_max(met.longest, wait);
         met.any = true;
-        met.longest = nanos_max(met.longest, request->ended - request->due);
         met.disturbed |= request->disturbed;
         met.stumbled |= !request->success || request->attempts > 1;
         if (request->mix < scenario->traffic.request_count) {

@@ -501,8 +501,8 @@ nanos verdict_held_until(const struct scenario *scenario, const struct measureme
 /* Which requests were under way at any moment of from..to? */
 struct requests_met {
     bool any, disturbed, write, taken_write, register_write, register_read;
-    bool stumbled; /* one had no success at its first attempt */
-    nanos longest; /* that one of them took */
+    bool stumbled;           /* one had no success at its first attempt */
+    nanos shortest, longest; /* that one of them took; 0 without any */
 };
 
 struct requests_met verdict_requests_met(const struct scenario *scenario,

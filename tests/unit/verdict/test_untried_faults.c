@@ -57,6 +57,17 @@ TEST(a_share_of_connections_for_which_a_caller_waited)
     assert_int_equal(fixture_judge(), VERDICT_PASS);
 }
 
+TEST(a_share_of_connections_where_answers_take_long_anyway)
+{
+    silence_a_share();
+    for (size_t i = 0; i < fixture.run.measurement.request_count; i++) {
+        fixture.requests[i].ended += 120 * MS;
+    }
+    assert_int_equal(fixture_judge(), VERDICT_INCONCLUSIVE);
+    assert_non_null(
+        strstr(fixture_reason(&fixture.run.reasons, "fault_unconfirmed"), "only health checks"));
+}
+
 /* A load balancer may leave such a node before any caller comes. */
 TEST(all_connections_and_nobody_waited)
 {
