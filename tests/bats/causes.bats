@@ -253,3 +253,15 @@ PYTHON
     run -1 bascule simulate -o out median.yaml
     report out/median.json '[.causes[]?.code] == ["long_limit"]'
 }
+
+@test "causes: a backlog that comes late is not laid to a client that never asked for it" {
+    scenario late <<YAML
+duration: 5s
+nodes: [{name: a, command: [$python, $root/tests/situations/feed, "\$(address)", "\$(port)", backfills]}]
+traffic: {rate: 0/s, slow: 3s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, for: 300ms, kill: a}]
+expect: {stream_lost: 0}
+YAML
+    run bascule run --port-base "$(free_ports 1)" -o out late.yaml
+    report out/late.json 'is_busy or [.causes[].code] == ["late_backlog"]'
+}

@@ -56,8 +56,24 @@ static void explain_silence(struct inquest *q, const struct followed_stream *lis
     }
 }
 
-static void explain_numbers(struct inquest *q, const struct event *last, const struct event *next)
+/* Does the connection of the event at that place bring the given number after all? */
+static bool is_dropped_later(const struct inquest *q, size_t place, uint64_t number)
 {
+    const uint32_t stream = q->streams.items[place]->stream.stream;
+
+    for (size_t i = place + 1; i < q->streams.count; i++) {
+        const struct event *event = q->streams.items[i];
+        if (event->stream.stream == stream &&
+            (event->kind != EVENT_STREAM_EVENT || event->stream.number == number)) {
+            return event->kind == EVENT_STREAM_EVENT && event->stream.dropped;
+        }
+    }
+    return false;
+}
+
+static void explain_numbers(struct inquest *q, const struct event *last, size_t place)
+{
+    const struct event *next = q->streams.items[place];
     bool is_lost =
         q->missed->metric == METRIC_STREAM_LOST && next->stream.number > last->stream.number + 1;
     bool is_doubled =
@@ -66,7 +82,12 @@ static void explain_numbers(struct inquest *q, const struct event *last, const s
     if ((is_lost || is_doubled) && last->stream.number > 0 && next->stream.number > 0 &&
         !last->stream.is_heartbeat && !next->stream.is_heartbeat &&
         (next->node != last->node || next->stream.opening != last->stream.opening)) {
-        cause_tell(q, is_lost ? CAUSE_NO_RESUME : CAUSE_STREAM_DOUBLED, NULL,
+        bool is_late = is_lost && is_dropped_later(q, place, last->stream.number + 1);
+        cause_tell(q,
+                   is_late   ? CAUSE_LATE_BACKLOG
+                   : is_lost ? CAUSE_NO_RESUME
+                             : CAUSE_STREAM_DOUBLED,
+                   NULL,
                    "stream %" PRIu32 " had event %" PRIu64 " from %s, and at %s event %" PRIu64
                    " from %s",
                    next->stream.stream, last->stream.number, cause_node(q, last->node),
@@ -97,7 +118,7 @@ void cause_of_streams(struct inquest *q)
         } else if (event->kind == EVENT_STREAM_EVENT && !event->stream.dropped) {
             if (listener->last != NULL) {
                 explain_silence(q, listener, event);
-                explain_numbers(q, listener->last, event);
+                explain_numbers(q, listener->last, i);
             }
             *listener = (struct followed_stream){
                 .last = event,

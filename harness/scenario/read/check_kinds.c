@@ -112,9 +112,25 @@ static void check_client_fault(struct reader *reader, const struct fault *fault)
 static void check_streams(struct reader *reader)
 {
     const struct scenario *scenario = reader->scenario;
-    if (scenario->client.profile == PROFILE_DIRECT && scenario->traffic.stream_count > 0) {
-        reader_complain(reader, yaml_value_get(yaml_value_get(reader->root, "traffic"), "streams"),
-                        "a client by 'direct' reads no streams");
+
+    if (scenario->traffic.stream_count == 0) {
+        return;
+    }
+    const struct yaml_value *streams =
+        yaml_value_get(yaml_value_get(reader->root, "traffic"), "streams");
+
+    if (scenario->client.profile == PROFILE_DIRECT) {
+        reader_complain(reader, streams, "a client by 'direct' reads no streams");
+    }
+    for (size_t i = 0; i < scenario->traffic.stream_count; i++) {
+        if (scenario->traffic.streams[i].takes_any_order &&
+            scenario->client.profile == PROFILE_RESILIENT) {
+            reader_complain(
+                reader, streams,
+                "'order: any' needs a client that passes overtaken events on, and 'resilient' "
+                "drops them; leave it out, or write 'client: {profile: none}'");
+            return;
+        }
     }
 }
 

@@ -1,0 +1,2 @@
+name: case
+traffic: {streams: [{kind: sse, path: /e, order: any}]}
