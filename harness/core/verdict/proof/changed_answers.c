@@ -218,8 +218,7 @@ bool verdict_find_wrong_answers(const struct review *review)
         VERDICT_ADD_REASON(
             review, REASON_UNBOUNDED_HARM,
             "since the first fault, or at one node, answers to '%s %s' %s; if your callers read "
-            "that, say at the request "
-            "what they need: 'right: {has: \"TEXT\"}'",
+            "that, say at the request what they need: 'right: {has: \"TEXT\"}'",
             http_method_word(measurement->lax_entry->method), measurement->lax_entry->path,
             measurement->is_lax_by_binary
                 ? "are binary although their type is text, as when Content-Encoding is lost"
