@@ -145,6 +145,24 @@ YAML
     [ "$doubted" -gt 0 ]
 }
 
+@test "lies: answers that take long anyway do not show that a share of them was slowed" {
+    local seed passed=0
+    scenario slowed <<'YAML'
+duration: 7s
+nodes: [{name: a, stub: {latency: 200ms}}, {name: b, stub: {latency: 200ms}}]
+client: {health_check: {interval: 100ms}}
+traffic: {rate: 4/s}
+faults: [{at: 1s, for: 5s, slow: a, by: 150ms, ratio: 3%}]
+expect: {failed_requests: 0}
+YAML
+    for seed in {1..20}; do
+        run bascule simulate --seed "$seed" slowed.yaml
+        [[ $status -eq 0 && $output == *"worst latency 350 ms"* || $status -eq 3 && $output == *"latency 200 ms"* ]]
+        passed=$((passed + (status == 0)))
+    done
+    [[ $passed -gt 0 && $passed -lt 20 ]]
+}
+
 @test "lies: a pass names the entry of the mix that missed all faults" {
     scenario rare <<'YAML'
 duration: 5s
