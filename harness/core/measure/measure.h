@@ -387,7 +387,6 @@ struct measurement {
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
     /* Since the first fault its JSON or text is such as a strict reader refuses; NULL: none. */
     const struct traffic_request *lax_entry;
-    bool is_lax_by_binary;      /* what it has is other text, which has become binary */
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
@@ -401,6 +400,7 @@ struct measurement {
     bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
     enum astray led_where;
     bool new_version_fed_stream;
+    bool is_lax_by_binary;  /* `lax_entry` has no JSON, but other text that has become binary */
     bool may_have_parts;    /* some answers are unjudged only since they may have been cut */
     bool are_feeders_known; /* of each event of a stream it is known which node sent it */
     uint16_t unjudged_mix;  /* the entry of the first of the unjudged answers */

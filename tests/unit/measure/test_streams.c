@@ -338,9 +338,9 @@ static nanos lag_of_stalls(uint64_t (*number_of)(uint64_t))
     builder_fault(FAULT_KILL, 1U << BACKUP_2, 1 * S, 8 * S);
     flows(0, 0, 1 * S, PRIMARY);
     flows(1, 0, 8 * S, PRIMARY);
-    for (uint32_t n = 0; n < 25; n++) {
+    for (int64_t n = 0; n < 25; n++) {
         tell(EVENT_STREAM_EVENT, 1 * S + n * INTERVAL + n / 5 * 900 * MS, PRIMARY,
-             (struct event){.stream = {.number = 60 + number_of(n)}});
+             (struct event){.stream = {.number = 60 + number_of((uint64_t)n)}});
     }
     builder_traffic();
     return builder_measure()->streams.lag;

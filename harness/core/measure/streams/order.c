@@ -13,18 +13,20 @@
 #define NOISE_NS (100 * NANOS_PER_MS)
 
 /* The events of a caller that have a number, in the order in which they came. */
-struct numbered {
+struct numbered_events {
     const struct event **events;
     int64_t *highest; /* the highest number up to each */
     int64_t *sorted;
     size_t count;
 };
 
-static struct numbered collect_numbered(const struct measure_state *m, const struct event_list *all)
+static struct numbered_events collect_numbered(const struct measure_state *m,
+                                               const struct event_list *all)
 {
-    struct numbered list = {.events = ARENA_ARRAY(m->scratch, const struct event *, all->count + 1),
-                            .highest = ARENA_ARRAY(m->scratch, int64_t, all->count + 1),
-                            .sorted = ARENA_ARRAY(m->scratch, int64_t, all->count + 1)};
+    struct numbered_events list = {
+        .events = ARENA_ARRAY(m->scratch, const struct event *, all->count + 1),
+        .highest = ARENA_ARRAY(m->scratch, int64_t, all->count + 1),
+        .sorted = ARENA_ARRAY(m->scratch, int64_t, all->count + 1)};
     int64_t highest = 0;
 
     for (size_t i = 0; i < all->count; i++) {
@@ -42,7 +44,7 @@ static struct numbered collect_numbered(const struct measure_state *m, const str
 
 static void find_overtaken(struct measure_state *m, const struct caller *caller)
 {
-    const struct numbered list = collect_numbered(m, &caller->messages);
+    const struct numbered_events list = collect_numbered(m, &caller->messages);
     struct stream_oddities *streams = &m->ret->streams;
     bool *has_come = ARENA_ARRAY(m->scratch, bool, list.count + 1); /* by the place in `sorted` */
     nanos allowed = m->scenario->traffic.streams[caller->entry].takes_any_order ? NANOS_NEVER : -1;
