@@ -219,6 +219,26 @@ static void fill_hits(const struct measure_state *m, struct application *applica
     }
 }
 
+/* Of faults that are due together, chance decides which is confirmed first. That must not decide
+   whether they make one disturbance or two, so none begins after one that was applied later. */
+static void keep_order_of_application(const struct measure_state *m)
+{
+    const struct fault_record *later = NULL;
+
+    for (size_t i = m->ret->fault_count; i-- > 0;) {
+        struct fault_record *record = &m->ret->faults[i];
+        const struct fault *fault = &m->scenario->faults[record->fault];
+
+        if (!record->opens || measure_ends_process(fault) || fault->kind == FAULT_RUN) {
+            continue;
+        }
+        if (later != NULL && later->planned == record->planned) {
+            record->onset = nanos_min(record->onset, later->onset);
+        }
+        later = record;
+    }
+}
+
 void measure_faults_read(struct measure_state *m)
 {
     struct measurement *ret = m->ret;
@@ -236,5 +256,6 @@ void measure_faults_read(struct measure_state *m)
         ret->first_fault = nanos_min(ret->first_fault, ret->faults[i].applied);
         add_effects(m, i, sorted[i]);
     }
+    keep_order_of_application(m);
     note_leaders(m);
 }

@@ -79,6 +79,7 @@ class Fault:
     deposes: bool  # it hits the leader, and not only between that and its callers
     is_slight: bool
     targets: dict[int, OnTarget] = field(default_factory=dict)  # by node
+    begins_by: int = NEVER  # the onset of one that was due with it, and applied later
     hits: int = 0
     confirmed_by: str | None = None
     refused: str | None = None
@@ -113,7 +114,7 @@ class Fault:
 
     @property
     def onset(self) -> int:
-        return max(0, min(self.times("onset")))
+        return max(0, min(self.begins_by, *self.times("onset")))
 
     @property
     def always(self) -> bool:
@@ -197,7 +198,12 @@ def read_faults(run: Run, parameters: dict[str, Event],
     for fault in found:
         for target in fault.targets.values():
             settle(run, fault, target, Asked(run, target.node, attempts))
-    return sorted(found, key=lambda f: (f.applied, f.planned, f.index))
+    found.sort(key=lambda f: (f.applied, f.planned, f.index))
+    confirmed = [f for f in found if f.opens and f.acts_as not in ENDS_PROCESS and f.kind != "run"]
+    for fault, later in reversed(list(zip(confirmed, confirmed[1:]))):
+        if fault.planned == later.planned:
+            fault.begins_by = later.onset
+    return found
 
 
 def note(fault: Fault, node: int, word: str, event: Event) -> None:

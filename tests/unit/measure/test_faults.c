@@ -48,6 +48,47 @@ TEST(onset_by_kind)
     }
 }
 
+/* The primary and a spare refuse from 3 s on. Either confirms after 1 ms, the other after 2 ms. */
+static const struct measurement *refuse_at_two(nanos spare_planned, uint16_t first_to_confirm)
+{
+    builder_init(200, 10 * S);
+    builder.scenario.fault_count = 2;
+    for (uint16_t node = PRIMARY; node <= BACKUP_1; node++) {
+        struct event event = {.node = node, .fault = {.fault = node, .was_up = true}};
+
+        builder.faults[node] = (struct fault){.kind = FAULT_REFUSE, .id = "refuse"};
+        event.kind = EVENT_FAULT_PLANNED;
+        event.at = node == PRIMARY ? 3 * S : spare_planned;
+        builder_event(event);
+        event.kind = EVENT_FAULT_APPLIED;
+        event.at = 3 * S + 1 + node;
+        builder_event(event);
+        event.kind = EVENT_FAULT_EFFECTIVE;
+        event.at = node == first_to_confirm ? 3001 * MS : 3002 * MS;
+        builder_event(event);
+    }
+    builder_answer(3005 * MS, 10 * S, BACKUP_2, 2 * MS);
+    builder_traffic();
+    return builder_measure();
+}
+
+TEST(faults_that_are_due_together_keep_their_order_whichever_is_confirmed_first)
+{
+    for (uint16_t first = PRIMARY; first <= BACKUP_1; first++) {
+        const struct measurement *measured = refuse_at_two(3 * S, first);
+
+        assert_int_equal(measured->disturbance_count, 1);
+        assert_int_equal(measured->disturbances[0].onset, 3001 * MS);
+        assert_int_equal(measured->disturbances[0].fault_count, 2);
+        assert_int_equal(measured->disturbances[0].faults[0], 0);
+    }
+}
+
+TEST(a_fault_that_is_due_later_lends_no_onset)
+{
+    assert_int_equal(refuse_at_two(3 * S + 1, BACKUP_1)->faults[0].onset, 3002 * MS);
+}
+
 /* The usual pair in a scenario: `kill` without `for`, later `restart`. The journal shows the node
    ready again. */
 TEST(a_restart_clears_a_kill)
