@@ -146,6 +146,17 @@ static inline bool verdict_more_is_better(enum metric metric)
            metric == METRIC_PAGE_WELL;
 }
 
+/* Does it ask for so many successes, requests or so large a share, and is missed by less? */
+static inline bool verdict_is_floor(const struct expectation *bound)
+{
+    if (bound->comparison == COMPARISON_EQUAL) {
+        return verdict_more_is_better(bound->metric);
+    }
+    return !verdict_is_upper_bound(bound) &&
+           (verdict_more_is_better(bound->metric) || bound->metric == METRIC_SHARE ||
+            bound->metric == METRIC_REQUESTS);
+}
+
 /* Judges a figure by its expectation. A time that misses the limit by no more than error_ns is
    inconclusive, since the harness may have been that late. The caller fills in run, disturbance and
    why. */

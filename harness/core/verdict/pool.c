@@ -128,22 +128,24 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
         }
         if (filter->earning != NULL &&
             verdict_why_unearned(result, &result->runs[i], filter->earning) != NULL) {
+            bool is_ceiling =
+                verdict_is_upper_bound(filter->earning) && !verdict_is_floor(filter->earning);
             for (size_t k = first; k < pool.count; k++) {
-                pool.samples[k] = verdict_is_upper_bound(filter->earning) ? infinite : 0;
+                pool.samples[k] = is_ceiling ? infinite : 0;
             }
         }
     }
     return pool;
 }
 
+static struct figure figure_of_sample(int64_t sample)
+{
+    return sample == infinite ? (struct figure){.state = FIGURE_UNRECOVERED} : figure_of(sample);
+}
+
 static struct figure pool_rank(const struct pool *pool, unsigned per_mille)
 {
-    int64_t sample = stats_rank(pool->samples, pool->count, per_mille);
-
-    if (sample == infinite) {
-        return (struct figure){.state = FIGURE_UNRECOVERED};
-    }
-    return figure_of(sample);
+    return figure_of_sample(stats_rank(pool->samples, pool->count, per_mille));
 }
 
 static struct pooled_figure pool_summary(const struct pool *pool)
@@ -168,6 +170,17 @@ struct pooled_figure verdict_pool(struct arena *scratch, const struct scenario_r
     struct pool pool = pool_collect(scratch, result, &filter);
 
     return pool_summary(&pool);
+}
+
+/* A `.p95` means that 19 of 20 figures keep the bound, so that of a floor counts from the top. */
+static struct pooled_figure summary_for(const struct pool *pool, const struct expectation *bound)
+{
+    struct pooled_figure summary = pool_summary(pool);
+
+    if (pool->count > 0 && verdict_is_floor(bound)) {
+        summary.p95 = figure_of_sample(pool->samples[pool->count / 20]);
+    }
+    return summary;
 }
 
 static struct figure pick(const struct pooled_figure *summary, enum pooled pooled)
@@ -198,11 +211,11 @@ static struct pooled_figure summarize(struct arena *scratch, const struct scenar
                                       const struct expectation *bound, struct pool_filter filter)
 {
     struct pool all = pool_collect(scratch, result, &filter);
-    struct pooled_figure of_all = pool_summary(&all);
+    struct pooled_figure of_all = summary_for(&all, bound);
 
     filter.is_met = bound->pooled == POOLED_P50 || bound->pooled == POOLED_P95;
     struct pool met = pool_collect(scratch, result, &filter);
-    struct pooled_figure of_met = pool_summary(&met);
+    struct pooled_figure of_met = summary_for(&met, bound);
     return met.count > 0 && shortfall_of(&of_met, bound) > shortfall_of(&of_all, bound) ? of_met
                                                                                         : of_all;
 }
@@ -225,7 +238,8 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
     filter.earning = NULL;
     filter.lacks_backdrop = expectation->fault == FAULT_NONE;
     struct pool bare = pool_collect(scratch, result, &filter);
-    struct pooled_figure of_bare = bare.runs > 0 ? pool_summary(&bare) : (struct pooled_figure){0};
+    struct pooled_figure of_bare =
+        bare.runs > 0 ? summary_for(&bare, expectation) : (struct pooled_figure){0};
     return (struct pooled_actual){
         .without_backdrop =
             pick(bare.count < pool.count ? &of_bare : &summary, expectation->pooled),

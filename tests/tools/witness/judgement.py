@@ -9,6 +9,7 @@ from .journal import UNRECOVERED, Event, Figure, rank
 TIMES = {"switchover", "first_success", "detection", "outage", "worst_latency", "failback",
          "stream_switchover"}
 COUNTS = {"slow_requests", "relapses"}
+GOOD = {"successes", "success_ratio", "page_well"}
 POOLED = {"min": 0, "p50": 500, "p95": 950, "max": 1000}
 HOLDS = {
     "<": lambda actual, limit: actual < limit,
@@ -64,6 +65,13 @@ def met_by_chance(runs: list[Event]) -> list[Event]:
             if any(d["was_active"] and drawn.intersection(d["faults"]) for d in one["disturbances"])]
 
 
+def is_floor(metric: str, op: str) -> bool:
+    """Does the expectation ask for so much of something good?"""
+    if op == "==":
+        return metric in GOOD
+    return op in (">", ">=") and (metric in GOOD or metric == "requests" or metric.startswith("share."))
+
+
 def candidates(measured: dict[int, Event],
                expectation: Event) -> list[tuple[Figure, Figure]]:
     """(figure, error) pairs that an expectation of the report may rest on, nanoseconds."""
@@ -74,6 +82,10 @@ def candidates(measured: dict[int, Event],
         pools = [samples(runs, metric), samples(met_by_chance(runs), metric) if pooled[0] == "p" else []]
         figures = [pool(values)[pooled] for values in pools if values]
         worst = max if expectation["op"] in ("<", "<=", "==") else min
+        if is_floor(metric, expectation["op"]):
+            worst = min
+            if pooled == "p95":
+                figures = [rank(sorted(values, reverse=True), POOLED[pooled]) for values in pools if values]
         return [(worst(figures, key=lambda x: INFINITE if x == UNRECOVERED else x, default=None), None)]
     one = measured[run]
     found = [(d[disturbance_key(name)], d["error"]) for d in one["disturbances"]

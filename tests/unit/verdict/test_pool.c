@@ -102,6 +102,29 @@ TEST(pooled_expectation)
     }
 }
 
+/* The runs have 10, 20, ... successes. */
+TEST(the_p95_of_a_floor_spares_one_run_in_twenty)
+{
+    static const struct {
+        size_t runs;
+        enum comparison comparison;
+        int64_t figure;
+    } cases[] = {
+        {19, COMPARISON_AT_LEAST, 10}, {20, COMPARISON_AT_LEAST, 20}, {20, COMPARISON_GREATER, 20},
+        {20, COMPARISON_EQUAL, 20},    {20, COMPARISON_LESS, 190},
+    };
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        series_init(cases[i].runs);
+        fixture_expect(METRIC_SUCCESSES, cases[i].comparison, 100)->pooled = POOLED_P95;
+        for (size_t k = 0; k < cases[i].runs; k++) {
+            series.runs[k].measurement.metrics[METRIC_SUCCESSES] = figure_of(10 * ((int64_t)k + 1));
+        }
+        assert_int_equal(series_judge(), VERDICT_FAIL);
+        assert_int_equal(series.result.results[0].actual.value, cases[i].figure);
+    }
+}
+
 TEST(pooled_expectation_that_nothing_measured)
 {
     series_init(2);

@@ -32,6 +32,7 @@ static bool speaks_for_worst_run(const struct expectation *expectation)
     case POOLED_P50:
         return false;
     case POOLED_P95:
+        return !more_is_better || verdict_is_floor(expectation);
     case POOLED_MAX:
         return !more_is_better;
     }
