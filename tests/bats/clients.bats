@@ -357,6 +357,16 @@ has_said() { # has_said COUNT
     said 'select(.ev == "response") | .length' <<<5000
 }
 
+@test "clients: each adapter tells a short text unasked, and no picture" {
+    local name
+    for name in curl python elastic apiservice; do
+        drive "$name" "{\"nodes\": [\"page\", \"page\", \"page\"], \"orders\": [[$get]]}"
+        said 'select(.ev == "response") | .body' <<<'<p>Hello'
+        drive "$name" "{\"nodes\": [\"picture\", \"picture\", \"picture\"], \"orders\": [[$get]]}"
+        said 'select(.ev == "response") | .body' <<<null
+    done
+}
+
 @test "clients: each adapter tells how often it asked for a caller that failed" {
     local name
     for name in curl python elastic apiservice; do

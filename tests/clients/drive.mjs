@@ -2,8 +2,8 @@
 // line; at the end what the nodes saw: {"seen": [{"node", "method", "path", "id"}, ...]}.
 //   node drive.mjs PLAY ADAPTER...
 // PLAY is JSON: {"nodes": [...], "options": {}, "orders": [[{...}, ...], ...]}. A node "refuses", "hangs", "fails",
-// "fails once", is "moved", "garbled", "padded", "packed" or "ok". Orders of one list are given at once, those of the
-// next one when they are answered.
+// "fails once", is "moved", "garbled", "padded", "packed", "ok", or has a "page" or a "picture". Orders of one list are
+// given at once, those of the next one when they are answered.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -20,6 +20,8 @@ const answers = {
     garbled: (response) => response.writeHead(200, { 'Content-Type': 'application/json' }).end('{"status'),
     padded: (response) => response.writeHead(200, { 'Content-Type': 'application/json' }).end('[1]\0\0'),
     packed: (response) => response.writeHead(200, { 'Content-Encoding': 'gzip' }).end(gzipSync('x'.repeat(5000))),
+    page: (response) => response.writeHead(200, { 'Content-Type': 'text/html' }).end('<p>Hello'),
+    picture: (response) => response.writeHead(200, { 'Content-Type': 'image/gif' }).end('GIF89a'),
     fails: (response) => response.writeHead(503).end(),
     moved: (response) => response.writeHead(302, { Location: '/elsewhere' }).end(),
     hangs: () => {},
