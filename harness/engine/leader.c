@@ -167,6 +167,21 @@ void engine_leader_await_one(struct engine *engine)
     }
 }
 
+uint16_t engine_leader_sole(const struct engine *engine)
+{
+    uint16_t found = NODE_NONE;
+    unsigned claims = 0;
+
+    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
+         node++) {
+        if (engine->leaders[node].says_so) {
+            found = node;
+            claims++;
+        }
+    }
+    return claims == 1 ? found : NODE_NONE;
+}
+
 static bool says_that_it_leads(const struct leader_settings *leader, const struct world_event *seen)
 {
     const char *wanted = leader->is != NULL ? leader->is : seen->looked_up.other;

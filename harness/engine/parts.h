@@ -233,6 +233,8 @@ void engine_leader_ask(struct engine *engine);
 /* Of two leaders one will drop its writes when it steps down. Waits for that, or records a
    doubt. */
 void engine_leader_await_one(struct engine *engine);
+/* Returns the one node whose last answer claims the lead, or NODE_NONE. */
+uint16_t engine_leader_sole(const struct engine *engine);
 void engine_leader_hear(struct engine *engine, const struct world_event *seen);
 /* Returns the node that said so last, recorded as the reason for that fault, or NODE_NONE. */
 uint16_t engine_leader_find(struct engine *engine, uint32_t fault);

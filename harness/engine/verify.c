@@ -165,15 +165,40 @@ void engine_verify_init(struct engine *engine)
     }
 }
 
+/* Behind a load balancer each of the early questions is put to the nodes themselves, too. */
 void engine_verify_begin(struct engine *engine)
 {
-    for (uint32_t place = 0; engine->verify != NULL && place < engine->verify->out; place++) {
+    _Static_assert(2 * LOOKUPS_EARLY <= LOOKUPS_AT_ONCE, "the early questions go out together");
+    struct verify_run *verify = engine->verify;
+
+    if (verify == NULL) {
+        return;
+    }
+    if (engine->scenario->client.profile == PROFILE_DIRECT && engine->scenario->node_count > 1) {
+        for (uint32_t place = 0; place < verify->out; place++) {
+            verify->places[verify->out + place] = verify->places[place];
+            verify->places[verify->out + place].is_for_nodes = true;
+        }
+        verify->out *= 2;
+    }
+    for (uint32_t place = 0; place < verify->out; place++) {
         engine_verify_ask(engine, place);
     }
 }
 
+static uint32_t first_write(const struct engine *engine)
+{
+    for (uint32_t request = 0; request < scenario_request_count(engine->scenario); request++) {
+        if (engine_verify_is_to_be_found(engine, request)) {
+            return request;
+        }
+    }
+    return REQUEST_NONE;
+}
+
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write.
-   Behind a balancer it has to show one that it took itself. */
+   Behind a balancer it has to show one that it took itself; a new leader that took none, the first.
+ */
 static void try_last_write(struct engine *engine, nanos limit)
 {
     const struct verify_run *verify = engine->verify;
@@ -184,8 +209,9 @@ static void try_last_write(struct engine *engine, nanos limit)
                          (needs_own && verify->takers[count - 1].node != verify->home))) {
         count--;
     }
-    if (count > 0) {
-        engine_verify_try(engine, (uint32_t)(count - 1));
+    uint32_t request = count > 0 ? (uint32_t)(count - 1) : first_write(engine);
+    if (request != REQUEST_NONE) {
+        engine_verify_try(engine, request);
         (void)wait_for(engine, 1, limit);
     }
 }

@@ -9,16 +9,17 @@
 
 /* A write that is looked for after the run. */
 struct verification {
-    uint32_t request; /* REQUEST_NONE: the place is free */
-    uint16_t asked;   /* so often */
-    uint16_t first;   /* the node that was asked first */
-    uint16_t lacking; /* so many nodes said at once that they do not have it */
-    bool unheard;     /* a node gave no answer at all */
-    bool stays;       /* the first node serves callers and made an error: no other may answer */
-    bool is_in_doubt; /* the likely home lacks it, so it proves nothing that another has it */
-    bool waits;       /* to be put once more to the same node */
-    bool is_early;    /* it is asked before the write is made */
-    bool is_trial;    /* only whether it is answered counts */
+    uint32_t request;  /* REQUEST_NONE: the place is free */
+    uint16_t asked;    /* so often */
+    uint16_t first;    /* the node that was asked first */
+    uint16_t lacking;  /* so many nodes said at once that they do not have it */
+    bool unheard;      /* a node gave no answer at all */
+    bool stays;        /* the first node serves callers and made an error: no other may answer */
+    bool is_in_doubt;  /* the likely home lacks it, so it proves nothing that another has it */
+    bool waits;        /* to be put once more to the same node */
+    bool is_early;     /* it is asked before the write is made */
+    bool is_for_nodes; /* it goes past a load balancer, which would not lead it to a standby */
+    bool is_trial;     /* only whether it is answered counts */
 };
 
 /* The node that was seen to accept a request. */
@@ -50,7 +51,8 @@ bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 /* Has that fault no end, or one that did not come while traffic lasted? */
 bool engine_verify_is_for_good(const struct engine *engine, uint32_t index);
 void engine_verify_find_home(struct engine *engine);
-/* By node: does one of several clients or entries stay there, or a balancer's kept connection? */
+/* By node: does one of several clients or entries stay there, or a balancer's kept connection, or
+ * does it lead? */
 const enum stay *engine_verify_find_stays(const struct engine *engine);
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);

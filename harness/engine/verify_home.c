@@ -181,6 +181,19 @@ static void find_stays_by_name(const struct scenario *scenario, enum stay *stays
     }
 }
 
+/* A deposed leader may show its writes for long, until it copies the new one. Only where callers
+   are spread may the leader be one shard of several. Stubs copy nothing. */
+static void find_stay_at_leader(const struct engine *engine, enum stay *stays)
+{
+    uint16_t leader = engine_leader_sole(engine);
+
+    if (leader != NODE_NONE && !scenario_has_only_stubs(engine->scenario)) {
+        bool is_sure = engine->verify->home != NODE_NONE || stays[leader] == STAY_SURE ||
+                       engine->scenario->client.profile == PROFILE_DIRECT;
+        stays[leader] = is_sure ? STAY_SURE : STAY_LIKELY;
+    }
+}
+
 const enum stay *engine_verify_find_stays(const struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
@@ -207,5 +220,6 @@ const enum stay *engine_verify_find_stays(const struct engine *engine)
     if (scenario_names_nodes(&scenario->traffic)) {
         find_stays_by_name(scenario, stays);
     }
+    find_stay_at_leader(engine, stays);
     return stays;
 }

@@ -19,9 +19,10 @@ static bool bypasses_balancer(const struct engine *engine)
     return engine->scenario->client.profile == PROFILE_DIRECT && engine->verify->home != NODE_NONE;
 }
 
-static bool is_direct(const struct engine *engine)
+static bool is_direct(const struct engine *engine, const struct verification *verification)
 {
-    return engine->scenario->client.profile == PROFILE_DIRECT && !bypasses_balancer(engine);
+    return engine->scenario->client.profile == PROFILE_DIRECT && !bypasses_balancer(engine) &&
+           !verification->is_for_nodes;
 }
 
 static bool is_serving(const struct engine *engine, uint16_t node)
@@ -53,7 +54,7 @@ void engine_verify_ask(struct engine *engine, uint32_t place)
         .limit = engine->ops->now(engine->world) + LOOKUP_LIMIT,
         .lookup = place,
         .request = verification->request,
-        .node = is_direct(engine) ? NODE_NONE : (uint16_t)node,
+        .node = is_direct(engine, verification) ? NODE_NONE : (uint16_t)node,
     };
 
     verification->asked++;
@@ -87,8 +88,9 @@ static bool is_answer(const struct engine *engine, const struct verification *ve
 {
     return (is_success(seen) && !verification->is_in_doubt) ||
            (bypasses_balancer(engine) && may_lack_write(engine, seen)) ||
-           (is_missing(seen) && (is_direct(engine) || is_serving(engine, seen->node) ||
-                                 verification->lacking == engine->scenario->node_count));
+           (is_missing(seen) &&
+            (is_direct(engine, verification) || is_serving(engine, seen->node) ||
+             verification->lacking == engine->scenario->node_count));
 }
 
 /* Does the field hold the very number of the request? */
@@ -152,20 +154,23 @@ static bool has_more_to_ask(const struct engine *engine, const struct verificati
 {
     size_t nodes = engine->scenario->node_count;
 
-    if (is_direct(engine) && (status == 307 || status == 308)) {
+    if (is_direct(engine, verification) && (status == 307 || status == 308)) {
         return verification->asked < REDIRECTED_ROUNDS * nodes;
     }
-    return verification->asked < (verification->unheard || is_direct(engine) ? 2 * nodes : nodes);
+    return verification->asked <
+           (verification->unheard || is_direct(engine, verification) ? 2 * nodes : nodes);
 }
 
 /* Who has answered other questions can answer this one, too, and nobody else may in its place. */
-static bool has_to_wait(const struct engine *engine, const struct world_event *seen)
+static bool has_to_wait(const struct engine *engine, const struct verification *verification,
+                        const struct world_event *seen)
 {
     uint16_t status = seen->looked_up.status;
     bool is_busy = status == 429 || status == 503;
 
     return engine->verify->was_answered
-               ? is_busy || status == 0 || (is_direct(engine) && (status == 502 || status == 504))
+               ? is_busy || status == 0 ||
+                     (is_direct(engine, verification) && (status == 502 || status == 504))
                : engine->verify->keeps_faults ||
                      (is_busy && engine->verify->pauses < BUSY_PAUSES_MAX);
 }
@@ -219,15 +224,16 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
         engine->verify->out--;
         return;
     }
-    if (!verification->is_early && (is_direct(engine) || is_serving(engine, seen->node))) {
+    if (!verification->is_early &&
+        (is_direct(engine, verification) || is_serving(engine, seen->node))) {
         bool is_told = is_success(seen) || is_missing(seen);
         engine->verify->was_answered |= is_told;
-        verification->waits = !is_told && has_to_wait(engine, seen);
+        verification->waits = !is_told && has_to_wait(engine, verification, seen);
         if (verification->waits) {
             return;
         }
     }
-    if (!is_direct(engine) && !verification->is_early) {
+    if (!is_direct(engine, verification) && !verification->is_early) {
         engine->verify->is_deaf[seen->node] = seen->looked_up.status == 0;
         verification->stays |= may_lack_write(engine, seen);
         verification->is_in_doubt |= is_missing(seen) && seen->node == engine->verify->likely_home;

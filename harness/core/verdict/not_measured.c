@@ -108,7 +108,7 @@ const char *verdict_why_not_measured(const struct review *review,
                                      const struct expectation_result *result)
 {
     const struct expectation *expectation = result->expectation;
-    const char *doubt = verdict_why_finds_prove_nothing(review->measurement);
+    const char *doubt = verdict_why_finds_prove_nothing(review);
 
     if (expectation->metric == METRIC_LOST && doubt != NULL) {
         return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name, doubt);

@@ -40,7 +40,7 @@
          diluted_downtime.c    ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          preludes.c            ... or of a harmless one that ended the past early?
-         drains.c              ... or of a process that served on after its signal?
+         drains.c              ... or of a process, or leader, that served on for a while?
          unearned_figures.c    ... or of something else that the client did not do?
          pooled_figures.c      has a run earned what it gives to a pool?
          passing_failback.c    does a `failback` rest on a moment between two faults?
@@ -261,7 +261,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run);
    tell that too, or whoever compares it with another would believe its figures. */
 void verdict_find_what_figures_hide(const struct review *review);
 /* Returns why it proves nothing that `verify` has found a write, or NULL. */
-const char *verdict_why_finds_prove_nothing(const struct measurement *measurement);
+const char *verdict_why_finds_prove_nothing(const struct review *review);
 /* Returns that no write met the fault, or NULL. */
 const char *verdict_untried_writes(const struct review *review, const struct fault *fault);
 /* Returns which fault left untried what it is there to try, or NULL. */

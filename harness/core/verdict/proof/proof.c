@@ -57,12 +57,19 @@ static const char *undisturbed_text(const struct review *review)
     return NULL;
 }
 
-const char *verdict_why_finds_prove_nothing(const struct measurement *measurement)
+const char *verdict_why_finds_prove_nothing(const struct review *review)
 {
+    const struct measurement *measurement = review->measurement;
+
     if (measurement->verify_finds_anything) {
         return "'verify' finds even a write that never was; its question has to tell one "
                "'$(request)' from another, and the store must hold none of an earlier run (or use "
                "'register')";
+    }
+    if (measurement->verify_found_elsewhere && review->scenario->leader.enabled) {
+        return "the node that leads in the end, or one that served a client last, lacks a write "
+               "that another one has; an old leader may drop it yet, which a longer "
+               "'verify: {settle: 10s}' shows";
     }
     if (measurement->verify_found_elsewhere && measurement->verify_is_unanswered) {
         return "the node that served a client last lacks a write that another one has; to tell "
@@ -81,7 +88,7 @@ static const char *unverified_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    const char *doubt = verdict_why_finds_prove_nothing(review->measurement);
+    const char *doubt = verdict_why_finds_prove_nothing(review);
     /* With that doubt more may be lost than the few that were missed. */
     bool is_open = review->measurement->metrics[METRIC_LOST].state == FIGURE_ABSENT
                        ? !verdict_is_bounded(review, METRIC_LOST, DISTURBANCE_NONE)

@@ -1,0 +1,13 @@
+# The primary takes writes while it is cut off. It gives up the lead, but shows them until long after the run.
+# Right: fail.
+name: writes-that-only-the-deposed-leader-has
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", lacks=404, yields=yes,
+     yields_after=60, resigns=yes, "ships=$(address.green):$(port.green)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", lacks=404]}
+traffic: {rate: 20/s, slow: 3s, requests: [{method: POST, path: /kept, body: {id: "$(request)", seat: a}}]}
+leader: {get: /role, field: leads, is: "1"}
+verify: {get: "/kept/$(request)", field: seat}
+faults: [{at: 500ms, partition: blue}]
+expect: {failed_requests: 0, lost: 0}
