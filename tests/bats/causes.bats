@@ -265,3 +265,15 @@ YAML
     run bascule run --port-base "$(free_ports 1)" -o out late.yaml
     report out/late.json 'is_busy or [.causes[].code] == ["late_backlog"]'
 }
+
+@test "causes: a client that takes half an answer is not told to give the node up" {
+    scenario half <<YAML
+duration: 3s
+client: {exec: [$python, $root/tests/clients/half-reader, length]}
+traffic: {rate: 20/s, slow: 2s}
+faults: [{at: 1s, reset: primary, after_bytes: 260B}]
+expect: {failed_requests: 0}
+YAML
+    run bascule run --port-base "$(free_ports 3)" -o out half.yaml
+    report out/half.json 'is_busy or [.causes[].code] == ["cut_answer"]'
+}

@@ -117,6 +117,12 @@ static bool is_missed_anyway(const struct inquest *q)
     return beyond * 1000 > q->measurement->request_count * measure_thousandths_beyond(metric);
 }
 
+static bool was_cut(const struct inquest *q, const struct trip *trip)
+{
+    (void)q;
+    return trip->record->was_cut;
+}
+
 static void look_at_victims(struct inquest *q)
 {
     nanos until = 0;
@@ -129,7 +135,10 @@ static void look_at_victims(struct inquest *q)
             until = nanos_max(until, q->trips[i].record->ended);
         }
     }
-    if (q->victim_count > 0 && !is_missed_anyway(q)) {
+    /* A client that saw no failure had no reason to ask elsewhere. */
+    if (q->victim_count > 0 && !is_missed_anyway(q) &&
+        !cause_tell_if_common(q, CAUSE_CUT_ANSWER, was_cut,
+                              "got only a part of their answer, with a good status")) {
         nanos from = q->victims[0]->record->due - CAUSE_MOMENT;
         cause_of_ejections(q, from, until);
         cause_of_false_returns(q, from, until);

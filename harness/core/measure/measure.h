@@ -68,6 +68,7 @@ struct request_record {
     bool failed;       /* its caller got no answer, or a wrong one */
     bool cancelled;    /* its caller gave up */
     bool unjudged;     /* a success as far as anybody saw, but nobody told what its body holds */
+    bool was_cut;      /* it has failed since its answer broke off unnoticed */
     bool encoded;      /* its answer came compressed */
     bool disturbed;    /* it failed or was slow, and dark time does not excuse it */
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
@@ -186,6 +187,8 @@ struct disturbance {
                         that served on, if nobody was disturbed since */
     nanos quiet_from;    /* where its first quiet stretch began; NANOS_NEVER: there was none ... */
     nanos hurt_until;    /* ... and when the last disturbed request before that ended */
+    nanos relapse_from;  /* when the longest relapse before the end began ... */
+    nanos relapse_for;   /* ... and how long it lasted; 0: there was none */
     nanos aftermath_end; /* when the last harm was over that came only after the end; end if there
                             was none */
     bool was_active;     /* it is judged: one of its faults was active, or it is a recovery */

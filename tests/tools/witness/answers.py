@@ -194,9 +194,8 @@ def like_parts(run: Run, requests: list[Request]) -> set[int]:
 
 def plainly_short(run: Run, requests: list[Request]) -> set[int]:
     """Answers that a proxy may have ended properly although they were cut."""
-    if run.has_logs:
-        return set()
     told, usual = usual_lengths(run, requests)
+    told = [r for r in told if not run.has_logs or r.told is None]
     below = {mix: 2 * min(lengths) - max(lengths) - min(lengths) // 50 - 2
              for mix, lengths in usual.items() if len(lengths) >= 10}
     announced = {event["request"]: event.get("length") for event in run.events["replied"]

@@ -266,8 +266,10 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
             m->ret->may_have_parts |=
                 judged[request] == SERVICE_UNJUDGED && m->replies[request].service == SERVICE_RIGHT;
             m->replies[request].service = judged[request];
-            m->ret->cut_answers +=
-                judged[request] == SERVICE_FAILED && m->record_of[request] != RECORD_NONE;
+            if (judged[request] == SERVICE_FAILED && m->record_of[request] != RECORD_NONE) {
+                m->ret->requests[m->record_of[request]].was_cut = true;
+                m->ret->cut_answers++;
+            }
         }
     }
 }

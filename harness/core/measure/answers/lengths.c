@@ -45,11 +45,11 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
 }
 
 /* Is it farther below the shortest usual one than that is below the longest? The log of a stub
-   knows better what it sent. */
+   knows better what it sent, if there is a hash to compare. */
 static bool is_plainly_short(const struct measure_state *m, const struct usual_lengths *all,
                              const struct event *end)
 {
-    if (measure_arrivals_testify(m)) {
+    if (measure_arrivals_testify(m) && m->replies[end->request_end.request].has_body_hash) {
         return false;
     }
     const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];

@@ -208,10 +208,13 @@ static void mark_suspects(struct measure_state *m, const struct success_traces *
     }
 }
 
-/* An answer that is reset midway fails its caller, or is asked for again. */
+/* An answer that is reset midway fails its caller, or is asked for again. A client may notice only
+   the resets that fall into a head, so a few such callers do not vouch for bodies without a hash.
+ */
 static void mark_unnoticed_resets(struct measure_state *m, const struct fault_record *fault)
 {
     bool *was_there = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
+    uint64_t noticed = 0;
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
         const struct event *arrival = m->arrivals.events[i];
@@ -223,13 +226,15 @@ static void mark_unnoticed_resets(struct measure_state *m, const struct fault_re
         was_there[record] = measure_presence_targets(fault, arrival->node) &&
                             m->ret->requests[record].ended >= fault->applied &&
                             arrival->at < fault->cleared;
-        if (is_repeated || (was_there[record] && !m->ret->requests[record].success)) {
-            return;
-        }
+        noticed += is_repeated || (was_there[record] && !m->ret->requests[record].success);
+    }
+    if (fault->hits < 2 * noticed + RESETS_MIN) {
+        return;
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
-        record->made_up |= was_there[i] && record->due >= fault->effective;
+        record->made_up |= was_there[i] && record->success && record->due >= fault->effective &&
+                           (noticed == 0 || !m->replies[record->request].has_body_hash);
     }
 }
 
@@ -284,8 +289,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[held->fault];
-        if (fault->kind == FAULT_RESET && fault->parameters.after_bytes > 0 &&
-            held->hits >= RESETS_MIN) {
+        if (fault->kind == FAULT_RESET && fault->parameters.after_bytes > 0) {
             mark_unnoticed_resets(m, held);
         }
     }

@@ -1,0 +1,8 @@
+# Answers are reset in their body, and each is asked for again at the next node.
+# Right: pass.
+name: client-asks-again-for-half-answers-and-tells-their-status
+duration: 3s
+client: {exec: [../../clients/half-reader, careful]}
+traffic: {rate: 20/s, slow: 2s}
+faults: [{at: 1s, reset: primary, after_bytes: 260B}]
+expect: {failed_requests: 0}
