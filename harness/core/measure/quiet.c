@@ -30,6 +30,7 @@ struct walk {
     size_t next_dark; /* index into m->dark_all */
     nanos from;       /* where the next stretch begins */
     bool after_quiet; /* the last stretch was quiet, and nobody was disturbed since */
+    struct interval relapse; /* the latest one, so far */
     struct recovery recovery;
 };
 
@@ -63,9 +64,21 @@ static const struct disturbed *find_next(struct walk *walk)
 
 static void pass_disturbed(struct walk *walk)
 {
-    walk->recovery.relapses += walk->after_quiet;
-    walk->after_quiet = false;
-    walk->next++;
+    const struct disturbed *disturbed = &walk->m->disturbed[walk->next++];
+    struct interval *longest = &walk->recovery.longest_relapse;
+
+    if (walk->after_quiet) {
+        walk->recovery.relapses++;
+        walk->relapse = (struct interval){.from = disturbed->due, .to = disturbed->due};
+        walk->after_quiet = false;
+    }
+    if (walk->recovery.relapses > 0) {
+        walk->relapse.to =
+            nanos_max(walk->relapse.to, nanos_min(disturbed->ended, walk->m->ret->drain_end));
+        if (walk->relapse.to - walk->relapse.from > longest->to - longest->from) {
+            *longest = walk->relapse;
+        }
+    }
 }
 
 static void end_stretch(struct walk *walk, nanos to)
