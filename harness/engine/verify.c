@@ -186,19 +186,8 @@ void engine_verify_begin(struct engine *engine)
     }
 }
 
-static uint32_t first_write(const struct engine *engine)
-{
-    for (uint32_t request = 0; request < scenario_request_count(engine->scenario); request++) {
-        if (engine_verify_is_to_be_found(engine, request)) {
-            return request;
-        }
-    }
-    return REQUEST_NONE;
-}
-
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write.
-   Behind a balancer it has to show one that it took itself; a new leader that took none, the first.
- */
+   Behind a balancer it has to show one that it took itself. */
 static void try_last_write(struct engine *engine, nanos limit)
 {
     const struct verify_run *verify = engine->verify;
@@ -209,10 +198,21 @@ static void try_last_write(struct engine *engine, nanos limit)
                          (needs_own && verify->takers[count - 1].node != verify->home))) {
         count--;
     }
-    uint32_t request = count > 0 ? (uint32_t)(count - 1) : first_write(engine);
-    if (request != REQUEST_NONE) {
-        engine_verify_try(engine, request);
+    if (count > 0) {
+        engine_verify_try(engine, (uint32_t)(count - 1));
         (void)wait_for(engine, 1, limit);
+    }
+}
+
+/* A new leader may have taken no write, and make an error of the last ones, which it lacks. */
+static void try_first_write(struct engine *engine, nanos limit)
+{
+    for (uint32_t request = 0; request < scenario_request_count(engine->scenario); request++) {
+        if (engine_verify_is_to_be_found(engine, request)) {
+            engine_verify_try(engine, request);
+            (void)wait_for(engine, 1, limit);
+            return;
+        }
     }
 }
 
@@ -280,6 +280,9 @@ static void look_at_other_homes(struct engine *engine)
         verify->is_second_look = true;
         verify->was_answered = verify->is_deaf[node] = false;
         try_last_write(engine, limit);
+        if (!verify->was_answered && node == engine_leader_sole(engine)) {
+            try_first_write(engine, limit);
+        }
         if (verify->was_answered) {
             verify->home = stays[node] == STAY_SURE ? node : NODE_NONE;
             (void)look_for_writes(engine, limit);

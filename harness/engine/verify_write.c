@@ -74,12 +74,12 @@ static bool is_missing(const struct world_event *seen)
 /* Many a server makes an error of what it does not find, or sends people back to the list. One that
    is busy, names another node for it, or takes no such question at all, says nothing of the
    write. */
-static bool may_lack_write(const struct engine *engine, const struct world_event *seen)
+static bool may_lack_write(uint16_t home, const struct world_event *seen)
 {
     uint16_t status = seen->looked_up.status;
 
-    return is_serving(engine, seen->node) && status >= 300 && status != 307 && status != 308 &&
-           status != 405 && status != 429 && status != 503;
+    return home != NODE_NONE && seen->node == home && status >= 300 && status != 307 &&
+           status != 308 && status != 405 && status != 429 && status != 503;
 }
 
 /* Where any node may have the write, it is gone once each has said so. */
@@ -87,7 +87,7 @@ static bool is_answer(const struct engine *engine, const struct verification *ve
                       const struct world_event *seen)
 {
     return (is_success(seen) && !verification->is_in_doubt) ||
-           (bypasses_balancer(engine) && may_lack_write(engine, seen)) ||
+           (bypasses_balancer(engine) && may_lack_write(engine->verify->home, seen)) ||
            (is_missing(seen) &&
             (is_direct(engine, verification) || is_serving(engine, seen->node) ||
              verification->lacking == engine->scenario->node_count));
@@ -235,8 +235,8 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     }
     if (!is_direct(engine, verification) && !verification->is_early) {
         engine->verify->is_deaf[seen->node] = seen->looked_up.status == 0;
-        verification->stays |= may_lack_write(engine, seen);
-        verification->is_in_doubt |= is_missing(seen) && seen->node == engine->verify->likely_home;
+        verification->stays |= may_lack_write(engine->verify->home, seen);
+        verification->is_in_doubt |= may_lack_write(engine->verify->likely_home, seen);
     }
     verification->unheard |= seen->looked_up.status == 0;
     if (is_missing(seen) && verification->asked <= engine->scenario->node_count) {

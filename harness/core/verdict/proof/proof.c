@@ -68,7 +68,8 @@ const char *verdict_why_finds_prove_nothing(const struct review *review)
     }
     if (measurement->verify_found_elsewhere && review->scenario->leader.enabled) {
         return "the node that leads in the end, or one that served a client last, lacks a write "
-               "that another one has; an old leader may drop it yet, which a longer "
+               "that another one has, or makes an error of it; an old leader may drop it yet, "
+               "which a longer "
                "'verify: {settle: 10s}' shows";
     }
     if (measurement->verify_found_elsewhere && measurement->verify_is_unanswered) {
