@@ -183,6 +183,14 @@ def left_without_length(run: Run) -> set[int]:
     return {number for number, head in heads.items() if "open_ended" in head and head["status"] == 200}
 
 
+def left_unsized(run: Run) -> set[int]:
+    """Answers in which a program may overlook that the last chunk is missing."""
+    heads = {event["request"]: event for event in run.events["replied"]}
+    return {number for number, head in heads.items()
+            if run.scenario["profile"] == "exec" and head["status"] == 200
+            and ("may_go_on" in head or not head.get("length"))}
+
+
 def like_parts(run: Run, requests: list[Request]) -> set[int]:
     """Answers with a proper end, of which neither length nor content would show that they were cut."""
     told, usual = usual_lengths(run, requests)
@@ -233,7 +241,7 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     has_proxy = not run.looked_into or len(run.processes) > len(run.nodes)
     heads = {event["request"] for event in run.events["replied"]}
     left_open = left_without_length(run)
-    parts = (left_open & like_parts(run, requests)) - short
+    parts = ((left_open | left_unsized(run)) & like_parts(run, requests)) - short
     passed_on = short | parts if has_proxy else set()
     open_ended = [r for r in requests if r.success and (r.facts.get("open_ended") or r.number in passed_on)]
     if not open_ended:
@@ -258,7 +266,7 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
                     and (request.facts.get("open_ended") or request.number in left_open))
         if place in hit or through or operated:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
-        elif request.number in ended:
+        elif request.number in ended or request.number in parts - left_open:
             continue
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED

@@ -394,7 +394,9 @@ void measure_answers_judge_cut(struct measure_state *m)
             (is_open || signs.left_open) && signs.is_short && is_in_operation(m, end)
                 ? SERVICE_FAILED
                 : judge_ending(&search, end, signs.is_short);
-        if (service == SERVICE_UNJUDGED && signs.is_whole && !signs.is_short) {
+        /* Only a sure cut casts doubt on chunks, since most programs do see where they end. */
+        if (service == SERVICE_UNJUDGED && !signs.is_short &&
+            (signs.is_whole || (signs.may_be_part && !signs.left_open))) {
             continue;
         }
         judged[end->request_end.request] =

@@ -91,6 +91,8 @@ static struct length_signs *read_heads(const struct measure_state *m)
             signs->announced = body->may_go_on ? signs->announced : body->length;
             signs->was_seen = true;
             signs->left_open = body->is_open_ended && event->arrived.status == 200;
+            signs->left_unsized =
+                (body->may_go_on || body->length == 0) && event->arrived.status == 200;
         }
     }
     return all;
@@ -140,11 +142,15 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
         const bool is_open = (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
         const bool is_short = is_plainly_short(m, usual, end);
         struct length_signs *signs = &all[end->request_end.request];
+        /* A program may overlook that the last chunk never came. */
+        const bool may_lack_end =
+            signs->left_open ||
+            (signs->left_unsized && scenario_client_is_external(&m->scenario->client));
 
         signs->is_whole = is_seen_whole(m, usual, end);
         signs->is_short = is_short && (has_proxy || (is_open && has_operation)) &&
                           (length == 0 || length != signs->announced);
-        signs->may_be_part = has_proxy && signs->left_open && !is_open && !signs->is_short &&
+        signs->may_be_part = has_proxy && may_lack_end && !is_open && !signs->is_short &&
                              !signs->is_whole &&
                              !is_steady(&usual[m->replies[end->request_end.request].mix]);
         signs->has_shrunk = is_short && (is_open || signs->left_open) && !signs->is_whole &&

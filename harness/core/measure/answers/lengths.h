@@ -8,10 +8,12 @@ struct length_signs {
     uint32_t announced; /* by the last node to answer; 0: that was not seen */
     bool was_seen;      /* to leave a node */
     bool left_open;     /* it left that node without a length or chunks */
+    bool left_unsized;  /* ... or without a length that was seen, as in chunks */
     bool is_short;      /* plainly, beside those before the first fault */
-    bool may_be_part; /* it left open and got a proper end, and neither length nor content tells */
-    bool has_shrunk;  /* it left open since the fault, and is short for its node */
-    bool is_whole;    /* by its content */
+    bool may_be_part;   /* it left open, or unsized for a program, and neither length nor content
+                           tells its end */
+    bool has_shrunk;    /* it left open since the fault, and is short for its node */
+    bool is_whole;      /* by its content */
 };
 
 /* By so much two lengths may differ and be the same: a digit or a letter here and there. */

@@ -179,6 +179,10 @@ const char *verdict_why_unjudged(const struct review *review)
                         entry_name(review, measurement->unjudged_mix),
                         !measurement->may_have_parts
                             ? "nobody told what their bodies hold, or they came compressed"
+                        : scenario_client_is_external(&review->scenario->client)
+                            ? "they tell no length or are too short, and the client may have taken "
+                              "a part for all; let the nodes send a length, or say how they end: "
+                              "'right: {has: TEXT}'"
                             : "they tell no length or are too short, and may have been cut; "
                               "let the nodes send a length, or chunks, which need HTTP/1.1, or say "
                               "how they end: 'right: {has: TEXT}'");
