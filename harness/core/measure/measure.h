@@ -175,6 +175,12 @@ struct hurt_callers {
     nanos span;    /* from the first of them to the last */
 };
 
+/* From its first due time to its last end. */
+struct relapse {
+    nanos from;
+    nanos length; /* 0: there was none */
+};
+
 struct disturbance {
     enum disturbance_kind kind;
     const uint32_t *faults; /* indexes into measurement.faults */
@@ -185,10 +191,9 @@ struct disturbance {
     nanos end;
     nanos calm_from; /* where a quiet stretch may begin: at the onset, or at the signal to a program
                         that served on, if nobody was disturbed since */
-    nanos quiet_from;    /* where its first quiet stretch began; NANOS_NEVER: there was none ... */
-    nanos hurt_until;    /* ... and when the last disturbed request before that ended */
-    nanos relapse_from;  /* when the longest relapse before the end began ... */
-    nanos relapse_for;   /* ... and how long it lasted; 0: there was none */
+    nanos quiet_from; /* where its first quiet stretch began; NANOS_NEVER: there was none ... */
+    nanos hurt_until; /* ... and when the last disturbed request before that ended */
+    struct relapse longest_relapse; /* of those that began before the end */
     nanos aftermath_end; /* when the last harm was over that came only after the end; end if there
                             was none */
     bool was_active;     /* it is judged: one of its faults was active, or it is a recovery */

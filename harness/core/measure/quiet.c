@@ -30,7 +30,8 @@ struct walk {
     size_t next_dark; /* index into m->dark_all */
     nanos from;       /* where the next stretch begins */
     bool after_quiet; /* the last stretch was quiet, and nobody was disturbed since */
-    struct interval relapse; /* the latest one, so far */
+    struct relapse relapse; /* the latest one, so far */
+    nanos holds_until;      /* a relapse that begins from then on cannot be the longest */
     struct recovery recovery;
 };
 
@@ -65,17 +66,17 @@ static const struct disturbed *find_next(struct walk *walk)
 static void pass_disturbed(struct walk *walk)
 {
     const struct disturbed *disturbed = &walk->m->disturbed[walk->next++];
-    struct interval *longest = &walk->recovery.longest_relapse;
+    struct relapse *longest = &walk->recovery.longest_relapse;
 
     if (walk->after_quiet) {
         walk->recovery.relapses++;
-        walk->relapse = (struct interval){.from = disturbed->due, .to = disturbed->due};
+        walk->relapse = (struct relapse){.from = disturbed->due};
         walk->after_quiet = false;
     }
-    if (walk->recovery.relapses > 0) {
-        walk->relapse.to =
-            nanos_max(walk->relapse.to, nanos_min(disturbed->ended, walk->m->ret->drain_end));
-        if (walk->relapse.to - walk->relapse.from > longest->to - longest->from) {
+    if (walk->recovery.relapses > 0 && walk->relapse.from < walk->holds_until) {
+        nanos ended = nanos_min(disturbed->ended, walk->m->ret->drain_end);
+        walk->relapse.length = nanos_max(walk->relapse.length, ended - walk->relapse.from);
+        if (walk->relapse.length > longest->length) {
             *longest = walk->relapse;
         }
     }
@@ -147,6 +148,7 @@ struct recovery measure_quiet_judge(const struct measure_state *m, nanos onset, 
     struct walk walk = {
         .m = m,
         .end = end,
+        .holds_until = end,
         .cut = cut,
         .owner = DISTURBANCE_NONE,
         .from = onset,
@@ -204,7 +206,13 @@ void measure_quiet_claim(struct measure_state *m, uint32_t index, bool cut)
 static void add_aftermath(struct measure_state *m, uint32_t index, nanos until)
 {
     struct disturbance *disturbance = &m->ret->disturbances[index];
-    struct walk walk = {.m = m, .end = until, .owner = index, .from = disturbance->calm_from};
+    struct walk walk = {
+        .m = m,
+        .end = until,
+        .holds_until = disturbance->end,
+        .owner = index,
+        .from = disturbance->calm_from,
+    };
     bool any = false;
 
     for (size_t i = first_disturbed(m, disturbance->end);
@@ -219,6 +227,7 @@ static void add_aftermath(struct measure_state *m, uint32_t index, nanos until)
     if (any) {
         walk_through(&walk);
         disturbance->figures[METRIC_RELAPSES] = figure_of(walk.recovery.relapses);
+        disturbance->longest_relapse = walk.recovery.longest_relapse;
     }
 }
 

@@ -130,3 +130,23 @@ TEST(an_aftermath_alone_is_no_touch)
     ASSERT_VALUE(disturbance->figures[METRIC_WORST_LATENCY], 1 * MS);
     assert_true(disturbance->untouched);
 }
+
+/* A partition holds from 1 s to 4 s. Callers fail for 4 s, from within it or from after it on. */
+TEST(a_relapse_that_begins_under_the_fault_counts_with_all_its_length)
+{
+    static const struct {
+        nanos from;
+        nanos length;
+    } cases[] = {{2500 * MS, 3997 * MS}, {4500 * MS, 0}};
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        builder_init(200, 12 * S);
+        builder_fault(FAULT_PARTITION, 1 << PRIMARY, 1 * S, 4 * S);
+        builder_refuse(cases[i].from, cases[i].from + 4 * S, 2 * MS);
+        builder_traffic();
+        const struct disturbance *disturbance = &builder_measure()->disturbances[0];
+
+        ASSERT_VALUE(disturbance->figures[METRIC_RELAPSES], 1);
+        assert_int_equal(disturbance->longest_relapse.length, cases[i].length);
+    }
+}

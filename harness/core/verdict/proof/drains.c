@@ -53,9 +53,10 @@ static const char *late_failover_text(const struct review *review, uint32_t inde
 {
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+    const struct relapse relapse = disturbance->longest_relapse;
 
-    if (bound == NULL || disturbance->relapse_for <= bound->limit ||
-        had_failed_over(review, disturbance, disturbance->relapse_from)) {
+    if (bound == NULL || relapse.length <= bound->limit ||
+        had_failed_over(review, disturbance, relapse.from)) {
         return NULL;
     }
     return arena_printf(
@@ -63,9 +64,8 @@ static const char *late_failover_text(const struct review *review, uint32_t inde
         "'%s' holds only because the harm came late: %s after the fault callers were disturbed "
         "for %s, and that may be the failover itself, as when a lease runs out; bound 'downtime' "
         "instead, or allow that time",
-        bound->name,
-        verdict_nanos_text(review->arena, disturbance->relapse_from - disturbance->onset),
-        verdict_nanos_text(review->arena, disturbance->relapse_for));
+        bound->name, verdict_nanos_text(review->arena, relapse.from - disturbance->onset),
+        verdict_nanos_text(review->arena, relapse.length));
 }
 
 static bool has_substitute(const struct scenario *scenario, const struct fault_record *record)
