@@ -53,7 +53,7 @@ static const struct measurement *refuse_at_two(nanos spare_planned, uint16_t fir
 {
     builder_init(200, 10 * S);
     builder.scenario.fault_count = 2;
-    for (uint16_t node = PRIMARY; node <= BACKUP_1; node++) {
+    for (uint16_t node = PRIMARY; node <= (uint16_t)BACKUP_1; node++) {
         struct event event = {.node = node, .fault = {.fault = node, .was_up = true}};
 
         builder.faults[node] = (struct fault){.kind = FAULT_REFUSE, .id = "refuse"};
@@ -74,7 +74,7 @@ static const struct measurement *refuse_at_two(nanos spare_planned, uint16_t fir
 
 TEST(faults_that_are_due_together_keep_their_order_whichever_is_confirmed_first)
 {
-    for (uint16_t first = PRIMARY; first <= BACKUP_1; first++) {
+    for (uint16_t first = PRIMARY; first <= (uint16_t)BACKUP_1; first++) {
         const struct measurement *measured = refuse_at_two(3 * S, first);
 
         assert_int_equal(measured->disturbance_count, 1);
