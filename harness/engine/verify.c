@@ -216,6 +216,22 @@ static void try_first_write(struct engine *engine, nanos limit)
     }
 }
 
+/* Does the leader take such questions? Behind a balancer its 404 may mean that nodes have other
+   paths, unless another node shows a write under this one. */
+static void try_leader(struct engine *engine, uint16_t leader, nanos limit)
+{
+    struct verify_run *verify = engine->verify;
+
+    try_first_write(engine, limit);
+    for (uint16_t node = 0; engine->scenario->client.profile == PROFILE_DIRECT &&
+                            !verify->was_answered && node < engine->scenario->node_count;
+         node++) {
+        verify->home = node;
+        try_last_write(engine, limit);
+    }
+    verify->home = leader;
+}
+
 /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask again
    instead would let a load balancer find whichever node has it. Returns false if the user wants to
    stop. */
@@ -281,7 +297,7 @@ static void look_at_other_homes(struct engine *engine)
         verify->was_answered = verify->is_deaf[node] = false;
         try_last_write(engine, limit);
         if (!verify->was_answered && node == engine_leader_sole(engine)) {
-            try_first_write(engine, limit);
+            try_leader(engine, node, limit);
         }
         if (verify->was_answered) {
             verify->home = stays[node] == STAY_SURE ? node : NODE_NONE;
