@@ -222,7 +222,6 @@ static void fill_recovery(const struct measure_state *m, struct disturbance *dis
     disturbance->recovered = recovery.recovered;
     disturbance->quiet_from = recovery.quiet_found ? recovery.quiet_from : NANOS_NEVER;
     disturbance->hurt_until = recovery.last_end;
-    disturbance->longest_relapse = recovery.longest_relapse;
     if (recovery.recovered) {
         disturbance->figures[METRIC_SWITCHOVER] = figure_of(recovery.last_end - disturbance->onset);
     } else {

@@ -506,7 +506,6 @@ struct recovery {
     nanos quiet_from;  /* where the first quiet stretch begins; end if there is none */
     nanos last_end;    /* when the last disturbed request before it ended; onset if there is none */
     uint32_t relapses; /* how often callers were disturbed again after a quiet stretch */
-    struct relapse longest_relapse;
 };
 
 /* cut: the end is the onset of the next disturbance. What is disturbed only after it belongs

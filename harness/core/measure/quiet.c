@@ -31,7 +31,8 @@ struct walk {
     nanos from;       /* where the next stretch begins */
     bool after_quiet; /* the last stretch was quiet, and nobody was disturbed since */
     struct relapse relapse; /* the latest one, so far */
-    nanos holds_until;      /* a relapse that begins from then on cannot be the longest */
+    struct relapse longest; /* of those that begin before `holds_until` */
+    nanos holds_until;
     struct recovery recovery;
 };
 
@@ -66,7 +67,6 @@ static const struct disturbed *find_next(struct walk *walk)
 static void pass_disturbed(struct walk *walk)
 {
     const struct disturbed *disturbed = &walk->m->disturbed[walk->next++];
-    struct relapse *longest = &walk->recovery.longest_relapse;
 
     if (walk->after_quiet) {
         walk->recovery.relapses++;
@@ -76,8 +76,8 @@ static void pass_disturbed(struct walk *walk)
     if (walk->recovery.relapses > 0 && walk->relapse.from < walk->holds_until) {
         nanos ended = nanos_min(disturbed->ended, walk->m->ret->drain_end);
         walk->relapse.length = nanos_max(walk->relapse.length, ended - walk->relapse.from);
-        if (walk->relapse.length > longest->length) {
-            *longest = walk->relapse;
+        if (walk->relapse.length > walk->longest.length) {
+            walk->longest = walk->relapse;
         }
     }
 }
@@ -148,7 +148,6 @@ struct recovery measure_quiet_judge(const struct measure_state *m, nanos onset, 
     struct walk walk = {
         .m = m,
         .end = end,
-        .holds_until = end,
         .cut = cut,
         .owner = DISTURBANCE_NONE,
         .from = onset,
@@ -206,13 +205,7 @@ void measure_quiet_claim(struct measure_state *m, uint32_t index, bool cut)
 static void add_aftermath(struct measure_state *m, uint32_t index, nanos until)
 {
     struct disturbance *disturbance = &m->ret->disturbances[index];
-    struct walk walk = {
-        .m = m,
-        .end = until,
-        .holds_until = disturbance->end,
-        .owner = index,
-        .from = disturbance->calm_from,
-    };
+    struct walk walk = {.m = m, .end = until, .owner = index, .from = disturbance->calm_from};
     bool any = false;
 
     for (size_t i = first_disturbed(m, disturbance->end);
@@ -227,8 +220,25 @@ static void add_aftermath(struct measure_state *m, uint32_t index, nanos until)
     if (any) {
         walk_through(&walk);
         disturbance->figures[METRIC_RELAPSES] = figure_of(walk.recovery.relapses);
-        disturbance->longest_relapse = walk.recovery.longest_relapse;
     }
+}
+
+/* Neither the end of its fault nor the next one ends a relapse: only a quiet stretch does. */
+static struct relapse find_longest_relapse(const struct measure_state *m,
+                                           const struct disturbance *disturbance)
+{
+    struct walk walk = {
+        .m = m,
+        .end = m->ret->traffic_end,
+        .holds_until = disturbance->end,
+        .owner = DISTURBANCE_NONE,
+        .from = disturbance->calm_from,
+    };
+
+    if (disturbance->figures[METRIC_RELAPSES].value > 0) {
+        walk_through(&walk);
+    }
+    return walk.longest;
 }
 
 void measure_quiet_add_aftermaths(struct measure_state *m)
@@ -238,5 +248,6 @@ void measure_quiet_add_aftermaths(struct measure_state *m)
     for (uint32_t i = 0; i < count; i++) {
         bool is_last = i + 1 == count;
         add_aftermath(m, i, is_last ? m->ret->traffic_end : m->ret->disturbances[i + 1].onset);
+        m->ret->disturbances[i].longest_relapse = find_longest_relapse(m, &m->ret->disturbances[i]);
     }
 }

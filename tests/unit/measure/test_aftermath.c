@@ -150,3 +150,18 @@ TEST(a_relapse_that_begins_under_the_fault_counts_with_all_its_length)
         assert_int_equal(disturbance->longest_relapse.length, cases[i].length);
     }
 }
+
+/* The old leader is killed amid the 4 s of failures that follow its lease. */
+TEST(the_next_fault_does_not_end_a_relapse)
+{
+    builder_init(200, 12 * S);
+    builder_fault(FAULT_PARTITION, 1 << PRIMARY, 1 * S, NANOS_NEVER);
+    builder_fault(FAULT_KILL, 1 << PRIMARY, 4 * S, NANOS_NEVER);
+    builder_refuse(2500 * MS, 6500 * MS, 2 * MS);
+    builder_answer(6500 * MS, 12 * S, BACKUP_1, 2 * MS);
+    builder_traffic();
+    const struct measurement *measured = builder_measure();
+
+    assert_int_equal(measured->disturbance_count, 2);
+    assert_int_equal(measured->disturbances[0].longest_relapse.length, 3997 * MS);
+}
