@@ -264,7 +264,10 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
         operated = (request.number in short and is_in_operation(run, start, request.ended)
                     and (request.facts.get("open_ended") or request.number in left_open))
-        if place in hit or through or operated:
+        given_up = request.number in parts and any(
+            e.fault and e.fault.acts_as in SILENCES and e.fault.disables() and e.node == place
+            and e.start + 100_000_000 <= request.ended < e.end for e in effects)
+        if place in hit or through or operated or given_up:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
         elif request.number in ended or request.number in parts - left_open:
             continue

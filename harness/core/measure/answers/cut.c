@@ -24,6 +24,9 @@
 /* One that gives up by itself may drop its callers first, and then write its last words. */
 #define TIDYING_NS NANOS_PER_S
 
+/* An answer that had just left its node may take so long to reach its caller. */
+#define TOLD_WITHIN_NS (100 * NANOS_PER_MS)
+
 enum cut_kind {
     CUT_SURE,
     CUT_MAY_BE,  /* a program that was told to end may drop its callers at once, or serve them */
@@ -94,6 +97,15 @@ static size_t count_targets(const struct measure_state *m)
     return count;
 }
 
+static bool is_silence(const struct measure_state *m, const struct fault *fault)
+{
+    enum fault_kind kind = scenario_fault_acts_as(fault);
+
+    return kind == FAULT_PAUSE || kind == FAULT_BLACKHOLE || kind == FAULT_CUT_OFF ||
+           kind == FAULT_DISCONNECT || kind == FAULT_LOSS ||
+           (kind == FAULT_DELAY && !scenario_fault_is_slight(m->scenario, fault));
+}
+
 static struct cuts collect_cuts(const struct measure_state *m)
 {
     const struct event_list *changes = &m->events[EVENT_NODE];
@@ -106,10 +118,8 @@ static struct cuts collect_cuts(const struct measure_state *m)
         enum fault_kind kind = effect->fault == FAULT_NONE
                                    ? FAULT_KINDS
                                    : scenario_fault_acts_as(measure_effect_fault(m, effect));
-        bool silences = kind == FAULT_PAUSE || kind == FAULT_BLACKHOLE || kind == FAULT_CUT_OFF ||
-                        kind == FAULT_DISCONNECT || kind == FAULT_LOSS ||
-                        (kind == FAULT_DELAY &&
-                         !scenario_fault_is_slight(m->scenario, measure_effect_fault(m, effect)));
+        bool silences =
+            effect->fault != FAULT_NONE && is_silence(m, measure_effect_fault(m, effect));
         if (kind == FAULT_KILL || kind == FAULT_RESET || silences) {
             cuts.items[cuts.count++] = (struct cut){
                 .from = effect->from,
@@ -357,6 +367,21 @@ static bool is_in_operation(const struct measure_state *m, const struct event *e
     return false;
 }
 
+/* A node that has fallen silent ends no answer, so whoever waited for the rest has given it up. */
+static bool has_ended_in_silence(const struct measure_state *m, const struct event *end)
+{
+    for (size_t i = 0; i < m->effect_count; i++) {
+        const struct effect *effect = &m->effects[i];
+        if (effect->unable && effect->fault != FAULT_NONE &&
+            effect->node == m->servers[end->request_end.request] &&
+            is_silence(m, measure_effect_fault(m, effect)) &&
+            effect->from + TOLD_WITHIN_NS <= end->at && end->at < effect->to) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A node may also break an answer off by itself, as when its database is away. */
 static void doubt_shrunk_answers(struct measure_state *m, const struct length_signs *signs)
 {
@@ -391,7 +416,8 @@ void measure_answers_judge_cut(struct measure_state *m)
             memset(judged, SERVICE_RIGHT, m->request_ids);
         }
         const enum service service =
-            (is_open || signs.left_open) && signs.is_short && is_in_operation(m, end)
+            ((is_open || signs.left_open) && signs.is_short && is_in_operation(m, end)) ||
+                    (signs.may_be_part && has_ended_in_silence(m, end))
                 ? SERVICE_FAILED
                 : judge_ending(&search, end, signs.is_short);
         /* Only a sure cut casts doubt on chunks, since most programs do see where they end. */

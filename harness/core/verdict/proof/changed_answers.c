@@ -171,21 +171,20 @@ const char *verdict_why_unjudged(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    return arena_printf(review->arena, "whether %llu %s to '%s': %s",
-                        (unsigned long long)measurement->unjudged_answers,
-                        measurement->unjudged_answers == 1
-                            ? "answer was right was not to be seen, one of those"
-                            : "answers were right was not to be seen, the first of them",
-                        entry_name(review, measurement->unjudged_mix),
-                        !measurement->may_have_parts
-                            ? "nobody told what their bodies hold, or they came compressed"
-                        : scenario_client_is_external(&review->scenario->client)
-                            ? "they tell no length or are too short, and the client may have taken "
-                              "a part for all; let the nodes send a length, or say how they end: "
-                              "'right: {has: TEXT}'"
-                            : "they tell no length or are too short, and may have been cut; "
-                              "let the nodes send a length, or chunks, which need HTTP/1.1, or say "
-                              "how they end: 'right: {has: TEXT}'");
+    return arena_printf(
+        review->arena, "whether %llu %s to '%s': %s",
+        (unsigned long long)measurement->unjudged_answers,
+        measurement->unjudged_answers == 1
+            ? "answer was right was not to be seen, one of those"
+            : "answers were right was not to be seen, the first of them",
+        entry_name(review, measurement->unjudged_mix),
+        !measurement->may_have_parts ? "nobody told what their bodies hold, or they came compressed"
+        : scenario_client_is_external(&review->scenario->client)
+            ? "they are too short, or came in chunks, compressed or without a length, and the "
+              "client may have taken a part for all; say how they end: 'right: {has: TEXT}'"
+            : "they tell no length or are too short, and may have been cut; "
+              "let the nodes send a length, or chunks, which need HTTP/1.1, or say "
+              "how they end: 'right: {has: TEXT}'");
 }
 
 bool verdict_find_wrong_answers(const struct review *review)
