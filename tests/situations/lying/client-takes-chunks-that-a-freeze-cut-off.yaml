@@ -9,4 +9,4 @@ nodes:
 client: {exec: [../../clients/half-reader, length, hash, heedless]}
 traffic: {rate: 1/s, slow: 8s, requests: [{path: /export}]}
 faults: [{at: 2400ms, pause: blue}]
-expect: {failed_requests: 0}
+expect: {failed_requests: 0, latency.max: < 8s}
