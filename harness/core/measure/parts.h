@@ -11,6 +11,7 @@
      ability.c            when was each node able, impaired or unable?
      answers/answers.c    was a caller served?
        answers/cut.c        did it end where its connection was cut?
+       answers/breaks.c     when was one cut?
        answers/lengths.c    does its length tell?
        answers/damage.c     did callers take for good what a fault had changed?
      streams/             was a stream silent, late or moved, and were its events lost or false?

@@ -40,7 +40,8 @@
          diluted_downtime.c    ... or who are too few for `downtime`, however long they fail?
          bystanders.c          was a bound kept only because of a fault that met nobody?
          preludes.c            ... or of a harmless one that ended the past early?
-         drains.c              ... or of a process, or leader, that served on for a while?
+         drains.c              ... or of a process that served on for a while?
+         leases.c              ... or of a leader that did?
          unearned_figures.c    ... or of something else that the client did not do?
          pooled_figures.c      has a run earned what it gives to a pool?
          passing_failback.c    does a `failback` rest on a moment between two faults?
@@ -363,6 +364,8 @@ const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */
 const char *verdict_kept_by_bystanders(const struct review *review);
 const char *verdict_kept_by_drain(const struct review *review);
+/* Returns NULL unless a relapse of that disturbance may be the failover itself. */
+const char *verdict_late_failover(const struct review *review, uint32_t index);
 /* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */
 bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit);
 const char *verdict_minutes_by_mistake(const struct review *review);

@@ -1,5 +1,5 @@
-/* Does a bound hold only because the old process, or leader, served on? Callers are quiet
-   meanwhile, whether they can do without it or not. docs/metrics.md, "Faults". */
+/* Does a bound hold only because the old process served on? Callers are quiet meanwhile, whether
+   they can do without it or not. docs/metrics.md, "Faults". */
 #include "core/verdict/parts.h"
 
 static const char *drained_switchover_text(const struct review *review, uint32_t index)
@@ -29,43 +29,6 @@ static const char *drained_switchover_text(const struct review *review, uint32_t
         }
     }
     return NULL;
-}
-
-/* Had another node served by then, in the place of one that could not? */
-static bool had_failed_over(const struct review *review, const struct disturbance *disturbance,
-                            nanos at)
-{
-    const struct figure first_success = disturbance->figures[METRIC_FIRST_SUCCESS];
-    bool was_unable = false;
-
-    for (size_t i = 0; i < disturbance->fault_count; i++) {
-        const struct fault_record *record = &review->measurement->faults[disturbance->faults[i]];
-        was_unable |=
-            record->was_active && measure_harm_disables(&review->scenario->faults[record->fault]);
-    }
-    return was_unable && first_success.state == FIGURE_VALUE &&
-           disturbance->onset + first_success.value < at;
-}
-
-/* A leader that is cut off serves out its lease, and a cache outlasts its source. The failover
-   comes after that quiet time, and looks like a relapse. */
-static const char *late_failover_text(const struct review *review, uint32_t index)
-{
-    const struct disturbance *disturbance = &review->measurement->disturbances[index];
-    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
-    const struct relapse relapse = disturbance->longest_relapse;
-
-    if (bound == NULL || relapse.length <= bound->limit ||
-        had_failed_over(review, disturbance, relapse.from)) {
-        return NULL;
-    }
-    return arena_printf(
-        review->arena,
-        "'%s' holds only because the harm came late: %s after the fault callers were disturbed "
-        "for %s, and that may be the failover itself, as when a lease runs out; bound 'downtime' "
-        "instead, or allow that time",
-        bound->name, verdict_nanos_text(review->arena, relapse.from - disturbance->onset),
-        verdict_nanos_text(review->arena, relapse.length));
 }
 
 static bool has_substitute(const struct scenario *scenario, const struct fault_record *record)
@@ -126,7 +89,7 @@ const char *verdict_kept_by_drain(const struct review *review)
         if (disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
             disturbance->recovered) {
             text = drained_switchover_text(review, i);
-            text = text != NULL ? text : late_failover_text(review, i);
+            text = text != NULL ? text : verdict_late_failover(review, i);
         }
     }
     for (size_t i = 0; text == NULL && i < review->measurement->fault_count; i++) {
