@@ -247,6 +247,18 @@ static void note_alerts(struct arena *arena, struct run_result *run)
     }
 }
 
+static void note_failed_successes(struct arena *arena, struct run_result *run, uint64_t count,
+                                  const char *why)
+{
+    if (count > 0) {
+        add(arena, run,
+            arena_printf(arena, "%llu %s as failed: %s", (unsigned long long)count,
+                         count == 1 ? "answer with a good status counts"
+                                    : "answers with a good status count",
+                         why));
+    }
+}
+
 static void note_failures_that_look_right(struct arena *arena, struct run_result *run)
 {
     if (run->measurement.dead_end != NULL) {
@@ -256,21 +268,12 @@ static void note_failures_that_look_right(struct arena *arena, struct run_result
                          "callers on itself",
                          run->measurement.dead_end));
     }
-    if (run->measurement.cut_answers > 0) {
-        add(arena, run,
-            arena_printf(
-                arena,
-                "%llu answers with a good status count as failed: they had no length, or were far "
-                "too short, just when their node was hit (docs/metrics.md, \"Right answers\")",
-                (unsigned long long)run->measurement.cut_answers));
-    }
-    if (run->measurement.unclosed_answers > 0) {
-        add(arena, run,
-            arena_printf(arena,
-                         "%llu answers with a good status count as failed: their JSON breaks off; "
-                         "look for a wrong 'Content-Length', or an error in the log of their node",
-                         (unsigned long long)run->measurement.unclosed_answers));
-    }
+    note_failed_successes(arena, run, run->measurement.cut_answers,
+                          "no length, or far too short, just when the node was hit "
+                          "(docs/metrics.md, \"Right answers\")");
+    note_failed_successes(arena, run, run->measurement.unclosed_answers,
+                          "the JSON breaks off; look for a wrong 'Content-Length', or an error in "
+                          "the log of the node");
 }
 
 void verdict_take_notes(struct arena *arena, const struct journal *journal, struct run_result *run)

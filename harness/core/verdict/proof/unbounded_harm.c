@@ -294,10 +294,11 @@ static const char *damage_text(const struct review *review)
                ? NULL
                : arena_printf(
                      review->arena,
-                     "%llu callers took a body for good while 'corrupt' changed bytes, and "
+                     "%llu caller%s took a body for good while 'corrupt' changed bytes, and "
                      "nobody got the same before; if these were whole, show it "
                      "with answers that never change (a client program tells 'body_sha256')",
-                     (unsigned long long)measurement->unproven_bodies);
+                     (unsigned long long)measurement->unproven_bodies,
+                     measurement->unproven_bodies == 1 ? "" : "s");
 }
 
 static const char *sent_twice_text(const struct review *review)
