@@ -188,48 +188,38 @@ void engine_verify_begin(struct engine *engine)
 
 /* A node that drops the questions for what it lacks is not deaf, and will have the last write.
    Behind a balancer it has to show one that it took itself. */
-static void try_last_write(struct engine *engine, nanos limit)
+static void try_last_write(struct engine *engine, uint16_t node, nanos limit)
 {
     const struct verify_run *verify = engine->verify;
     uint64_t count = scenario_request_count(engine->scenario);
     bool needs_own = engine->scenario->client.profile == PROFILE_DIRECT;
 
     while (count > 0 && (!engine_verify_is_to_be_found(engine, (uint32_t)(count - 1)) ||
-                         (needs_own && verify->takers[count - 1].node != verify->home))) {
+                         (needs_own && verify->takers[count - 1].node != node))) {
         count--;
     }
-    if (count > 0) {
-        engine_verify_try(engine, (uint32_t)(count - 1));
+    if (count > 0 && node != NODE_NONE) {
+        engine_verify_try(engine, (uint32_t)(count - 1), node);
         (void)wait_for(engine, 1, limit);
     }
 }
 
-/* A new leader may have taken no write, and make an error of the last ones, which it lacks. */
-static void try_first_write(struct engine *engine, nanos limit)
+/* A leader may have no write at all, and make an error of each question or drop it. It still has
+   to answer them, since other nodes did. Behind a balancer all nodes may have other paths, so one
+   of them has to show a write under this one. */
+static bool must_leader_answer(struct engine *engine, uint16_t leader, nanos limit)
 {
-    for (uint32_t request = 0; request < scenario_request_count(engine->scenario); request++) {
-        if (engine_verify_is_to_be_found(engine, request)) {
-            engine_verify_try(engine, request);
-            (void)wait_for(engine, 1, limit);
-            return;
-        }
+    if (engine_verify_is_out_of_reach(engine, leader)) {
+        return false;
     }
-}
-
-/* Does the leader take such questions? Behind a balancer its 404 may mean that nodes have other
-   paths, unless another node shows a write under this one. */
-static void try_leader(struct engine *engine, uint16_t leader, nanos limit)
-{
-    struct verify_run *verify = engine->verify;
-
-    try_first_write(engine, limit);
-    for (uint16_t node = 0; engine->scenario->client.profile == PROFILE_DIRECT &&
-                            !verify->was_answered && node < engine->scenario->node_count;
+    if (engine->scenario->client.profile != PROFILE_DIRECT) {
+        return true;
+    }
+    for (uint16_t node = 0; !engine->verify->was_answered && node < engine->scenario->node_count;
          node++) {
-        verify->home = node;
-        try_last_write(engine, limit);
+        try_last_write(engine, node, limit);
     }
-    verify->home = leader;
+    return engine->verify->was_answered;
 }
 
 /* Queues, indexes and replicas show a write a moment after they have acknowledged it. To ask again
@@ -295,9 +285,9 @@ static void look_at_other_homes(struct engine *engine)
         verify->home = verify->likely_home = node;
         verify->is_second_look = true;
         verify->was_answered = verify->is_deaf[node] = false;
-        try_last_write(engine, limit);
+        try_last_write(engine, node, limit);
         if (!verify->was_answered && node == engine_leader_sole(engine)) {
-            try_leader(engine, node, limit);
+            verify->was_answered = must_leader_answer(engine, node, limit);
         }
         if (verify->was_answered) {
             verify->home = stays[node] == STAY_SURE ? node : NODE_NONE;
@@ -316,7 +306,7 @@ static void look_for_all(struct engine *engine)
 {
     nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
 
-    try_last_write(engine, limit);
+    try_last_write(engine, engine->verify->home, limit);
     if (!look_for_writes(engine, limit)) {
         return;
     }

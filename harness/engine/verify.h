@@ -56,8 +56,10 @@ void engine_verify_find_home(struct engine *engine);
 const enum stay *engine_verify_find_stays(const struct engine *engine);
 /* Takes a place for the write, of which one must be free, and asks the first node. */
 void engine_verify_look_for(struct engine *engine, uint32_t request);
-/* The same, but only to learn whether the node that callers depend on answers such questions. */
-void engine_verify_try(struct engine *engine, uint32_t request);
+/* The same, but only to learn whether that node answers such questions. */
+void engine_verify_try(struct engine *engine, uint32_t request, uint16_t node);
+/* Our questions go past the relay. Does a fault in it keep callers from that node for good? */
+bool engine_verify_is_out_of_reach(const struct engine *engine, uint16_t node);
 /* Asks the next node. */
 void engine_verify_ask(struct engine *engine, uint32_t place);
 /* Frees the place, with that as the last word on its write. */

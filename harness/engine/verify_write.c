@@ -108,9 +108,10 @@ void engine_verify_record(struct engine *engine, uint32_t request, const struct 
     bool found = is_success(seen) && seen->looked_up.holds;
     bool was_made = request < scenario_request_count(engine->scenario);
     bool is_as_it_should_be = was_made ? found && answered : !found;
+    /* A node behind a balancer may refer us to another. It may not keep us waiting to the end. */
+    bool was_referred = bypasses_balancer(engine) && !answered && seen->node != NODE_NONE;
 
-    if ((engine->verify->is_second_look && is_as_it_should_be) ||
-        (bypasses_balancer(engine) && !answered)) {
+    if ((engine->verify->is_second_look && is_as_it_should_be) || was_referred) {
         return;
     }
     if (was_made) {
@@ -186,8 +187,7 @@ static bool hinders_callers(const struct fault *fault)
            measure_harm_least_wait(fault) >= LOOKUP_LIMIT;
 }
 
-/* Our questions go past the relay, in which a fault may keep callers from that node for good. */
-static bool is_out_of_reach(const struct engine *engine, uint16_t node)
+bool engine_verify_is_out_of_reach(const struct engine *engine, uint16_t node)
 {
     for (uint32_t i = 0; engine->verify->keeps_faults && i < engine->scenario->fault_count; i++) {
         const struct fault *fault = &engine->scenario->faults[i];
@@ -206,7 +206,7 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     uint32_t place = seen->looked_up.lookup;
     struct world_event unheard = *seen;
 
-    if (is_success(seen) && is_out_of_reach(engine, seen->node)) {
+    if (is_success(seen) && engine_verify_is_out_of_reach(engine, seen->node)) {
         unheard.looked_up.status = 0;
         seen = &unheard;
     }
@@ -268,10 +268,7 @@ void engine_verify_look_for(struct engine *engine, uint32_t request)
     begin(engine, (struct verification){.request = request, .first = first_node(engine, request)});
 }
 
-void engine_verify_try(struct engine *engine, uint32_t request)
+void engine_verify_try(struct engine *engine, uint32_t request, uint16_t node)
 {
-    if (engine->verify->home != NODE_NONE) {
-        begin(engine, (struct verification){
-                          .request = request, .first = engine->verify->home, .is_trial = true});
-    }
+    begin(engine, (struct verification){.request = request, .first = node, .is_trial = true});
 }
