@@ -26,7 +26,8 @@ struct read_back {
     uint32_t out;          /* questions */
     uint32_t silences;     /* in a row, of the node that is being asked */
     nanos limit;
-    bool is_whole; /* this round asks for everything */
+    bool is_whole;          /* this round asks for everything */
+    bool has_leader_failed; /* to tell a value; not if it takes no reads, or names another node */
 };
 
 struct read_backs {
@@ -107,12 +108,15 @@ static bool is_amiss(const struct engine *engine, size_t key, bool counts_unknow
 void engine_read_back_hear(struct engine *engine, const struct world_event *seen)
 {
     struct read_back *back = engine->registers->read_back;
-    uint32_t value = register_value_of(seen->looked_up.status, seen->looked_up.value);
+    const uint16_t status = seen->looked_up.status;
+    uint32_t value = register_value_of(status, seen->looked_up.value);
 
     back->out--;
-    back->silences = seen->looked_up.status == 0 ? back->silences + 1 : 0;
+    back->silences = status == 0 ? back->silences + 1 : 0;
     if (value != REGISTER_UNKNOWN) {
         *value_at(engine->registers, seen->node, seen->looked_up.lookup) = value;
+    } else if (seen->node == engine_leader_sole(engine)) {
+        back->has_leader_failed |= status != 307 && status != 308 && status != 405;
     }
 }
 
@@ -169,6 +173,23 @@ static bool find_open(struct engine *engine, bool is_whole)
     return any;
 }
 
+static struct register_news news_of(const struct engine *engine, uint16_t node, uint32_t key)
+{
+    const struct register_run *run = engine->registers;
+    const struct read_back *back = run->read_back;
+    const bool is_kept = back->step == REGISTER_STEP_KEPT;
+    const uint32_t value = *value_at(run, node, key);
+
+    return (struct register_news){
+        .request = is_kept ? owed_write(run, node, key) : run->keys[key].creator,
+        .key = key,
+        .value = value,
+        .step = (uint8_t)back->step,
+        .is_owed = is_kept && value == REGISTER_UNKNOWN && back->has_leader_failed &&
+                   node == engine_leader_sole(engine),
+    };
+}
+
 static void record(struct engine *engine, struct read_back *back)
 {
     struct register_run *run = engine->registers;
@@ -176,19 +197,11 @@ static void record(struct engine *engine, struct read_back *back)
     run->read_back = back;
     for (uint32_t key = 0; key < run->key_count; key++) {
         for (uint16_t node = 0; node < engine->scenario->node_count; node++) {
-            if (is_wanted(engine, &run->keys[key]) &&
-                run->read_back->states[node] == NODE_STATE_READY) {
-                uint32_t request = run->read_back->step == REGISTER_STEP_KEPT
-                                       ? owed_write(run, node, key)
-                                       : run->keys[key].creator;
-                engine_record(
-                    engine, (struct event){.at = engine->now,
-                                           .node = node,
-                                           .kind = EVENT_REGISTER,
-                                           .registered = {.request = request,
-                                                          .key = key,
-                                                          .value = *value_at(run, node, key),
-                                                          .step = (uint8_t)run->read_back->step}});
+            if (is_wanted(engine, &run->keys[key]) && back->states[node] == NODE_STATE_READY) {
+                engine_record(engine, (struct event){.at = engine->now,
+                                                     .node = node,
+                                                     .kind = EVENT_REGISTER,
+                                                     .registered = news_of(engine, node, key)});
             }
         }
     }

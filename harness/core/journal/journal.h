@@ -100,6 +100,7 @@ struct register_news {
     uint32_t key;
     uint32_t value; /* as in scenario/register.h */
     uint8_t step;
+    bool is_owed; /* of kept: the value is unknown, although the node leads and has to tell it */
 };
 
 /* Each trait of a stream's event sets so many bits, at most. */

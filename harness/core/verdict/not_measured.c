@@ -118,8 +118,7 @@ const char *verdict_why_not_measured(const struct review *review,
             review->arena,
             "'%s' was not measured: for some write 'verify' got no answer that settles it; check "
             "its path, have the serving node%s say 404 for a missing write, and bring back the "
-            "nodes "
-            "that are down ('for')",
+            "nodes that are down ('for')",
             expectation->name, review->scenario->leader.enabled ? " and the leader" : "");
     }
     if (review->measurement->unjudged_answers > 0 && counts_right_answers(expectation->metric)) {

@@ -124,6 +124,10 @@ const char *verdict_register_why_unseen(const struct review *review, enum metric
     if (metric != METRIC_LOST) {
         return "no read was answered since the first fault";
     }
+    if (seen->kept.has_leader_failed) {
+        return "the node that leads in the end failed to answer 'read', so it may lack the writes; "
+               "see its log, and have it say 404 for a missing key";
+    }
     return seen->kept.unknown > 0
                ? arena_printf(review->arena,
                               "%llu of %llu keys could not be read back from a "

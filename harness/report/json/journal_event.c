@@ -468,6 +468,9 @@ static void add_registered(struct text *line, const struct event *event)
     } else {
         add_number(line, "value", event->registered.value);
     }
+    if (event->registered.is_owed) {
+        add_bool(line, "owed", true);
+    }
 }
 
 static void add_arrived(struct text *line, const struct event *event)

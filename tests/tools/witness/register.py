@@ -73,7 +73,7 @@ def survey(events: list[Event]) -> tuple[dict[int, set[int | str]], int]:
     told = {event["node"] for event in events if event["value"] != "unknown"}
     answers = defaultdict(set)
     for event in events:
-        if event["node"] in told:
+        if event["node"] in told or event.get("owed"):
             answers[event["key"]].add(event["value"])
     return answers, len(told)
 

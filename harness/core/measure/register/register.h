@@ -9,8 +9,9 @@ struct register_survey {
     bool *was_asked, *has_answered; /* by node */
     uint64_t keys;
     uint64_t amiss;   /* so many of them are lost, or differ ... */
-    uint64_t unknown; /* ... and of so many a node did not tell, which told of others */
+    uint64_t unknown; /* ... and of so many a node did not tell, which leads or told of others */
     bool any_value;   /* a node gave one of ours */
+    bool has_leader_failed; /* to tell some value */
     /* The first key that is amiss: who wrote it, and two answers that do not go together. */
     uint32_t request;
     uint32_t value, other_value;

@@ -20,7 +20,8 @@ static bool judge_key(struct register_survey *survey, const struct event *const 
             due = value;
         }
         if (value == REGISTER_UNKNOWN) {
-            is_unknown |= survey->has_answered[answers[i]->node];
+            is_unknown |= survey->has_answered[answers[i]->node] || answers[i]->registered.is_owed;
+            survey->has_leader_failed |= answers[i]->registered.is_owed;
         } else if (value == due) {
             holder = answers[i]->node;
         } else if (odd == NULL) {
