@@ -186,20 +186,30 @@ void engine_verify_begin(struct engine *engine)
     }
 }
 
-/* A node that drops the questions for what it lacks is not deaf, and will have the last write.
-   Behind a balancer it has to show one that it took itself. */
+/* Returns the last write that is to be found, of those that the node took unless that is NODE_NONE;
+   or REQUEST_NONE. */
+static uint32_t find_last_write(const struct engine *engine, uint16_t node)
+{
+    for (uint32_t request = (uint32_t)scenario_request_count(engine->scenario); request-- > 0;) {
+        if (engine_verify_is_to_be_found(engine, request) &&
+            (node == NODE_NONE || engine->verify->takers[request].node == node)) {
+            return request;
+        }
+    }
+    return REQUEST_NONE;
+}
+
+/* A node that drops the questions for what it lacks is not deaf, and will have the last write that
+   it took itself. Behind a balancer no other one will do. */
 static void try_last_write(struct engine *engine, uint16_t node, nanos limit)
 {
-    const struct verify_run *verify = engine->verify;
-    uint64_t count = scenario_request_count(engine->scenario);
-    bool needs_own = engine->scenario->client.profile == PROFILE_DIRECT;
+    uint32_t request = find_last_write(engine, node);
 
-    while (count > 0 && (!engine_verify_is_to_be_found(engine, (uint32_t)(count - 1)) ||
-                         (needs_own && verify->takers[count - 1].node != node))) {
-        count--;
+    if (request == REQUEST_NONE && engine->scenario->client.profile != PROFILE_DIRECT) {
+        request = find_last_write(engine, NODE_NONE);
     }
-    if (count > 0 && node != NODE_NONE) {
-        engine_verify_try(engine, (uint32_t)(count - 1), node);
+    if (request != REQUEST_NONE && node != NODE_NONE) {
+        engine_verify_try(engine, request, node);
         (void)wait_for(engine, 1, limit);
     }
 }

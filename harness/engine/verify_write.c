@@ -82,6 +82,17 @@ static bool may_lack_write(uint16_t home, const struct world_event *seen)
            status != 308 && status != 405 && status != 429 && status != 503;
 }
 
+/* What does the answer to a trial show? Once other nodes have answered such questions, an error
+   is not the fault of the question. */
+static bool takes_questions(const struct engine *engine, const struct world_event *seen)
+{
+    if (bypasses_balancer(engine)) {
+        return is_success(seen) && seen->looked_up.holds;
+    }
+    return is_success(seen) || is_missing(seen) ||
+           (engine->verify->is_second_look && may_lack_write(seen->node, seen));
+}
+
 /* Where any node may have the write, it is gone once each has said so. */
 static bool is_answer(const struct engine *engine, const struct verification *verification,
                       const struct world_event *seen)
@@ -217,9 +228,7 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
         return; /* it was given up */
     }
     if (verification->is_trial) {
-        engine->verify->was_answered = bypasses_balancer(engine)
-                                           ? is_success(seen) && seen->looked_up.holds
-                                           : is_success(seen) || is_missing(seen);
+        engine->verify->was_answered = takes_questions(engine, seen);
         verification->request = REQUEST_NONE;
         engine->verify->out--;
         return;

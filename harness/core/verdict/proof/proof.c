@@ -72,6 +72,11 @@ const char *verdict_why_finds_prove_nothing(const struct review *review)
                "which a longer "
                "'verify: {settle: 10s}' shows";
     }
+    if (measurement->verify_found_elsewhere && scenario_names_nodes(&review->scenario->traffic)) {
+        return "a node that only readers name lacks a write that another one has; if they need "
+               "none of "
+               "them, leave these readers out of the scenario with 'verify'";
+    }
     if (measurement->verify_found_elsewhere && measurement->verify_is_unanswered) {
         return "the node that served a client last lacks a write that another one has; to tell "
                "whether callers depend on it, let each client make 20 writes after its last move";

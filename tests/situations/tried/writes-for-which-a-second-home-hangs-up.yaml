@@ -1,0 +1,18 @@
+# Each node has its own writers, and only one passes writes on. It hangs up if asked for those of the other.
+# Right: inconclusive.
+name: writes-for-which-a-second-home-hangs-up
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", lacks=404]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", lacks=0,
+     "ships=$(address.blue):$(port.blue)", lag=0]}
+client: {profile: none}
+traffic:
+  rate: 20/s
+  slow: 3s
+  requests:
+    - {method: POST, path: /kept, body: {id: "$(request)", seat: a}, node: blue}
+    - {method: POST, path: /kept, body: {id: "$(request)", seat: a}, node: green}
+verify: {get: "/kept/$(request)", field: seat}
+faults: [{at: 500ms, for: 1s, delay: blue, by: 200ms}]
+expect: {failed_requests: 0, lost: 0}
