@@ -197,7 +197,7 @@ traffic: {rate: 1000/s, slow: 10s}
 expect: {failed_requests: 0}
 YAML
     run -3 bascule run crowd.yaml -o out --port-base "$(free_ports 1)"
-    report out/crowd.json 'any(.runs[].reasons[]; .code == "handshakes_late" and (.text | contains("TLS handshakes")))'
+    report out/crowd.json 'any(.runs[].reasons[]; .code == "handshakes_late" and (.text | contains("TLS handshake")))'
 }
 
 @test "https: a file that cannot be used is one sentence, and nothing is started" {

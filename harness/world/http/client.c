@@ -14,6 +14,9 @@
 #include <stdlib.h>
 #include <time.h>
 
+/* So few attempts have all had their turn long before HTTP_CLIENT_HELD_MS. */
+enum { FEW_WAITING = 4 };
+
 struct http_client {
     struct http_client_settings settings;
     struct arena arena;
@@ -34,7 +37,8 @@ struct http_client {
     uint32_t in_flight;
     struct http_client_handshakes handshakes;
     nanos counts_from;
-    uint32_t held;
+    struct http_client_holds holds;
+    uint32_t waiting; /* attempts, for their turn */
 };
 
 static void make_messages(struct http_client *client)
@@ -317,6 +321,7 @@ nanos http_client_start(struct http_client *client, const struct world_attempt *
     client->in_flight++;
     if (http_client_handshakes_hold(&client->handshakes, pair_of(client, what->client, what->node),
                                     attempt)) {
+        client->holds.was_crowded |= ++client->waiting > FEW_WAITING;
         return attempt->held_since;
     }
     await_connection(client, attempt);
@@ -328,7 +333,8 @@ nanos http_client_start(struct http_client *client, const struct world_attempt *
 static void end_hold(struct http_client *client, struct http_client_attempt *attempt)
 {
     nanos waited = loop_clock() - attempt->held_since;
-    client->held +=
+    client->waiting--;
+    client->holds.count +=
         attempt->held_since >= client->counts_from && waited > HTTP_CLIENT_HELD_MS * NANOS_PER_MS;
     attempt->what.connect_limit = nanos_add(attempt->what.connect_limit, waited);
     attempt->held_since = 0;
@@ -503,7 +509,7 @@ void http_client_count_held(struct http_client *client, nanos from)
     client->counts_from = from;
 }
 
-uint32_t http_client_held(const struct http_client *client)
+struct http_client_holds http_client_held(const struct http_client *client)
 {
-    return client->held;
+    return client->holds;
 }

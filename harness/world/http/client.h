@@ -134,6 +134,11 @@ uint32_t http_client_starved(const struct http_client *client);
    HTTP_CLIENT_HELD_MS for their turn to begin a TLS handshake. */
 #define HTTP_CLIENT_HELD_MS 50
 void http_client_count_held(struct http_client *client, nanos from);
-uint32_t http_client_held(const struct http_client *client);
+
+struct http_client_holds {
+    uint32_t count;
+    bool was_crowded; /* else too few ever waited to explain that: the process was held up */
+};
+struct http_client_holds http_client_held(const struct http_client *client);
 
 #endif

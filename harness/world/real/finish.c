@@ -233,19 +233,19 @@ static uint64_t count_answers(const struct journal *journal)
 /* As with requests that start late, one in a hundred is too many. */
 static void tell_held(struct real *real, const struct journal *journal)
 {
-    uint32_t held = http_client_held(real->http);
+    const struct http_client_holds holds = http_client_held(real->http);
     uint64_t requests = 0;
-    for (size_t i = 0; held > 0 && i < journal->count; i++) {
+    for (size_t i = 0; holds.count > 0 && i < journal->count; i++) {
         const struct event *event = journal_at(journal, i);
         requests += event->kind == EVENT_REQUEST && event->at >= 0;
     }
-    if (held > requests / 100) {
+    if (holds.count > requests / 100) {
         real_problem(
-            real, REASON_HANDSHAKES_LATE,
+            real, holds.was_crowded ? REASON_HANDSHAKES_LATE : REASON_STARTS_LATE,
             arena_printf(
                 real->settings.arena,
-                "%u attempts waited more than %dms for bascule to begin their TLS handshakes", held,
-                HTTP_CLIENT_HELD_MS));
+                "%u attempt%s waited more than %dms for bascule to begin the TLS handshake",
+                holds.count, holds.count == 1 ? "" : "s", HTTP_CLIENT_HELD_MS));
     }
 }
 
