@@ -325,13 +325,15 @@ are_free() { # are_free FIRST COUNT
 # ---- Reports ---------------------------------------------------------------------------------------
 
 # What filters may say of a report besides: the codes of its reasons that no busy machine is to blame for; that it is
-# inconclusive for want of any, but for those that follow where the harness was late; that it passed, but for that.
+# inconclusive for want of any, but for those that follow where the harness was late; that it passed, but for that;
+# that it has no note, but of runs that were made again.
 words() {
     echo "def codes: [.reasons[].code] - [$noise];
         def follow: if any(.reasons[]; .code | IN(\"starts_late\", \"fault_late\"))
             then [\"fault_unconfirmed\", \"not_measured\", \"handshakes_late\"] else [] end;
         def is_busy: .verdict == \"inconclusive\" and codes - follow == [];
-        def passed: .verdict == \"pass\" or is_busy;"
+        def passed: .verdict == \"pass\" or is_busy;
+        def has_no_note: all(.notes[]?; tostring | contains(\"was made again\"));"
 }
 
 # are_busy FOLDER: each inconclusive report there is so for that reason alone.

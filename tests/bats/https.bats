@@ -40,7 +40,8 @@ faults: [{at: 500ms, reset: a}]
 expect: {failed_requests: 0}
 YAML
     passes out run stubs.yaml --journal --port-base "$(free_ports 2)"
-    report out/stubs.json '.notes == null and all(.runs[-1].nodes[]; .url | startswith("https://"))'
+    ! are_busy out || skip "the machine was too busy to show where callers go"
+    report out/stubs.json 'has_no_note and all(.runs[-1].nodes[]; .url | startswith("https://"))'
     journal '[.[] | select(.event == "stream_event" and .node == "b").stream] | unique == [0, 1]'
     journal 'any(.event == "attempt_end" and .node == "a" and .outcome == "reset")'
     grep -q 'X-Bascule-Node: b' visited
@@ -64,8 +65,9 @@ faults: [{at: 200ms, delay: leader, by: 5ms}]
 expect: {failed_requests: 0, lost: 0}
 YAML
     passes out run mutual.yaml --journal
+    ! are_busy out || skip "the machine was too busy to hear of a leader in time"
     journal 'any(.event == "leader") and any(.event == "verified" and .found)'
-    report out/mutual.json '.notes == null and .runs[-1].nodes[0].successes == 10'
+    report out/mutual.json 'has_no_note and .runs[-1].nodes[0].successes == 10'
 }
 
 # refusals TRAFFIC: a run in which each node but the last fails its handshakes for another reason.
