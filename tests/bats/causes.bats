@@ -259,7 +259,7 @@ PYTHON
 duration: 5s
 nodes: [{name: a, command: [$python, $root/tests/situations/feed, "\$(address)", "\$(port)", backfills]}]
 traffic: {rate: 0/s, slow: 3s, streams: [{kind: sse, path: /events, interval: 50ms}]}
-faults: [{at: 500ms, for: 300ms, kill: a}]
+faults: [{at: 500ms, for: 300ms, reset: a}]
 expect: {stream_lost: 0}
 YAML
     run bascule run --port-base "$(free_ports 1)" -o out late.yaml
