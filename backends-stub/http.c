@@ -34,7 +34,7 @@ static bool body_add(struct request *request, const char *data, size_t length)
 {
     size_t needed = request->body_length + length;
 
-    if (request->body_too_large || needed > HTTP_BODY_MAX) {
+    if (request->body_too_large || needed > API_BODY_MAX) {
         request->body_too_large = true;
         return true;
     }

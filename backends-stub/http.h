@@ -5,7 +5,7 @@
    One thread, never blocks. Times are CLOCK_MONOTONIC. A hung or stalled connection stays as it is
    until its peer leaves or the process ends, also when the fault is cleared. Answers that
    libmicrohttpd gives by itself (malformed requests, headers over 16 KiB) carry no X-Bascule-Node.
-   Bodies over HTTP_BODY_MAX are read to their end, and answered with 413. */
+   Bodies over API_BODY_MAX are read to their end, and answered with 413. */
 #ifndef BASCULE_STUB_HTTP_H
 #define BASCULE_STUB_HTTP_H
 
@@ -16,8 +16,6 @@
 #include <netinet/in.h>
 #include <stdbool.h>
 #include <stdint.h>
-
-#define HTTP_BODY_MAX ((size_t)1 << 20)
 
 struct http;
 

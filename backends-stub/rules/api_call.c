@@ -56,6 +56,13 @@ static const struct api_route *find_route(struct api_call *call, enum http_metho
     return NULL;
 }
 
+const struct api_route *api_call_find_route(enum http_method method, const char *path)
+{
+    struct api_call call = {.request = {.path = path}};
+
+    return find_route(&call, method);
+}
+
 static const struct stub_route *find_own(struct api_call *call, enum http_method method)
 {
     for (size_t i = 0; i < call->api->own.count; i++) {

@@ -8,6 +8,9 @@
 #include "backends-stub/rules/behaviour.h"
 #include "backends-stub/rules/shape.h"
 
+#define API_BODY_MAX ((size_t)1 << 20)
+#define API_BLANKS   " \t\r\n" /* may stand before a body of JSON */
+
 struct api_request {
     enum http_method method; /* HTTP_METHODS: one that has no name here */
     const char *path;        /* unescaped, without the query */
@@ -37,6 +40,9 @@ struct api_call {
 
 /* Gives a node the accounts, vehicles and seats that all nodes begin with. */
 void api_begin(struct api *api);
+
+/* Returns the built-in route for that path, which has no query, or NULL. */
+const struct api_route *api_call_find_route(enum http_method method, const char *path);
 
 /* Executes the request. Of a stream only the opening is answered, without a body. */
 void api_call_run(struct api *api, struct api_request request, struct api_call *ret);

@@ -139,3 +139,15 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
     }
     return best <= (strlen(word) + 3) / 4 ? nearest : NULL;
 }
+
+const char *text_query_value(const char *target, const char *name)
+{
+    const size_t length = strlen(name);
+
+    for (const char *at = strchr(target, '?'); at != NULL; at = strchr(at + 1, '&')) {
+        if (text_has_prefix(at + 1, name) && at[1 + length] == '=') {
+            return at + length + 2;
+        }
+    }
+    return NULL;
+}

@@ -22,6 +22,8 @@ bool text_equal(const char *a, const char *b); /* NULL equals only NULL */
 /* Neither NULL; upper and lower case of ASCII letters are the same. */
 bool text_equal_caseless(const char *a, const char *b);
 bool text_has_prefix(const char *string, const char *prefix);
+/* Returns where the first value of that name begins in the query of a target, or NULL. */
+const char *text_query_value(const char *target, const char *name);
 
 /* Edits (insert, delete, replace, swap of neighbours) between two short words; for "did you mean".
    Source: Damerau-Levenshtein, optimal string alignment. Words over 63 bytes count as infinitely

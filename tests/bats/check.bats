@@ -246,6 +246,27 @@ YAML
     [[ $output == *"meets each 'delay' twice"* ]]
 }
 
+@test "check: traffic that real stubs would not serve as it is written is not simulated" {
+    calm quiet
+    local stream=/api/metrics/raft/events/stream post='method: POST, path: /api/reservations' long
+    printf -v long '%03900d' 0
+    refused() { # refused WORDS SETTING
+        run -2 bascule simulate --set "$2" quiet.yaml
+        [[ $output == *"it cannot be simulated: "*"$1"* ]]
+    }
+    refused "broken JSON" "traffic.requests=[{$post, body: '{\"seat\": \"\$(request)\",}'}]"
+    refused "asks for a stream" "traffic.requests=[{path: '$stream?a=1'}]"
+    refused "that of a stream" "client.health_check={path: $stream}"
+    refused "'interval' that stubs refuse" "traffic.streams=[{kind: sse, path: '$stream?a=1&interval=2'}]"
+    refused "'lastEventId'" "traffic.streams=[{kind: sse, path: '$stream?lastEventId=7'}]"
+    refused "15,000 bytes" "traffic.requests=[{path: /api/providers, headers: {A: a$long, B: b$long, C: c$long, D: d$long}}]"
+
+    bascule simulate --set "traffic.requests=[{$post, body: ' {\"seat\": \$(request)}'}]" quiet.yaml
+    bascule simulate --set "traffic.streams=[{kind: sse, path: '$stream?my_interval=2', interval: 100ms}]" quiet.yaml
+    bascule simulate --set 'nodes=[{name: a, stub: {routes: [{post: /api/reservations}]}}]' \
+        --set "traffic.requests=[{$post, body: '{a: 1}'}]" quiet.yaml
+}
+
 @test "check: a link to a folder that is gone is named" {
     mkdir -p "$BATS_TEST_TMPDIR/all"
     echo 'name: here' >"$BATS_TEST_TMPDIR/all/here.yaml"

@@ -88,54 +88,6 @@ struct world *simulation_open(void *context, const struct world_settings *settin
     return world;
 }
 
-/* ---- scenarios ---- */
-
-static bool waits_to_continue(const struct traffic *traffic)
-{
-    for (size_t i = 0; i < traffic->request_count; i++) {
-        const char *expect = scenario_header(&traffic->requests[i], "Expect");
-        if (expect != NULL && expect[0] != '\0' && traffic->requests[i].body != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
-const char *simulation_cannot(const struct scenario *scenario)
-{
-    if (scenario->client.page.given) {
-        return "its client is a page in a browser, which lives in real time";
-    }
-    if (scenario->client.profile == PROFILE_EXEC) {
-        return "its client is a program ('exec'), which lives in real time";
-    }
-    if (scenario->client.profile == PROFILE_DIRECT) {
-        return "its client is 'direct': what stands between it and the nodes is not modelled";
-    }
-    if (scenario_has_node(scenario, NODE_CONTAINER)) {
-        return "containers live in real time";
-    }
-    if (scenario_has_node(scenario, NODE_COMMAND)) {
-        return "it starts programs ('command'), which live in real time";
-    }
-    if (scenario_has_fault(scenario, FAULT_RUN)) {
-        return "an operation ('run') happens in real time";
-    }
-    if (scenario_has_node(scenario, NODE_EXTERNAL)) {
-        return "a node is external: it runs in real time";
-    }
-    if (scenario_has_tls_stub(scenario)) {
-        return "a stub speaks TLS, whose handshakes are not modelled";
-    }
-    if (waits_to_continue(&scenario->traffic) && scenario_has_fault(scenario, FAULT_DELAY)) {
-        return "with the header 'Expect' a request meets each 'delay' twice, which is not modelled";
-    }
-    if (scenario->leader.enabled || scenario->verify.enabled) {
-        return "modelled nodes answer no questions ('leader', 'verify')";
-    }
-    return NULL;
-}
-
 nanos simulation_span(const struct run_result *run)
 {
     return run->scenario->warmup + nanos_max(run->measurement.drain_end, 0);

@@ -44,7 +44,7 @@ static uint64_t text_hash(const char *text)
 /* A body that a scenario writes as a mapping is sent as a JSON object. */
 static bool is_object(const char *body)
 {
-    return body != NULL && body[0] == '{';
+    return body != NULL && body[strspn(body, API_BLANKS)] == '{';
 }
 
 static uint32_t request_bytes(const struct sim_message *message,

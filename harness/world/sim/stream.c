@@ -1,6 +1,7 @@
 /* Long-lived streams. The node decides what comes when by the stub's own rules; on the way an item
    (an event, or a sign of life) is so many bytes, and the receiver knows where each ends. */
 #include "backends-stub/rules/stream.h"
+#include "base/text.h"
 #include "world/sim/parts.h"
 
 #include <inttypes.h>
@@ -174,6 +175,16 @@ void sim_stream_close(struct sim *sim, struct stream_ref ref)
     sim_client_close(sim, channel->connection);
 }
 
+/* A stub obeys the first interval that it is told, and that of the path comes before ours. */
+static nanos pace_of(const struct sim_channel *channel)
+{
+    const char *own = text_query_value(channel->what.path, "interval");
+    nanos pace = 0;
+
+    return own != NULL && nanos_parse(own, strcspn(own, "&"), &pace) ? pace
+                                                                     : channel->what.interval;
+}
+
 static void hear(struct sim *sim, struct sim_channel *channel, struct stream_item item)
 {
     bool is_event = item.kind == ITEM_EVENT;
@@ -181,7 +192,7 @@ static void hear(struct sim *sim, struct sim_channel *channel, struct stream_ite
         event_of(sim, channel, is_event ? WORLD_EVENT_STREAM_EVENT : WORLD_EVENT_STREAM_ALIVE);
     heard.stream.number = item.event;
     if (item.kind == ITEM_RETRY) {
-        channel->retry = nanos_min(channel->what.interval, RETRY_MAX);
+        channel->retry = nanos_min(pace_of(channel), RETRY_MAX);
     }
     sim_tell(sim, &heard);
 }
@@ -301,9 +312,9 @@ static void begin(struct sim *sim, struct sim_connection *connection)
     uint64_t last = channel->what.last_event != 0 ? channel->what.last_event : STREAM_EVENT_NONE;
     channel->begun = true;
     emit(sim, connection, HEAD_BYTES);
-    stream_open(&channel->stream, channel->what.interval, last, &channel->decision, sim->clock);
+    stream_open(&channel->stream, pace_of(channel), last, &channel->decision, sim->clock);
     if (channel->what.kind == STREAM_SSE) {
-        nanos retry = nanos_min(channel->what.interval, RETRY_MAX) / NANOS_PER_MS;
+        nanos retry = nanos_min(pace_of(channel), RETRY_MAX) / NANOS_PER_MS;
         say(sim, channel, ITEM_RETRY, 0,
             (size_t)snprintf(NULL, 0, "retry: %" PRId64 "\n\n", retry));
     }
