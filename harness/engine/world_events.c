@@ -118,6 +118,7 @@ static void node_changed(struct engine *engine, const struct world_event *seen)
                                .node = seen->node,
                                .kind = EVENT_NODE,
                                .node_change = {.why = seen->node_change.why,
+                                               .open_for = seen->node_change.open_for,
                                                .state = (uint8_t)seen->node_change.state,
                                                .signal = (uint8_t)seen->node_change.signal,
                                                .planned = seen->node_change.planned,

@@ -90,6 +90,7 @@ struct world_event {
         } fault;
         struct {
             const char *why; /* lives as long as the world */
+            nanos open_for;  /* READY: for so long before, its port had taken connections */
             enum node_state state;
             int signal; /* EXITED: by which it ended; 0: by itself */
             bool planned;

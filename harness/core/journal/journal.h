@@ -338,6 +338,7 @@ struct event {
         } fault;
         struct {
             const char *why; /* never NULL */
+            nanos open_for;  /* READY: for so long before, its port had taken connections */
             uint8_t state;
             uint8_t signal;     /* EXITED: by which it ended; 0: by itself */
             bool planned;       /* a fault did it, or the harness itself */

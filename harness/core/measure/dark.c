@@ -179,6 +179,10 @@ void measure_dark_find(struct measure_state *m)
         add_entry(m, *dark, is_first);
         is_first = false;
     }
+    m->ret->dark_starts = ARENA_ARRAY(m->arena, nanos, m->dark_any.count + 1);
+    for (size_t i = 0; i < m->dark_any.count; i++) {
+        m->ret->dark_starts[m->ret->dark_start_count++] = m->dark_any.items[i].from;
+    }
 }
 
 const struct intervals *measure_dark_of(const struct measure_state *m, uint16_t mix)

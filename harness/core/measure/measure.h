@@ -422,6 +422,8 @@ struct measurement {
     struct excused_silence *excused_silences; /* those that were too long before the dark, too */
     size_t excused_silence_count;
     struct false_dark false_dark;
+    nanos *dark_starts; /* the moments at which it became dark for some entry */
+    size_t dark_start_count;
     const char *closed_entrance; /* it served callers, and not the last newcomer; NULL */
     const char *newcomer_outcome;
     nanos closed_to_newcomers;   /* for so long only kept connections were served */

@@ -42,6 +42,7 @@
          preludes.c            ... or of a harmless one that ended the past early?
          drains.c              ... or of a process that served on for a while?
          leases.c              ... or of a leader that did?
+         early_returns.c       ... or of one that was back before it counted as ready?
          unearned_figures.c    ... or of something else that the client did not do?
          pooled_figures.c      has a run earned what it gives to a pool?
          passing_failback.c    does a `failback` rest on a moment between two faults?
@@ -364,6 +365,7 @@ const char *verdict_passing_failback(const struct review *review);
 /* Names a bound that was kept only because of a fault that met nobody. */
 const char *verdict_kept_by_bystanders(const struct review *review);
 const char *verdict_kept_by_drain(const struct review *review);
+const char *verdict_early_return(const struct review *review);
 /* Returns NULL unless a relapse of that disturbance may be the failover itself. */
 const char *verdict_late_failover(const struct review *review, uint32_t index);
 /* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */

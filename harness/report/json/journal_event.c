@@ -251,6 +251,9 @@ static void add_node_change(struct text *line, const struct event *event)
     add_word(line, "state", node_state_word((enum node_state)event->node_change.state));
     add_bool(line, "planned", event->node_change.planned);
     add_string(line, "why", event->node_change.why);
+    if (event->node_change.open_for > 0) {
+        add_number(line, "open_for", (uint64_t)event->node_change.open_for);
+    }
     if (event->node_change.signal != 0) {
         add_number(line, "signal", event->node_change.signal);
         add_bool(line, "out_of_memory", event->node_change.out_of_memory);

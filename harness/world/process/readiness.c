@@ -44,8 +44,12 @@ static bool take_answer(struct readiness *readiness, nanos now)
         node_places_follow(readiness->settings.places, readiness->settings.node)) {
         readiness->next = now;
     }
-    return is_answer && (readiness->settings.path == NULL ||
-                         (question->status >= 200 && question->status < 300));
+    bool is_ready = is_answer && (readiness->settings.path == NULL ||
+                                  (question->status >= 200 && question->status < 300));
+    if (!is_ready && (is_answer || readiness->late) && readiness->open_since == 0) {
+        readiness->open_since = question->start;
+    }
+    return is_ready;
 }
 
 bool readiness_poll(struct readiness *readiness, nanos now)

@@ -27,6 +27,7 @@ struct readiness {
     struct node_question question; /* first */
     struct readiness_settings settings;
     nanos next;          /* try; NANOS_NEVER while one is under way */
+    nanos open_since;    /* the first try that it took and did not pass; 0: there was none */
     uint16_t status;     /* of the last try */
     int os_errno;        /* likewise; 0: none */
     const char *refusal; /* likewise: why its TLS handshake failed, or NULL */

@@ -56,6 +56,7 @@ enum process_event_kind {
 
 struct process_event {
     nanos at;
+    nanos open_for; /* READY: for so long before, its port had taken connections */
     enum process_event_kind kind;
     uint16_t node;
     bool was_ready;      /* EXITED: it had been ready since it was started */

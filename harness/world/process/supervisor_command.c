@@ -81,9 +81,15 @@ void command_await_ready(struct process *process, bool may_follow)
 
 void command_ready(struct process *process)
 {
+    const nanos now = loop_clock();
+    const nanos open_since = process->readiness.open_since;
+
     process->state = PROCESS_READY;
     process->ready_limit = NANOS_NEVER;
-    process_tell(process, (struct process_event){.at = loop_clock(), .kind = PROCESS_EVENT_READY});
+    process_tell(process,
+                 (struct process_event){.at = now,
+                                        .kind = PROCESS_EVENT_READY,
+                                        .open_for = open_since == 0 ? 0 : now - open_since});
 }
 
 void command_late(struct process *process)

@@ -102,14 +102,14 @@ TEST(no_note_of_a_fault_that_met_callers)
 TEST(note_of_a_node_that_did_not_come_back)
 {
     open_fault(S);
-    check_note("its node was not ready again");
+    check_note("its node was not seen to serve again");
 }
 
 TEST(note_of_a_restart_that_never_ended)
 {
     open_fault(NANOS_NEVER);
     fixture.faults[0].kind = FAULT_RESTART;
-    check_note("its node was not ready again");
+    check_note("its node was not seen to serve again");
 }
 
 TEST(note_of_a_fault_between_two_requests)

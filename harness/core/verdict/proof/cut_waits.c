@@ -135,20 +135,40 @@ static const char *unended_text(const struct review *review, const struct expect
                                     metric_word(expectation->metric));
 }
 
+/* A node that counts as unable may serve some callers, the last one among them. So it is enough
+   that one is excused in the later half of the time since its start, and no recovery follows. */
+static bool is_excusing_to_the_end(const struct measurement *measurement, nanos started)
+{
+    nanos from = started + (measurement->traffic_end - started) / 2;
+
+    for (size_t i = 0; i < measurement->disturbance_count; i++) {
+        if (measurement->disturbances[i].kind == DISTURBANCE_RECOVERY) {
+            from = nanos_max(from, measurement->disturbances[i].onset);
+        }
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->unavoidable && (record->due >= from || i + 1 == measurement->request_count)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Was it dark to the end because a node that was started again never served? What was unavoidable
    is then as much as the run was long. */
 static const char *unreturned_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (review->scenario->expectation_count == 0 || measurement->request_count == 0 ||
-        !measurement->requests[measurement->request_count - 1].unavoidable) {
+    if (review->scenario->expectation_count == 0 || measurement->request_count == 0) {
         return NULL;
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (verdict_never_returned(measurement, fault, record, VERDICT_BLINK_NS)) {
+        if (verdict_never_returned(measurement, fault, record, VERDICT_BLINK_NS) &&
+            is_excusing_to_the_end(measurement, verdict_started_again(fault, record))) {
             return arena_printf(review->arena,
                                 "no node could answer when the run ended, as that of '%s' had not "
                                 "come back; see its log, or lengthen 'duration'",

@@ -30,16 +30,63 @@ static nanos mute_since(const struct journal *journal, uint16_t node, nanos afte
     return was_asked ? ready : NANOS_NEVER;
 }
 
-static nanos last_dark_end(const struct measurement *measurement)
+static bool has_become_dark(const struct measurement *measurement, nanos from, nanos to)
 {
-    nanos end = 0;
-
-    for (size_t i = 0; i < measurement->disturbance_count; i++) {
-        if (measurement->disturbances[i].kind == DISTURBANCE_RECOVERY) {
-            end = measurement->disturbances[i].onset;
+    for (size_t i = 0; i < measurement->dark_start_count; i++) {
+        if (from < measurement->dark_starts[i] && measurement->dark_starts[i] < to) {
+            return true;
         }
     }
-    return end;
+    return false;
+}
+
+static bool has_dark_ended_since(const struct measurement *measurement, nanos since)
+{
+    for (size_t i = 0; i < measurement->disturbance_count; i++) {
+        if (measurement->disturbances[i].kind == DISTURBANCE_RECOVERY &&
+            since < measurement->disturbances[i].onset - VERDICT_BLINK_NS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Does a bound leave out, as unavoidable, a caller who was harmed for longer than `slow` since? */
+static bool is_anybody_excused_since(const struct review *review, nanos since)
+{
+    const struct scenario *scenario = review->scenario;
+    bool leaves_out = false;
+
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        enum metric metric = scenario->expectations[i].metric;
+        leaves_out |= metric == METRIC_FAILED_REQUESTS || metric == METRIC_SLOW_REQUESTS ||
+                      metric == METRIC_WORST_LATENCY;
+    }
+    for (size_t i = 0; leaves_out && i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (record->unavoidable && record->ended - scenario->traffic.slow > since) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* May a node that the fault ended have been back unseen, in dark time? One that is seen only by the
+   first caller whom it serves may have waited long for that. */
+static bool may_have_been_back(const struct review *review, const struct fault_record *record,
+                               uint16_t node)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    if (verdict_started_again(fault, record) == NANOS_NEVER) {
+        return false;
+    }
+    const nanos ready = mute_since(review->journal, node, record->applied);
+    return has_become_dark(measurement, ready,
+                           nanos_min(record->cleared, measurement->traffic_end)) ||
+           (ready != NANOS_NEVER && verdict_never_returned(measurement, fault, record, 0) &&
+            (has_dark_ended_since(measurement, ready) || is_anybody_excused_since(review, ready)));
 }
 
 static const char *served_text(const struct review *review, const struct false_dark *dark)
@@ -62,27 +109,22 @@ const char *verdict_doubtful_dark(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
     const struct measurement *measurement = review->measurement;
-    const nanos dark_end = last_dark_end(measurement);
 
     if (measurement->false_dark.excused > 0) {
         return served_text(review, &measurement->false_dark);
     }
-    if (dark_end == 0 || scenario_client_is_seen(&scenario->client)) {
+    if (measurement->dark_start_count == 0 || scenario_client_is_seen(&scenario->client)) {
         return NULL;
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
-        bool is_away =
-            verdict_never_returned(measurement, &scenario->faults[record->fault], record, 0);
-        for (size_t k = 0; is_away && k < record->target_count; k++) {
-            if (mute_since(review->journal, record->targets[k], record->applied) <
-                dark_end - VERDICT_BLINK_NS) {
+        for (size_t k = 0; k < record->target_count; k++) {
+            if (may_have_been_back(review, record, record->targets[k])) {
                 return arena_printf(review->arena,
                                     "'%s' was ready again and served none of bascule's own "
-                                    "requests, so nobody knows "
-                                    "whether harm after that was unavoidable; see its log, and let "
-                                    "bascule ask it as "
-                                    "its callers do ('url', 'tls', 'headers')",
+                                    "requests, so nobody knows whether harm after that was "
+                                    "unavoidable; see its log, and let bascule ask it as its "
+                                    "callers do ('url', 'tls', 'headers')",
                                     scenario->nodes[record->targets[k]].name);
             }
         }

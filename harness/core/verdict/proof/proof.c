@@ -382,6 +382,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_passing_failback(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_unearned_figure(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_kept_by_drain(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_early_return(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_sparse_traffic(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review)) ||

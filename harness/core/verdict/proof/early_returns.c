@@ -1,0 +1,109 @@
+/* Did callers recover only because the program was back? It counts as away until it is ready and
+   answers our question, and may serve them long before:
+
+     restart a    x──┤ port open, serves callers, /ready says 503 ─────┤ ready
+     callers      x x x a a a a a a a a a a a a a a a a a a a a a a a a a
+                  ├ switchover? ┤
+
+   docs/metrics.md, "Faults". */
+#include "core/verdict/parts.h"
+
+/* What was seen of a program since a fault ended it. */
+struct comeback {
+    nanos open;         /* from then on its port may have taken connections */
+    bool is_understood; /* it answered a question of ours, so the others show that it was unable */
+};
+
+static struct comeback find_comeback(const struct review *review, const struct fault_record *record,
+                                     uint16_t node, nanos started)
+{
+    const bool is_get_of_callers = scenario_common_get(review->scenario) != NULL;
+    struct comeback found = {.open = NANOS_NEVER};
+    bool was_seen = false;
+
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->node != node || event->at <= record->effective) {
+            continue;
+        }
+        if (event->kind == EVENT_NODE && event->node_change.state == NODE_STATE_READY) {
+            found.open = nanos_min(found.open, event->at - event->node_change.open_for);
+            was_seen = true;
+        } else if (event->kind == EVENT_ASKED) {
+            found.open = event->asked.outcome == OUTCOME_ANSWER ? nanos_min(found.open, event->at)
+                                                                : found.open;
+            found.is_understood |= is_get_of_callers && event->asked.outcome == OUTCOME_ANSWER &&
+                                   measure_is_sign_of_service(event);
+            was_seen = true;
+        }
+    }
+    found.open = was_seen ? found.open : nanos_max(started, record->effective);
+    return found;
+}
+
+/* May that program have served a caller between its comeback and the end of the quiet second? */
+static bool may_have_served(const struct review *review, uint16_t node, struct comeback back,
+                            nanos until)
+{
+    const struct measurement *measurement = review->measurement;
+    const size_t nodes = review->scenario->node_count;
+
+    if (node >= nodes || measurement->request_count == 0) {
+        return node >= nodes ||
+               (!back.is_understood && !scenario_client_is_seen(&review->scenario->client));
+    }
+    for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < until;
+         i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->success && request->ended > back.open &&
+            (request->place == node || (request->place >= nodes && !back.is_understood))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const char *early_return_text(const struct review *review,
+                                     const struct disturbance *disturbance,
+                                     const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+    const nanos started = verdict_started_again(fault, record);
+    const nanos recovered = nanos_max(disturbance->quiet_from, disturbance->onset) + QUIET_NS;
+
+    for (size_t i = 0; record->was_active && started < recovered && i < record->target_count; i++) {
+        const uint16_t node = record->targets[i];
+        if (review->scenario->nodes[node].kind == NODE_STUB) {
+            continue;
+        }
+        const struct comeback back = find_comeback(review, record, node, started);
+        if (back.open < nanos_min(recovered, record->cleared - VERDICT_BLINK_NS) &&
+            may_have_served(review, node, back, recovered)) {
+            return arena_printf(
+                review->arena,
+                "'%s' shows no switchover: '%s' may have served again after %s, before callers "
+                "were seen to do without it; keep it away for longer, by 'kill' with 'for'",
+                fault->id, review->scenario->nodes[node].name,
+                verdict_nanos_text(review->arena, back.open - record->applied));
+        }
+    }
+    return NULL;
+}
+
+const char *verdict_early_return(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const char *text = NULL;
+
+    for (uint32_t i = 0; text == NULL && i < measurement->disturbance_count; i++) {
+        const struct disturbance *disturbance = &measurement->disturbances[i];
+        const bool is_judged = disturbance->was_active && disturbance->recovered &&
+                               disturbance->kind == DISTURBANCE_FAULT &&
+                               verdict_tightest_bound(review, METRIC_SWITCHOVER, i) != NULL;
+        for (size_t k = 0; is_judged && text == NULL && k < disturbance->fault_count; k++) {
+            text = early_return_text(review, disturbance,
+                                     &measurement->faults[disturbance->faults[k]]);
+        }
+    }
+    return text;
+}
