@@ -38,6 +38,11 @@ has_note() { # has_note REPORT WORDS
     grep -q "redirects to 'green' count as failed" "out/$name.json"
 }
 
+@test "lies: requests that are refused from the start are not said to be slow" {
+    run -3 bascule simulate --seed 1 --report -o out "$situations/tried/writes-whose-body-is-a-list.yaml"
+    report out/writes-whose-body-is-a-list.json '.reasons[0].text | contains("one got 400")'
+}
+
 @test "lies: no bound is advised for a node that will not talk to us" {
     local name=dark-only-since-a-node-talks-to-its-balancer-alone
     sed "s|, outage: < 3s||; s|\.\./|$situations/|" "$situations/lying/$name.yaml" >it.yaml

@@ -157,6 +157,23 @@ static bool has_failed_under_backdrop(const struct review *review)
     return false;
 }
 
+static const char *no_success_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const char *why = "if answers take that long, let it come later";
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->ended < measurement->first_fault && record->status >= 400) {
+            why = arena_printf(review->arena, "one got %u, so check its path, body and headers",
+                               (unsigned)record->status);
+            break;
+        }
+    }
+    return arena_printf(review->arena, "no request succeeded in the %s before the first fault; %s",
+                        verdict_nanos_text(review->arena, measurement->first_fault), why);
+}
+
 void verdict_doubt_baseline(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -202,10 +219,7 @@ void verdict_doubt_baseline(const struct review *review)
                             (unsigned long long)measurement->baseline_silences);
     } else if (measurement->first_fault >= baseline_min_ns && !has_page_paused(review) &&
                !any_success_before(measurement, measurement->first_fault)) {
-        text = arena_printf(review->arena,
-                            "no request succeeded in the %s before the first fault; if answers "
-                            "take that long, let it come later",
-                            verdict_nanos_text(review->arena, measurement->first_fault));
+        text = no_success_text(review);
     } else if (has_client_overslept(review)) {
         text = "the client had answered nobody before the first fault, not even in the warm-up; if "
                "it takes that long, raise 'warmup'";
