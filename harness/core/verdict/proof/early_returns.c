@@ -9,16 +9,17 @@
 #include "core/verdict/parts.h"
 
 /* What was seen of a program since a fault ended it. */
-struct comeback {
+struct reopening {
     nanos open;         /* from then on its port may have taken connections */
     bool is_understood; /* it answered a question of ours, so the others show that it was unable */
 };
 
-static struct comeback find_comeback(const struct review *review, const struct fault_record *record,
-                                     uint16_t node, nanos started)
+static struct reopening find_reopening(const struct review *review,
+                                       const struct fault_record *record, uint16_t node,
+                                       nanos started)
 {
     const bool is_get_of_callers = scenario_common_get(review->scenario) != NULL;
-    struct comeback found = {.open = NANOS_NEVER};
+    struct reopening found = {.open = NANOS_NEVER};
     bool was_seen = false;
 
     for (size_t i = 0; i < review->journal->count; i++) {
@@ -41,8 +42,9 @@ static struct comeback find_comeback(const struct review *review, const struct f
     return found;
 }
 
-/* May that program have served a caller between its comeback and the end of the quiet second? */
-static bool may_have_served(const struct review *review, uint16_t node, struct comeback back,
+/* May that program have served a caller between the opening of its port and the end of the quiet
+ * second? */
+static bool may_have_served(const struct review *review, uint16_t node, struct reopening back,
                             nanos until)
 {
     const struct measurement *measurement = review->measurement;
@@ -76,7 +78,7 @@ static const char *early_return_text(const struct review *review,
         if (review->scenario->nodes[node].kind == NODE_STUB) {
             continue;
         }
-        const struct comeback back = find_comeback(review, record, node, started);
+        const struct reopening back = find_reopening(review, record, node, started);
         if (back.open < nanos_min(recovered, record->cleared - VERDICT_BLINK_NS) &&
             may_have_served(review, node, back, recovered)) {
             return arena_printf(
