@@ -281,8 +281,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
     }
     if (verdict_never_returned(measurement, fault, record, QUIET_NS)) {
         what = "was over, but its node was not seen to serve again when the run ended: see its "
-               "log, or "
-               "give its return more time";
+               "log, or give its return more time";
     } else if (!record->was_active && !record->was_met && !measurement->met_nobody &&
                record->disturbance != DISTURBANCE_NONE &&
                !measurement->disturbances[record->disturbance].was_active) {

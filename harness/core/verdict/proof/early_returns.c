@@ -11,14 +11,15 @@
 /* What was seen of a program since a fault ended it. */
 struct reopening {
     nanos open;         /* from then on its port may have taken connections */
-    bool is_understood; /* it answered a question of ours, so the others show that it was unable */
+    bool is_understood; /* it answered us what all callers ask, so we know when it could not */
 };
 
 static struct reopening find_reopening(const struct review *review,
                                        const struct fault_record *record, uint16_t node,
                                        nanos started)
 {
-    const bool is_get_of_callers = scenario_common_get(review->scenario) != NULL;
+    const bool asks_as_all_callers = scenario_common_get(review->scenario) != NULL &&
+                                     review->scenario->traffic.request_count == 1;
     struct reopening found = {.open = NANOS_NEVER};
     bool was_seen = false;
 
@@ -33,7 +34,7 @@ static struct reopening find_reopening(const struct review *review,
         } else if (event->kind == EVENT_ASKED) {
             found.open = event->asked.outcome == OUTCOME_ANSWER ? nanos_min(found.open, event->at)
                                                                 : found.open;
-            found.is_understood |= is_get_of_callers && event->asked.outcome == OUTCOME_ANSWER &&
+            found.is_understood |= asks_as_all_callers && event->asked.outcome == OUTCOME_ANSWER &&
                                    measure_is_sign_of_service(event);
             was_seen = true;
         }
@@ -42,8 +43,7 @@ static struct reopening find_reopening(const struct review *review,
     return found;
 }
 
-/* May that program have served a caller between the opening of its port and the end of the quiet
- * second? */
+/* May that program have served a caller since its port was open, and before that time? */
 static bool may_have_served(const struct review *review, uint16_t node, struct reopening back,
                             nanos until)
 {
