@@ -216,7 +216,7 @@ static void try_last_write(struct engine *engine, uint16_t node, nanos limit)
 
 /* A leader may have no write at all, and make an error of each question or drop it. It still has
    to answer them, since other nodes did. Behind a balancer all nodes may have other paths, so one
-   of them has to show a write under this one. */
+   of them has to show the last write under this one, whoever took it. */
 static bool must_leader_answer(struct engine *engine, uint16_t leader, nanos limit)
 {
     if (engine_verify_is_out_of_reach(engine, leader)) {
@@ -225,9 +225,12 @@ static bool must_leader_answer(struct engine *engine, uint16_t leader, nanos lim
     if (engine->scenario->client.profile != PROFILE_DIRECT) {
         return true;
     }
-    for (uint16_t node = 0; !engine->verify->was_answered && node < engine->scenario->node_count;
+    const uint32_t last = find_last_write(engine, NODE_NONE);
+    for (uint16_t node = 0; last != REQUEST_NONE && !engine->verify->was_answered &&
+                            node < engine->scenario->node_count;
          node++) {
-        try_last_write(engine, node, limit);
+        engine_verify_try(engine, last, node);
+        (void)wait_for(engine, 1, limit);
     }
     return engine->verify->was_answered;
 }
