@@ -1,7 +1,8 @@
 # Asked:   the leader freezes, connections and all, and comes back 6 s later believing that it still leads.
 # Why:     clients of the frozen node wait in silence while the others elect. When it goes on it must find that its term
 #          is over, and acknowledge no write that nobody else has. (Old answers need a register, as in etcd-reads-*.)
-# Noticed: as of a killed leader; nothing more when the old one is back.
+# Noticed: as of a killed leader; nothing more when the old one is back, unless a write reaches it before it has learned
+#          that it leads no more. That one waits for the limit of its attempt, and is then served by another node.
 name: etcd-leader-paused
 description: The leader freezes for 6 s under writes; a new one is elected, the old one comes back as a follower.
 tags: [real]
@@ -78,6 +79,7 @@ faults:
 
 expect:
   switchover: < 5s
+  relapses: at most 1            # a write that the old leader takes as it wakes
   outage: < 5s
   failed_requests: == 0
   answered_4xx: at most 20       # 408: writes that a leader gave up as it went
