@@ -103,7 +103,10 @@ async function start(options) {
     }
     if (earlyPages.length > 0) {
         visitor = new EarlyVisitor(earlyPages);
-        await visitor.arrive();
+        if (!await visitor.arrive(limit)) {
+            const reason = starving.sum() > options.patience ? 'browser_starved' : 'page_not_ready';
+            return giveUp({ reason, text: 'the pages that lie open for the faults did not load within a minute' });
+        }
         people[0].afterTask = visitor.clickIfDue.bind(visitor);
     }
     say({ ev: 'ready' });
@@ -118,7 +121,7 @@ for await (const line of createInterface({ input: process.stdin })) {
         visitor?.hearOfFault();
     } else if (order.op === 'stop' && people.length > 0) {
         tellStarving();
-        visitor?.pages.forEach((page) => void page.stop());
+        visitor?.stop();
         await within(2000, Promise.all(people.map((person) => person.stop())));
         await people[0].tab.photograph('after');
     }

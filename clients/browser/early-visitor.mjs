@@ -4,11 +4,13 @@
 //
 // A click uses a page up, and the next fault may come while it loads anew, or may have turned new callers away already.
 // So from the second fault on the visitor also clicks a spare page, the one that has lain open for longest.
-import { now, within } from './tell.mjs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { now, tell, within } from './tell.mjs';
 
 /** @typedef {import('./person.mjs').Person} Person */
 
 const PAGES_MAX = 4; // Each takes the browser's time, even while it only lies open.
+const GLANCE = 100; // between two looks at the calls of a page that has just loaded
 
 /** @param {import('./tell.mjs').Options} options */
 export const countEarlyPages = ({ click, task, faults }) =>
@@ -16,7 +18,10 @@ export const countEarlyPages = ({ click, task, faults }) =>
 
 export class EarlyVisitor {
     #faultAt = Infinity; // of the first fault since the last click
+    #lastFaultAt = Infinity;
     #visits = 0;
+    /** @type {Person[]} */ #due = []; // the pages that this visit has still to click
+    /** @type {Set<Person>} */ #clicked = new Set();
     /** @type {Map<Person, Promise<boolean>>} */ #loads = new Map();
 
     /** @param {Person[]} pages Each has been rehearsed, and all but the first are spares. */
@@ -29,17 +34,34 @@ export class EarlyVisitor {
         this.#loads.set(page, (await page.openPage()).loaded);
     }
 
-    /** The first fault may come at once, so the run waits for these loads. */
-    async arrive() {
+    /** The first fault may come at once, so the run waits for these loads, and for the calls by which a page may
+     * choose its node. Returns whether all were loaded in time. @param {number} limit */
+    async arrive(limit) {
         for (const page of this.pages) {
             page.tab.network.isRehearsing = false;
             await this.#open(page);
         }
-        await within(this.pages[0].options.patience, Promise.all(this.#loads.values()));
+        if (await within(limit - now(), Promise.all(this.#loads.values())) === undefined) {
+            return false;
+        }
+        // One call may follow another, so one look is too little. A long poll is never answered, so this has an end.
+        const until = Math.min(limit, now() + this.pages[0].options.allowed);
+        for (let quietLooks = 0; quietLooks < 2 && now() < until;) {
+            await sleep(GLANCE);
+            quietLooks = this.pages.some(({ tab }) => tab.network.isAsking) ? 0 : quietLooks + 1;
+        }
+        return true;
     }
 
     hearOfFault() {
-        this.#faultAt = Math.min(this.#faultAt, now());
+        this.#lastFaultAt = now();
+        this.#faultAt = Math.min(this.#faultAt, this.#lastFaultAt);
+    }
+
+    /** The pages that the next visit clicks. */
+    get #next() {
+        const [first, ...spares] = this.pages;
+        return this.#visits > 0 && spares.length > 0 ? [first, spares[this.#visits % spares.length]] : [first];
     }
 
     /** The first repetition after a fault times the switchover, and a quick click here must not take its place.
@@ -48,15 +70,23 @@ export class EarlyVisitor {
         if (began <= this.#faultAt) {
             return;
         }
-        const [first, ...spares] = this.pages;
-        const due = this.#visits > 0 && spares.length > 0 ? [first, spares[this.#visits % spares.length]] : [first];
+        this.#due = this.#next;
         this.#faultAt = Infinity;
         this.#visits++;
-        for (const page of due) {
-            if (!page.isStopped) {
-                await page.doTask(this.#loads.get(page), { early: true });
-                await this.#open(page);
-            }
+        while (this.#due.length > 0 && !this.#due[0].isStopped) {
+            const [page] = this.#due.splice(0, 1);
+            this.#clicked.add(page);
+            await page.doTask(this.#loads.get(page), { early: true });
+            await this.#open(page);
         }
+    }
+
+    /** A flap may go on to the end, so only a page that was never clicked is missed. */
+    stop() {
+        const owed = [...this.#due, ...(this.#faultAt === Infinity ? [] : this.#next)];
+        if (owed.some((page) => !this.#clicked.has(page))) {
+            tell(0, 'unclicked', { span: now() - this.#lastFaultAt });
+        }
+        this.pages.forEach((page) => void page.stop());
     }
 }

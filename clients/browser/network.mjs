@@ -109,6 +109,11 @@ export class Network {
         return [...this.open.values()].find((call) => call.isData && !call.failure && !(call.isStream && call.status));
     }
 
+    /** Some request has not even the head of its answer yet. */
+    get isAsking() {
+        return [...this.open.values()].some((call) => !call.status && !call.failure);
+    }
+
     get #serving() {
         return [...this.open.values()].filter((call) => call.status && !call.failure);
     }

@@ -195,6 +195,35 @@ YAML
     fails_for page_one_address
 }
 
+# settles_slowly: the same page before nodes that take a second for each answer; the rest comes on stdin.
+settles_slowly() {
+    page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 5s, every: 200ms" <<YAML
+nodes: [{name: primary, port: 8080, stub: {latency: 1s}}, {name: backup, port: 8081, stub: {latency: 1s}}]
+traffic: {slow: 4s}
+expect: {page_well: 100%}
+$(cat)
+YAML
+}
+
+@test "page: one that takes its time to choose a node has done so before the first fault" {
+    settles_slowly <<'YAML'
+duration: 13s
+faults: [{at: 400ms, kill: primary}]
+YAML
+    fails_for page_one_address
+}
+
+@test "page: a run is no pass that ends before the page is clicked that lay open for its fault" {
+    settles_slowly <<'YAML'
+duration: 12s
+faults: [{at: 1s, unhealthy: primary}, {at: 9s, kill: primary}]
+YAML
+    judge it.yaml
+    # The pace of the machine decides whether the click is missed, or meets the dead node after all.
+    report "$result" '.verdict | IN("inconclusive", "fail")'
+    is_valid journal "$journal"
+}
+
 @test "page: one whose loads stay slow has not recovered by a click on a page from before the fault" {
     page "open: '/sly.html?sly=hesitant', click: Load, see: '#result', every: 4s" <<'YAML'
 duration: 10s

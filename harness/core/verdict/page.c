@@ -54,6 +54,28 @@ void verdict_page_doubt(const struct review *review)
     }
 }
 
+void verdict_page_doubt_unclicked(const struct review *review)
+{
+    const struct page_measurement *page = &review->measurement->page;
+
+    if (!page->has_unclicked || review->scenario->expectation_count == 0) {
+        return;
+    }
+    if (page->starved_unclicked >= starved_min_ns) {
+        verdict_page_add_once(
+            review, REASON_BROWSER_STARVED,
+            arena_printf(review->arena,
+                         "the browser could not run for %s since the last fault, and did not get "
+                         "to click a page that was open before it",
+                         verdict_nanos_text(review->arena, page->starved_unclicked)));
+    } else {
+        verdict_page_add_once(review, REASON_NOT_MEASURED,
+                              "the run ended before anybody clicked a page that was open before "
+                              "the last fault, and had perhaps chosen its node by then; lengthen "
+                              "'duration', or shorten 'every'");
+    }
+}
+
 static bool add_if_unbounded(const struct review *review, enum metric metric, enum reason reason)
 {
     const char *text = review->measurement->page.first_told[reason];

@@ -399,7 +399,8 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if (page->sign == PAGE_STARVED) {
         add_time(line, "length", page->length);
     }
-    if (page->sign == PAGE_STARVED || page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED) {
+    if (page->sign == PAGE_STARVED || page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED ||
+        page->sign == PAGE_UNCLICKED) {
         add_time(line, "span", page->span);
     }
     if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {

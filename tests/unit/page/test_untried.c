@@ -103,3 +103,14 @@ TEST(a_proxy_that_takes_turns_has_to_come_to_the_turn_of_the_node)
     repeat_through_a_proxy(9 * S, BACKUP_1);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
 }
+
+TEST(a_page_that_lay_open_and_was_never_clicked_is_no_pass)
+{
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    tell(1500 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_STARVED, .span = S, .length = S});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+    tell(10 * S, NODE_NONE, (struct page_facts){.sign = PAGE_UNCLICKED, .span = 8 * S});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    tell(9 * S, NODE_NONE, (struct page_facts){.sign = PAGE_STARVED, .span = S, .length = S});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+}

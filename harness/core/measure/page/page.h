@@ -64,7 +64,9 @@ struct page_measurement {
     nanos open_wait;    /* the longest that the end of the run cut before it was overdue */
     nanos unended_wait; /* the same, less starving, of those that were not done even after it */
     nanos wait_in_false_dark; /* the longest, with the dark time in which a node gave data; or 0 */
-    uint16_t early_node;      /* that node */
+    bool has_unclicked;      /* the run ended before a page was clicked that lay open for a fault */
+    nanos starved_unclicked; /* for so long the browser did not run since that fault */
+    uint16_t early_node;     /* that node */
 };
 
 /* Is it twice as long as the longest that is usual, and by enough to be no noise? */

@@ -211,8 +211,13 @@ void measure_page_repetitions(struct measure_state *m)
     measure_dark_find(m);
     ret->request_count = 0;
     for (size_t i = 0; i < list->count; i++) {
-        if (list->events[i]->program.page.sign == PAGE_BEGAN) {
+        const struct event *event = list->events[i];
+        if (event->program.page.sign == PAGE_BEGAN) {
             add_repetition(m, i);
+        } else if (event->program.page.sign == PAGE_UNCLICKED) {
+            const struct interval since_fault = {event->at - event->program.page.span, event->at};
+            ret->page.has_unclicked = true;
+            ret->page.starved_unclicked = starved_time(m, 0, since_fault);
         }
     }
 }
