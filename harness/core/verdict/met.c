@@ -1,5 +1,5 @@
 /* Whom did a fault meet, and for how long did it last? Proofs and notes both ask that. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 struct requests_met verdict_requests_met(const struct scenario *scenario,
                                          const struct measurement *measurement, nanos from,

@@ -1,5 +1,5 @@
 /* Why has an expectation no figure, and what would give it one? */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "core/verdict/register.h"
 
 /* Did a fault meet callers, and is not judged since it left no node that could answer? */

@@ -1,5 +1,6 @@
 /* Is it the page that was not well, or the browser? And if it failed, why? */
 #include "core/verdict/page.h"
+#include "core/verdict/proof/proof.h"
 
 /* Every browser waits for a processor now and then; that makes no page show an error. */
 static const nanos starved_min_ns = NANOS_PER_S;

@@ -3,7 +3,7 @@
    largest. */
 #include "base/check.h"
 #include "core/stats.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* An unrecovered figure is worse than any value: it sorts last. */
 static const int64_t infinite = INT64_MAX;

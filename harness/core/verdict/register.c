@@ -1,4 +1,5 @@
 #include "core/verdict/register.h"
+#include "core/verdict/proof/proof.h"
 
 static const char *name_of(const struct review *review, uint16_t node)
 {

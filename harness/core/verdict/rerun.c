@@ -1,7 +1,7 @@
 /* May another run take the place of one that noise has spoiled? Noise is a column of
    scenario/reasons.def. A race may show in one run only, so what that run has found must not vanish
    with it: damage to data stands, and other harm is named. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 #include "base/text.h"
 

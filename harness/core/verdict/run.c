@@ -18,7 +18,7 @@
 
    docs/metrics.md, "When a run may pass", states the rules. */
 #include "core/verdict/page.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "core/verdict/register.h"
 
 struct figure verdict_run_figure(const struct measurement *measurement, enum metric metric,

@@ -2,7 +2,7 @@
    expectations are judged by one figure for all of them. A run counts unless a rerun replaced it,
    or its random faults met nobody while those of another run did. At last the verdict is held
    against what the scenario announced (announced.c). */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 size_t verdict_counted_runs(const struct scenario_result *result)
 {

@@ -1,7 +1,7 @@
 /* A `switchover` of "never" is no failure if the disturbance was too short for any system to show a
    better one. docs/metrics.md, "What can be measured with what". */
 #include "base/text.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 /* A program of the user's that is told to end may be back before anybody could have shown to have

@@ -1,5 +1,5 @@
 /* What keeps a run from passing whose callers were answered, and may not have been served. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 #include "unit/verdict/fixture.h"
 

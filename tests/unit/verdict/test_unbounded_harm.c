@@ -1,6 +1,6 @@
 /* Callers that were harmed in a way that no expectation is about: no pass, and the line of YAML
    that is missing. With that line, or without any expectation, there is nothing to hide. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "unit/verdict/fixture.h"
 
 static void fail_at(size_t index)

@@ -1,6 +1,6 @@
 /* What a pass leaves open about the entries of the mix: answers that are no failure and yet served
    nobody. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* The honest share of 404 that the rules reckon with is half of that. */
 enum { REFUSED_PERCENT = 20 };

@@ -1,6 +1,6 @@
 /* Which fault tried less than the scenario's author will have meant it to? */
 #include "base/text.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
    then makes it dark, which the scenario's author may not have meant. */

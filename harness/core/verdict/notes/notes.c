@@ -1,6 +1,6 @@
 /* What a reader has to know of a run, whatever its verdict: what could not be seen and, over TLS,
    what was not checked and why handshakes failed. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "core/verdict/register.h"
 
 static void add(struct arena *arena, struct run_result *run, const char *text)

@@ -1,7 +1,7 @@
 /* Which expectations bound which harm? One does if more of that harm could make it miss. So the
    figure of the best run (`failed_requests.min`) bounds nothing, and neither does a median of
    latencies: half of the callers may wait for ever behind it. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 uint32_t verdict_judged_in(const struct measurement *measurement,
                            const struct request_record *record)

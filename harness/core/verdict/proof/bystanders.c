@@ -10,7 +10,7 @@
    So the run is measured once more without them, and has to keep its bounds both ways.
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* The bystander that is nearest to the disturbance: the first since its onset, else the last. */
 static const char *nearest_bystander(const struct review *review, nanos onset)

@@ -4,7 +4,7 @@
    fault, and which entries never got a 2xx (measure/answers/compare.c). Such a run is no pass,
    unless the scenario bounds that kind of answer. The reason names the line that settles it.
    docs/metrics.md, "Right answers". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 static bool asks_for_switchover(const struct scenario *scenario)

@@ -1,7 +1,7 @@
 /* Did a write meet each fault with `after_commit`? A read may meet it first and send the client
    away, and then `duplicates: 0` has tried nothing. Which request comes first is chance, so of
    several runs one is enough. Only the logs of stubs tell. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 static void add_spoiled(const struct review *review, const struct fault_record *record,
                         struct spoiled_commits *spoiled)

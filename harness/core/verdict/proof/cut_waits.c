@@ -5,7 +5,7 @@
      outage              ├──────── 3 s ─────────┤ ...     `outage: < 5s` is not proved
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 static bool is_kept(const struct expectation *expectation, struct figure figure)

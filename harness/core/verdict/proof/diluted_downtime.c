@@ -7,7 +7,7 @@
                     ├──────────── 4 s ──────────┤        `downtime: < 1s` is not proved
 
    docs/metrics.md, "Downtime". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Fewer may have met the few bad moments of a node that mostly answers. */
 enum { ROW_MIN = 5 };

@@ -8,6 +8,7 @@
 
    docs/faults.md, "Programs that end or begin". */
 #include "core/verdict/page.h"
+#include "core/verdict/proof/proof.h"
 
 /* Returns when the node was ready after that time; NANOS_NEVER if it has ever served a question. */
 static nanos mute_since(const struct journal *journal, uint16_t node, nanos after)

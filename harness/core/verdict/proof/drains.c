@@ -1,6 +1,6 @@
 /* Does a bound hold only because the old process served on? Callers are quiet meanwhile, whether
    they can do without it or not. docs/metrics.md, "Faults". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 static const char *drained_switchover_text(const struct review *review, uint32_t index)
 {

@@ -6,7 +6,7 @@
      standby                      ├── errors ───────────────────     as before the fault
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 static bool is_call(const struct event *event)
 {

@@ -6,7 +6,7 @@
                   ├ switchover? ┤
 
    docs/metrics.md, "Faults". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* What was seen of a program since a fault ended it. */
 struct reopening {

@@ -1,6 +1,7 @@
 /* Was a queue still growing when the run ended? A standby that does 95 requests a second of 100
    keeps any bound in a run that is short enough. docs/metrics.md, "When a run may pass". */
 #include "base/search.h"
+#include "core/verdict/proof/proof.h"
 #include "core/verdict/proof/queue.h"
 
 static nanos growth_in(const struct review *review, struct answer_source queue, int64_t *samples)

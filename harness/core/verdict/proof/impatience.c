@@ -1,5 +1,5 @@
 /* Was a bound on time kept only because callers gave up? */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 /* So many requests are looked at, so that ten give up even if only one node of three is bad. */

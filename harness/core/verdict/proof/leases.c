@@ -1,7 +1,7 @@
 /* Did the failover come so late that it looks like a relapse? A leader that is cut off serves out
    its lease, and a cache outlasts its source, so that callers are quiet at first.
    docs/metrics.md, "Quiet, recovered, switchover". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Had another node served by then, in the place of one that could not? */
 static bool had_failed_over(const struct review *review, const struct disturbance *disturbance,

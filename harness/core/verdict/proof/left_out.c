@@ -3,7 +3,7 @@
    fault, and a stream's silence after its first event.
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 /* After a fault only slow callers count in its figures, even if the bound is below `slow`. */

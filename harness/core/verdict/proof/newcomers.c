@@ -3,6 +3,7 @@
 
    docs/metrics.md, "New connections". */
 #include "core/verdict/page.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 #define NEWCOMERS_ADVICE "'client: {keepalive: false}' shows what newcomers suffer"

@@ -7,6 +7,7 @@
 
    docs/metrics.md, "Pages". */
 #include "core/verdict/page.h"
+#include "core/verdict/proof/proof.h"
 
 static nanos next_active_onset(const struct measurement *measurement, uint32_t index)
 {

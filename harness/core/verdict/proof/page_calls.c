@@ -1,6 +1,7 @@
 /* The page looked well. Did its calls meet the faults, and were they answered as before?
    docs/metrics.md, "Pages". */
 #include "core/verdict/page.h"
+#include "core/verdict/proof/proof.h"
 
 /* Of a flap or an upgrade one turn is enough. What is over at once tries kept connections. */
 static bool lies_between_calls(const struct measurement *measurement, uint32_t fault,

@@ -1,5 +1,6 @@
 /* Does the pass of a page prove anything, and hide nothing? docs/metrics.md, "Pages". */
 #include "core/verdict/page.h"
+#include "core/verdict/proof/proof.h"
 
 static bool is_failure_unbounded(const struct review *review, const struct request_record *record)
 {

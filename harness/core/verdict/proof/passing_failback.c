@@ -9,7 +9,7 @@
    on a node that counted as able only once they were back?
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* A later fault of the same node meets nobody just because callers have not come back to it. */
 static const char *failback_text(const struct review *review, const struct expectation *bound,

@@ -4,7 +4,7 @@
      requests   · · · · · · · · · · · · · · · · · · · ┤ fault ├ s s ┤ end     p90 is still quick
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* The last two seconds are looked at in so many parts, since one burst is no habit. */
 enum { PARTS = 4 };

@@ -4,7 +4,7 @@
    would be no proof.
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Another bound of the same rank that the run keeps may cover what this one leaves out. */
 static const char *why_unearned(const struct review *review, struct run_result run,

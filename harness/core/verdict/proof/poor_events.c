@@ -1,6 +1,6 @@
 /* Events that come, but late or of another sort, keep every bound on silence. Did a stream have
    such? docs/metrics.md, "Streams". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 const char *verdict_lag(const struct review *review)
 {

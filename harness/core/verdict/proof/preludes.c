@@ -13,7 +13,7 @@
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/page.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 enum { MEASUREMENTS_MAX = 4 }; /* Each takes as long as that of the run. */

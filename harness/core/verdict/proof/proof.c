@@ -2,7 +2,7 @@
    worked badly although no fault came, or if nothing was done to the client. The other files of
    this folder have one more such question each, and are asked from here, in the order in which
    their reasons help most. A run that fails is not asked. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "core/verdict/register.h"
 
 #include <string.h>
@@ -69,13 +69,11 @@ const char *verdict_why_finds_prove_nothing(const struct review *review)
     if (measurement->verify_found_elsewhere && review->scenario->leader.enabled) {
         return "the node that leads in the end, or one that served a client last, lacks a write "
                "that another one has, or makes an error of it; an old leader may drop it yet, "
-               "which a longer "
-               "'verify: {settle: 10s}' shows";
+               "which a longer 'verify: {settle: 10s}' shows";
     }
     if (measurement->verify_found_elsewhere && scenario_names_nodes(&review->scenario->traffic)) {
         return "a node that only readers name lacks a write that another one has; if they need "
-               "none of "
-               "them, leave these readers out of the scenario with 'verify'";
+               "none of them, leave these readers out of the scenario with 'verify'";
     }
     if (measurement->verify_found_elsewhere && measurement->verify_is_unanswered) {
         return "the node that served a client last lacks a write that another one has; to tell "

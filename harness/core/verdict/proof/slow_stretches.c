@@ -4,7 +4,7 @@
      every third   ├ 4.9 s ┤├ 4.9 s ┤├ 4.9 s ┤ ...   for 30 s 33 % of the callers had to wait
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Fewer callers who wait are the share that any server has now and then. */
 static const unsigned slow_percent = 10;

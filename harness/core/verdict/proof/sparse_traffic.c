@@ -4,7 +4,7 @@
      POST /login     ·   ┤      ├       x     x               and no login since the kill
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* So much more than its bound `staleness` may be without being seen. */
 #define STALENESS_RESOLUTION_NS (500 * NANOS_PER_MS)

@@ -1,7 +1,7 @@
 /* A node that is taken away before the first write takes none with it, so `lost: 0` says nothing of
    that fault. Under others, such as a partition, the writes that come meanwhile are at stake.
    docs/metrics.md, "The run". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* The use of a service is not seen without a port, nor just after its start. */
 static bool takes_a_server_away(const struct scenario *scenario, const struct fault_record *record)

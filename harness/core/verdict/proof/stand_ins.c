@@ -2,7 +2,7 @@
    do so for reads, if the scenario says what their answers hold.
 
    docs/metrics.md, "Clients that the harness cannot look into". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 static bool is_of_no_node(const struct measurement *measurement,
                           const struct request_record *record)

@@ -7,7 +7,7 @@
 
    docs/metrics.md, "When a run may pass". */
 #include "base/text.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Streams are few, so that one is enough. */
 static const char *excused_silence_text(const struct review *review, uint32_t index)

@@ -16,7 +16,7 @@
    Where the scenario expects nothing at all, nothing is judged. docs/metrics.md, "When a run may
    pass", has the whole table. */
 #include "core/stats.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "core/verdict/register.h"
 #include "scenario/rate.h"
 

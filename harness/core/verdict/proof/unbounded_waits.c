@@ -5,7 +5,7 @@
 
    docs/metrics.md, "When a run may pass". */
 #include "core/stats.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 /* Nobody was answered for a while if so many requests came due in a row and none was answered. */

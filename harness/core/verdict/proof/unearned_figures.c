@@ -6,7 +6,7 @@
      first_success   ├───┤ by the slow node, which counts only because b was hit later
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 static const char *first_success_text(const struct review *review,

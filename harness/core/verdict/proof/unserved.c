@@ -4,7 +4,7 @@
      requests   · · · ┤ fault ├ x · x · x · x · ┤ end      'at most 9' is not proved
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 #include "scenario/rate.h"
 
 /* `downtime` counts those who wait or get a 4xx too, a budget only avoidable failures. */

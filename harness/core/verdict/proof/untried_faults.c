@@ -1,7 +1,7 @@
 /* Some faults can be in force and yet leave untried what they are there to try. Harm that callers
    came to is real all the same, but a run without harm is no pass. */
 #include "base/text.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Did all nodes fail between two requests, or after the last? */
 static bool is_dark_unseen(const struct review *review, const struct fault_record *record)

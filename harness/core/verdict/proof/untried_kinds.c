@@ -1,6 +1,6 @@
 /* What only one kind of fault can leave untried: a disk, a name, lost data, a gray failure. */
 #include "base/text.h"
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Callers need never come to a replica. */
 static bool has_served(const struct review *review, const struct fault_record *record)

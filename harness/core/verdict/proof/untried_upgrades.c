@@ -1,5 +1,5 @@
 /* An upgrade is there to try the new version, and the two versions side by side. */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Of all turns that go the same way as this one. Nobody sees who comes to a service, so that does
    not speak for the nodes. */

@@ -4,7 +4,7 @@
      writes    ├─┤  ├─┤                  ├─┤     none: two only brush it
 
    docs/metrics.md, "When a run may pass". */
-#include "core/verdict/parts.h"
+#include "core/verdict/proof/proof.h"
 
 /* Was it taken before the fault, or by the very node after it, as if nothing had happened? */
 static bool only_brushes(const struct request_record *write, const struct fault_record *fault,
