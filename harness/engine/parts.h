@@ -235,6 +235,12 @@ void engine_leader_ask(struct engine *engine);
 void engine_leader_await_one(struct engine *engine);
 /* Returns the one node whose last answer claims the lead, or NODE_NONE. */
 uint16_t engine_leader_sole(const struct engine *engine);
+/* A node that names another one for a question, or takes none of that kind, says nothing of what
+   it holds. */
+static inline bool engine_declines_question(uint16_t status)
+{
+    return status == 307 || status == 308 || status == 405;
+}
 void engine_leader_hear(struct engine *engine, const struct world_event *seen);
 /* Returns the node that said so last, recorded as the reason for that fault, or NODE_NONE. */
 uint16_t engine_leader_find(struct engine *engine, uint32_t fault);

@@ -116,7 +116,7 @@ void engine_read_back_hear(struct engine *engine, const struct world_event *seen
     if (value != REGISTER_UNKNOWN) {
         *value_at(engine->registers, seen->node, seen->looked_up.lookup) = value;
     } else if (seen->node == engine_leader_sole(engine)) {
-        back->has_leader_failed |= status != 307 && status != 308 && status != 405;
+        back->has_leader_failed |= !engine_declines_question(status);
     }
 }
 

@@ -215,9 +215,9 @@ static void try_last_write(struct engine *engine, uint16_t node, nanos limit)
 }
 
 /* A leader may have no write at all, and make an error of each question or drop it. It still has
-   to answer them, since other nodes did. Behind a balancer all nodes may have other paths, so one
-   of them has to show the last write under this one, whoever took it. */
-static bool must_leader_answer(struct engine *engine, uint16_t leader, nanos limit)
+   to answer them, if they are shown to be good ones. Behind a balancer all nodes may have other
+   paths, so one of them has to show the last write under this one, whoever took it. */
+static bool prove_question_for_leader(struct engine *engine, uint16_t leader, nanos limit)
 {
     if (engine_verify_is_out_of_reach(engine, leader)) {
         return false;
@@ -300,7 +300,7 @@ static void look_at_other_homes(struct engine *engine)
         verify->was_answered = verify->is_deaf[node] = false;
         try_last_write(engine, node, limit);
         if (!verify->was_answered && node == engine_leader_sole(engine)) {
-            verify->was_answered = must_leader_answer(engine, node, limit);
+            verify->was_answered = prove_question_for_leader(engine, node, limit);
         }
         if (verify->was_answered) {
             verify->home = stays[node] == STAY_SURE ? node : NODE_NONE;

@@ -78,8 +78,8 @@ static bool may_lack_write(uint16_t home, const struct world_event *seen)
 {
     uint16_t status = seen->looked_up.status;
 
-    return home != NODE_NONE && seen->node == home && status >= 300 && status != 307 &&
-           status != 308 && status != 405 && status != 429 && status != 503;
+    return home != NODE_NONE && seen->node == home && status >= 300 &&
+           !engine_declines_question(status) && status != 429 && status != 503;
 }
 
 /* What does the answer to a trial show? Once other nodes have answered such questions, an error
