@@ -260,6 +260,11 @@ YAML
     refused "'interval' that stubs refuse" "traffic.streams=[{kind: sse, path: '$stream?a=1&interval=2'}]"
     refused "'lastEventId'" "traffic.streams=[{kind: sse, path: '$stream?lastEventId=7'}]"
     refused "15,000 bytes" "traffic.requests=[{path: /api/providers, headers: {A: a$long, B: b$long, C: c$long, D: d$long}}]"
+    # A file may not be that large itself.
+    printf 'name: large\nx-part: &a "%0300000d"\n' 0 >large.yaml
+    echo "traffic: {requests: [{$post, body: {seats: [*a, *a, *a, *a]}}]}" >>large.yaml
+    run -2 bascule simulate large.yaml
+    [[ $output == *"it cannot be simulated: "*"over 1 MiB"* ]]
 
     bascule simulate --set "traffic.requests=[{$post, body: ' {\"seat\": \$(request)}'}]" quiet.yaml
     bascule simulate --set "traffic.streams=[{kind: sse, path: '$stream?my_interval=2', interval: 100ms}]" quiet.yaml
