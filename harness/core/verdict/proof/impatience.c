@@ -160,30 +160,63 @@ static const char *switchover_text(const struct review *review, uint32_t index)
     return NULL;
 }
 
-/* Nor are they in a latency, although each has waited for at least so long. */
+/* Nor are they in a latency or a service time, although each has waited for at least so long. */
 static const char *latency_text(const struct review *review, const struct expectation *bound)
 {
     const struct measurement *measurement = review->measurement;
+    const bool is_service =
+        bound->metric >= METRIC_SERVICE_P50 && bound->metric <= METRIC_SERVICE_MAX;
+    const bool is_latency =
+        bound->metric >= METRIC_LATENCY_P50 && bound->metric <= METRIC_LATENCY_MAX;
     nanos patience = review->scenario->traffic.cancel_after;
+    size_t ranked = 0;
     size_t beyond = 0;
 
-    if (bound->metric < METRIC_LATENCY_P50 || bound->metric > METRIC_LATENCY_MAX ||
-        !verdict_is_upper_bound(bound) || patience <= bound->limit ||
+    if (!(is_service || is_latency) || !verdict_is_upper_bound(bound) || patience <= bound->limit ||
         measurement->metrics[bound->metric].value > bound->limit) {
         return NULL;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
-        beyond += measurement->requests[i].ended - measurement->requests[i].due > bound->limit;
+        const struct request_record *record = &measurement->requests[i];
+        const nanos since = is_service ? record->started : record->due;
+        ranked += since != NANOS_NEVER;
+        beyond += since != NANOS_NEVER && record->ended - since > bound->limit;
     }
-    if (beyond * 1000 <= measurement->request_count * measure_thousandths_beyond(bound->metric)) {
+    if (beyond * 1000 <= ranked * measure_thousandths_beyond(bound->metric)) {
         return NULL;
     }
+    const enum metric p50 = is_service ? METRIC_SERVICE_P50 : METRIC_LATENCY_P50;
     return arena_printf(
         review->arena,
         "'%s' leaves out callers who gave up after %s, and would be missed with them; "
         "if only those who were served are meant, bound '%s' in its place",
         bound->name, verdict_nanos_text(review->arena, patience),
-        metric_word((enum metric)(METRIC_LATENCY_OK_P50 + (bound->metric - METRIC_LATENCY_P50))));
+        metric_word((enum metric)(METRIC_LATENCY_OK_P50 + (bound->metric - p50))));
+}
+
+/* `worst_latency` has them only once they are slow. */
+static const char *worst_latency_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
+    nanos longest = 0;
+
+    for (size_t i = 0; bound != NULL && i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->cancelled && !record->unavoidable &&
+            verdict_judged_in(measurement, record) == index) {
+            longest = nanos_max(longest, record->ended - record->due);
+        }
+    }
+    if (bound == NULL || longest <= bound->limit ||
+        measurement->disturbances[index].figures[METRIC_WORST_LATENCY].value > bound->limit) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "'%s' leaves out callers who gave up before they were slow, and one had waited for %s; "
+        "to count them, set 'traffic.slow' below the time after which they do",
+        bound->name, verdict_nanos_text(review->arena, longest));
 }
 
 const char *verdict_kept_by_impatience(const struct review *review)
@@ -196,6 +229,7 @@ const char *verdict_kept_by_impatience(const struct review *review)
     const char *text = downtime_text(review);
     for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
         text = switchover_text(review, i);
+        text = text != NULL ? text : worst_latency_text(review, i);
     }
     for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
         text = latency_text(review, &review->scenario->expectations[i]);
