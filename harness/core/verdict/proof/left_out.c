@@ -24,8 +24,8 @@ static const char *below_slow_text(const struct review *review, const struct exp
             bound->fault == FAULT_NONE
                 ? record->due >= measurement->first_fault
                 : begun > 0 && verdict_disturbance_has_fault(measurement, begun - 1, bound->fault);
-        if (wait > bound->limit && is_meant && record->success && !record->disturbed &&
-            !record->unavoidable && verdict_judged_in(measurement, record) == DISTURBANCE_NONE) {
+        if (wait > bound->limit && is_meant && !record->disturbed && !record->unavoidable &&
+            verdict_judged_in(measurement, record) == DISTURBANCE_NONE) {
             uncounted_add(&callers, wait);
         }
     }
@@ -34,8 +34,7 @@ static const char *below_slow_text(const struct review *review, const struct exp
                : arena_printf(review->arena,
                               "'%s' leaves out %lld callers who waited for up to %s while no "
                               "fault held a node that served, as that is below 'traffic.slow'; "
-                              "'latency.max' in its "
-                              "place counts them",
+                              "'latency.max' in its place counts them",
                               bound->name, (long long)callers.count,
                               verdict_nanos_text(review->arena, callers.longest));
 }

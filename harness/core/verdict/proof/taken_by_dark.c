@@ -48,8 +48,7 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
     nanos last = measurement->faults[disturbance->faults[disturbance->fault_count - 1]].applied;
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->disturbance == index && !record->unavoidable &&
-            (record->disturbed || !record->cancelled) && record->ended < last) {
+        if (record->disturbance == index && !record->unavoidable && record->ended < last) {
             longest = nanos_max(longest, record->ended - record->due);
             hurt_for =
                 nanos_max(hurt_for, record->disturbed ? record->ended - disturbance->onset : 0);
