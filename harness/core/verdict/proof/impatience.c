@@ -93,7 +93,8 @@ uint64_t verdict_gave_up_in_a_burst(const struct review *review)
 }
 
 /* Callers who give up soon are no `downtime`, also while nobody at all is answered, or behind a
-   caller who waited in vain, or one after the other where nobody used to. */
+   caller who waited in vain, or one after the other where nobody used to, or after a wait that
+   nobody used to have. */
 static const char *downtime_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -101,6 +102,7 @@ static const char *downtime_text(const struct review *review)
     struct gaps gaps = verdict_find_gaps(review);
     bool was_last_down = false;
     bool is_news = !verdict_was_giving_up_usual(measurement);
+    bool is_wait_new = !tally_past(review).has_precedent;
 
     for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -112,7 +114,7 @@ static const char *downtime_text(const struct review *review)
         while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
             gap++;
         }
-        if (was_last_down || (is_news && i > 0 && record[-1].cancelled) ||
+        if (was_last_down || is_wait_new || (is_news && i > 0 && record[-1].cancelled) ||
             (gap < gaps.count && gaps.items[gap].from < record->due)) {
             down += rate_span(&review->scenario->traffic, record->due, 1);
         }
@@ -123,7 +125,7 @@ static const char *downtime_text(const struct review *review)
             down > bound->limit && down > measurement->metrics[METRIC_DOWNTIME].value) {
             return arena_printf(
                 review->arena,
-                "'%s' leaves out callers who gave up while nobody was answered in time, and "
+                "'%s' leaves out callers who gave up before they were slow, and "
                 "would be %s with them; to count them, set 'traffic.slow' below the time after "
                 "which they do",
                 bound->name, verdict_nanos_text(review->arena, down));
