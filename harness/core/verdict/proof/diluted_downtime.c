@@ -1,4 +1,4 @@
-/* Was a bound on `downtime` or `outage` kept only because those who were hurt are few? Each request
+/* Was a bound on `downtime` kept only because those who were hurt are few? Each request
    stands for the time until the next one of any entry, so a rare one weighs little, however long it
    suffers:
 
@@ -208,101 +208,6 @@ static const char *entry_text(const struct review *review, const struct expectat
     return NULL;
 }
 
-/* Any answer ends an `outage`, so reads hide that writes stand still. Returns the longest time in
-   which callers of the group kept coming while none of them was answered. A figure that misses
-   the bound hides nothing. */
-static nanos longest_standstill(const struct review *review, const struct expectation *bound,
-                                size_t group)
-{
-    struct row row = {.count = 0};
-    nanos longest = 0;
-
-    for (size_t i = 0; i < review->measurement->request_count; i++) {
-        const struct request_record *record = &review->measurement->requests[i];
-        if (!verdict_is_in_group(&review->scenario->traffic, record, group) || !record->success) {
-            continue;
-        }
-        if (!is_left_to_downtime(review, record) || record->disturbance == DISTURBANCE_NONE ||
-            !verdict_is_upper_bound_on(review, bound, record->disturbance) ||
-            (verdict_judged_in(review->measurement, record) != DISTURBANCE_NONE &&
-             review->measurement->disturbances[record->disturbance].figures[METRIC_OUTAGE].value >
-                 bound->limit)) {
-            row.count = 0;
-            continue;
-        }
-        if (row.count == 0 || record->due >= row.to) {
-            row = (struct row){.from = record->due, .to = record->ended};
-        }
-        row.to = nanos_min(row.to, record->ended);
-        if (++row.count >= ROW_MIN) {
-            longest = nanos_max(longest, record->due - row.from);
-        }
-    }
-    return longest;
-}
-
-static const char *standstill_text(const struct review *review, const struct expectation *bound)
-{
-    const struct traffic *traffic = &review->scenario->traffic;
-
-    for (size_t group = 0; group < verdict_group_count(traffic); group++) {
-        nanos time = longest_standstill(review, bound, group);
-        if (time > bound->limit) {
-            const char *who = arena_printf(
-                review->arena, "any answer ends '%s', but no %s got one for %s: callers waited",
-                bound->name, verdict_group_name(review, group),
-                verdict_nanos_text(review->arena, time));
-            return verdict_wait_text(review, who,
-                                     review->measurement->metrics[METRIC_LATENCY_MAX].value,
-                                     METRIC_LATENCY_MAX);
-        }
-    }
-    return NULL;
-}
-
-/* Returns the longest time in which no caller of that address got a right answer. */
-static nanos outage_at(const struct review *review, const struct expectation *bound, size_t address)
-{
-    const struct measurement *measurement = review->measurement;
-    nanos since = NANOS_NEVER;
-    nanos longest = 0;
-
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        if (record->mix != address || record->cancelled) {
-            continue;
-        }
-        bool is_meant = bound->fault == FAULT_NONE ||
-                        (record->disturbance != DISTURBANCE_NONE &&
-                         verdict_is_upper_bound_on(review, bound, record->disturbance));
-        longest = nanos_max(longest, record->due - nanos_min(since, record->due));
-        since = !record->success && is_meant ? nanos_min(since, record->due) : NANOS_NEVER;
-    }
-    return longest;
-}
-
-/* Who asks several addresses means each of them. */
-static const char *address_text(const struct review *review, const struct expectation *bound)
-{
-    const struct scenario *scenario = review->scenario;
-
-    if (!scenario_names_nodes(&scenario->traffic) || verdict_is_known_to_fail(review, bound)) {
-        return NULL;
-    }
-    for (size_t address = 0; address < scenario->traffic.request_count; address++) {
-        nanos time = outage_at(review, bound, address);
-        if (time > bound->limit) {
-            return arena_printf(review->arena,
-                                "an answer from any address ends '%s', but %s at '%s' got no right "
-                                "one for %s; bound 'downtime', which counts for each address",
-                                bound->name, verdict_group_name(review, address),
-                                scenario->traffic.requests[address].node,
-                                verdict_nanos_text(review->arena, time));
-        }
-    }
-    return NULL;
-}
-
 const char *verdict_diluted_downtime(const struct review *review)
 {
     const char *text = NULL;
@@ -313,11 +218,8 @@ const char *verdict_diluted_downtime(const struct review *review)
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
             text = entry_text(review, bound);
         } else if (bound->metric == METRIC_OUTAGE && verdict_is_upper_bound(bound) &&
-                   review->scenario->traffic.request_count > 1 &&
-                   (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX) &&
-                   !verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
-            text = standstill_text(review, bound);
-            text = text != NULL ? text : address_text(review, bound);
+                   (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX)) {
+            text = verdict_hidden_outage(review, bound);
         }
     }
     return text;

@@ -30,14 +30,15 @@ struct giving_up {
     bool has_precedent; /* of the past: somebody waited until `cancel.after` */
 };
 
-static struct giving_up tally_past(const struct review *review)
+/* Tells of one of so many addresses. */
+static struct giving_up tally_past(const struct review *review, size_t address, size_t addresses)
 {
     const struct measurement *measurement = review->measurement;
     struct giving_up past = {.requests = 0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->ended < measurement->usual_until) {
+        if (record->ended < measurement->usual_until && record->mix % addresses == address) {
             past.requests++;
             past.cancelled += record->cancelled;
             past.has_precedent |=
@@ -66,14 +67,14 @@ uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
             now.cancelled += record->cancelled;
         }
     }
-    return has_risen(tally_past(review), now) ? now.cancelled : 0;
+    return has_risen(tally_past(review, 0, 1), now) ? now.cancelled : 0;
 }
 
 uint64_t verdict_gave_up_in_a_burst(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     const size_t first = measure_requests_first_due(measurement, measurement->usual_until);
-    const struct giving_up past = tally_past(review);
+    const struct giving_up past = tally_past(review, 0, 1);
     struct giving_up window = {.requests = BURST_REQUESTS};
     uint64_t all = 0;
     size_t row = 0;
@@ -94,19 +95,25 @@ uint64_t verdict_gave_up_in_a_burst(const struct review *review)
 
 /* Callers who give up soon are no `downtime`, also while nobody at all is answered, or behind a
    caller who waited in vain, or one after the other where nobody used to, or after a wait that
-   nobody used to have. */
-static const char *downtime_text(const struct review *review)
+   nobody used to have. Returns the downtime of that address with them. */
+static nanos downtime_with_leavers(const struct review *review, struct gaps gaps, size_t address)
 {
     const struct measurement *measurement = review->measurement;
-    nanos down = measurement->metrics[METRIC_DOWNTIME].value;
-    struct gaps gaps = verdict_find_gaps(review);
+    const struct traffic *traffic = &review->scenario->traffic;
+    const size_t addresses = scenario_addresses(traffic);
+    const struct giving_up past = tally_past(review, address, addresses);
+    nanos down = measurement->addresses[address].downtime;
     bool was_last_down = false;
-    bool is_news = !verdict_was_giving_up_usual(measurement);
-    bool is_wait_new = !tally_past(review).has_precedent;
+    bool has_last_left = false;
 
     for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        bool is_slow = record->ended - record->due > review->scenario->traffic.slow;
+        bool is_slow = record->ended - record->due > traffic->slow;
+        if (record->mix % addresses != address) {
+            continue;
+        }
+        bool is_new_row = has_last_left && past.cancelled == 0;
+        has_last_left = record->cancelled;
         if (!record->cancelled || is_slow) {
             was_last_down = is_slow || record->failed;
             continue;
@@ -114,10 +121,22 @@ static const char *downtime_text(const struct review *review)
         while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
             gap++;
         }
-        if (was_last_down || is_wait_new || (is_news && i > 0 && record[-1].cancelled) ||
+        if (was_last_down || is_new_row || !past.has_precedent ||
             (gap < gaps.count && gaps.items[gap].from < record->due)) {
-            down += rate_span(&review->scenario->traffic, record->due, 1);
+            down += rate_span(traffic, record->due, addresses);
         }
+    }
+    return down;
+}
+
+static const char *downtime_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct gaps gaps = verdict_find_gaps(review);
+    nanos down = 0;
+
+    for (size_t i = 0; i < scenario_addresses(&review->scenario->traffic); i++) {
+        down = nanos_max(down, downtime_with_leavers(review, gaps, i));
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];

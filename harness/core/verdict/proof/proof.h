@@ -27,6 +27,7 @@
      doubtful_dark.c       ... or only seemed to?
      impatience.c          ... since callers gave up?
      diluted_downtime.c    ... or who are too few for `downtime`, however long they fail?
+     hidden_outage.c       ... or for `outage`, which the answers of others end?
      bystanders.c          was a bound kept only because of a fault that met nobody?
      preludes.c            ... or of a harmless one that ended the past early?
      drains.c              ... or of a process that served on for a while?
@@ -146,6 +147,7 @@ const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
 /* Names an entry of the mix that went unserved for longer than `downtime` or `outage` allow. */
 const char *verdict_diluted_downtime(const struct review *review);
+const char *verdict_hidden_outage(const struct review *review, const struct expectation *bound);
 /* Names a bound on `switchover` or `staleness` for which some requests were too rare. */
 const char *verdict_sparse_traffic(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */
