@@ -19,7 +19,8 @@ static bool is_swallowed_unasked(const struct run_result *run, const struct faul
 static const char *swallowed_text(struct arena *arena, const struct scenario *scenario)
 {
     return arena_printf(arena,
-                        "was soon followed by a time in which no node answered right, so its "
+                        "was followed by a time in which no node answered right before callers "
+                        "could recover, so its "
                         "switchover is not judged; if a standby was there to take over, bound '%s'",
                         metric_word(verdict_dark_metric(scenario)));
 }

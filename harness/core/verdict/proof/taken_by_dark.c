@@ -67,20 +67,34 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
                               bound->name, verdict_nanos_text(review->arena, longest));
 }
 
-static const char *before_dark_text(const struct review *review, uint32_t disturbance,
+static const char *before_dark_text(const struct review *review, const struct expectation *bound,
                                     struct uncounted callers)
 {
-    const struct expectation *bound = verdict_missed_bound(review, disturbance, callers);
-
     return bound == NULL
                ? NULL
                : arena_printf(
                      review->arena,
-                     "'%s' leaves out %lld callers as unavoidable who had waited for up to %s "
+                     "'%s' leaves out %lld caller%s as unavoidable who had waited for up to %s "
                      "while a node could still answer; let the fault that took the last node come "
                      "later",
-                     bound->name, (long long)callers.count,
+                     bound->name, (long long)callers.count, callers.count == 1 ? "" : "s",
                      verdict_nanos_text(review->arena, callers.longest));
+}
+
+/* One caller is enough to miss `worst_latency`, whose bound may also lie below `slow`. */
+static const char *missed_before_dark_text(const struct review *review, uint32_t index)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
+    struct uncounted callers = {.count = 0};
+
+    for (size_t i = 0; bound != NULL && i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->disturbance == index && record->before_dark > bound->limit) {
+            uncounted_add(&callers, record->before_dark);
+        }
+    }
+    return callers.count == 0 ? NULL : before_dark_text(review, bound, callers);
 }
 
 /* A stretch is not quiet if one of its callers was slow already when it became dark. */
@@ -174,7 +188,8 @@ const char *verdict_taken_by_dark(const struct review *review)
         }
     }
     for (uint32_t i = 0; text == NULL && i < count; i++) {
-        text = before_dark_text(review, i, excused[i]);
+        text = before_dark_text(review, verdict_missed_bound(review, i, excused[i]), excused[i]);
+        text = text != NULL ? text : missed_before_dark_text(review, i);
         text = text != NULL ? text : excused_silence_text(review, i);
         text = text != NULL ? text : swallowed_wait_text(review, i);
         text = text != NULL ? text : false_quiet_text(review, i);
