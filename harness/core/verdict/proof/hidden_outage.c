@@ -56,8 +56,9 @@ static bool has_waited_unbounded(const struct review *review, const struct expec
     const struct measurement *measurement = review->measurement;
     const uint32_t judged_in = verdict_judged_in(measurement, record);
 
-    return record->success && !record->unavoidable && is_meant_by(review, bound, record) &&
-           !verdict_is_each_wait_bounded(review, judged_in, true) &&
+    return (record->success || record->cancelled) && !record->unavoidable &&
+           is_meant_by(review, bound, record) &&
+           !verdict_is_each_wait_bounded(review, judged_in, record->success) &&
            (judged_in == DISTURBANCE_NONE ||
             measurement->disturbances[judged_in].figures[METRIC_OUTAGE].value <= bound->limit);
 }
@@ -88,10 +89,10 @@ static nanos longest_standstill(const struct review *review, const struct expect
         if (next == first && record->success && !record->disturbed && count == 0) {
             continue;
         }
-        if (is_address
-                ? count > 0 || ((do_leavers_count || !record->cancelled) &&
-                                (bound->fault == FAULT_NONE || is_meant_by(review, bound, record)))
-                : has_waited_unbounded(review, bound, record)) {
+        bool is_meant = is_address
+                            ? bound->fault == FAULT_NONE || is_meant_by(review, bound, record)
+                            : has_waited_unbounded(review, bound, record);
+        if ((is_meant && (do_leavers_count || !record->cancelled)) || (is_address && count > 0)) {
             since = count++ == 0 ? record->due : since;
             longest = is_address || count >= WAITING_MIN ? nanos_max(longest, record->due - since)
                                                          : longest;
@@ -112,7 +113,8 @@ static const char *group_text(const struct review *review, const struct expectat
     const char *who = arena_printf(
         review->arena, "any answer ends '%s', but no %s got one for %s: callers waited",
         bound->name, verdict_group_name(review, group), verdict_nanos_text(review->arena, time));
-    return verdict_wait_text(review, who, review->measurement->metrics[METRIC_LATENCY_MAX].value,
+    /* Unlike `latency.max`, this has the callers who gave up. */
+    return verdict_wait_text(review, who, review->measurement->addresses[0].worst_latency,
                              METRIC_LATENCY_MAX);
 }
 

@@ -150,9 +150,8 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
     for (size_t i = measure_requests_first_due(measurement, from); i < end; i++) {
         const struct request_record *record = &measurement->requests[i];
         nanos wait = record->ended - record->due;
-        if (record->ended - disturbance->onset > bound->limit && record->success &&
-            !record->disturbed && !record->unavoidable &&
-            wait - usual - disturbance->lateness_max > bound->limit) {
+        if (record->ended - disturbance->onset > bound->limit && !record->disturbed &&
+            !record->unavoidable && wait - usual - disturbance->lateness_max > bound->limit) {
             uncounted_add(&callers, wait);
         }
     }
