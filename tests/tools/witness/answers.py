@@ -184,11 +184,10 @@ def left_without_length(run: Run) -> set[int]:
 
 
 def left_unsized(run: Run) -> set[int]:
-    """Answers in which a program may overlook that the last chunk is missing."""
+    """Answers in which a program or a service may overlook that the last chunk is missing."""
     heads = {event["request"]: event for event in run.events["replied"]}
     return {number for number, head in heads.items()
-            if run.scenario["profile"] == "exec" and head["status"] == 200
-            and ("may_go_on" in head or not head.get("length"))}
+            if head["status"] == 200 and ("may_go_on" in head or not head.get("length"))}
 
 
 def like_parts(run: Run, requests: list[Request]) -> set[int]:
@@ -233,6 +232,26 @@ def copies_of(run: Run, requests: list[Request], part: Request) -> list[Request]
             and r.facts.get("length") == part.facts.get("length") is not None]
 
 
+def ended_in_silence(request: Request, place: int, effects: list[Effect]) -> bool:
+    return any(e.fault and e.fault.acts_as in SILENCES and e.fault.disables() and e.node == place
+               and e.start + 100_000_000 <= request.ended < e.end for e in effects)
+
+
+def start_of(run: Run, request: Request, attempts: dict[int, Attempt]) -> int:
+    is_known = run.looked_into and request.answer in attempts
+    return attempts[request.answer].start if is_known else request.started
+
+
+def closed_by_service(run: Run, unsized: list[Request], places: dict[int, int], attempts: dict[int, Attempt],
+                      effects: list[Effect]) -> list[Request]:
+    """Three or more that outlived their node: one may have left it just in time."""
+    deaths = cuts(run, [e for e in effects if e.fault and e.fault.acts_as == "kill"])
+    found = [r for r in unsized if ended_in_silence(r, places[r.number], effects)
+             or any(node == places[r.number] and since <= r.ended and until >= start_of(run, r, attempts)
+                    for node, since, until in deaths)]
+    return found if len(found) >= 3 else []
+
+
 def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
               effects: list[Effect]) -> None:
     """Such an answer has failed if its node was cut off meanwhile, unless another caller of the entry
@@ -241,18 +260,18 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     has_proxy = not run.looked_into or len(run.processes) > len(run.nodes)
     heads = {event["request"] for event in run.events["replied"]}
     left_open = left_without_length(run)
-    parts = ((left_open | left_unsized(run)) & like_parts(run, requests)) - short
+    endless = like_parts(run, requests) - short
+    parts = (left_open | left_unsized(run) if run.scenario["profile"] == "exec" else left_open) & endless
+    unsized = (left_unsized(run) & endless) - parts if has_proxy else set()
     passed_on = short | parts if has_proxy else set()
     open_ended = [r for r in requests if r.success and (r.facts.get("open_ended") or r.number in passed_on)]
-    if not open_ended:
+    if not open_ended and not unsized:
         return
     cut_off, ending, places = cuts(run, effects), endings(run, effects), last_places(run, requests)
     doubtful: dict[int, str] = {}
     ended = seen_whole(run, requests) - short
     for request in open_ended:
-        start = request.started
-        if run.looked_into and request.answer in attempts:
-            start = attempts[request.answer].start
+        start = start_of(run, request, attempts)
         hit = {node for node, since, until in cut_off if since <= request.ended and until >= start}
         if request.number in short:  # who waits in vain for the rest may give it up
             hit |= {e.node for e in effects
@@ -264,15 +283,16 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
         operated = (request.number in short and is_in_operation(run, start, request.ended)
                     and (request.facts.get("open_ended") or request.number in left_open))
-        given_up = request.number in parts and any(
-            e.fault and e.fault.acts_as in SILENCES and e.fault.disables() and e.node == place
-            and e.start + 100_000_000 <= request.ended < e.end for e in effects)
+        given_up = request.number in parts and ended_in_silence(request, place, effects)
         if place in hit or through or operated or given_up:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
         elif request.number in ended or request.number in parts - left_open:
             continue
         elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
+    closed = closed_by_service(run, [r for r in requests if r.number in unsized], places, attempts, effects)
+    doubtful.update({request.number: UNJUDGED for request in closed})
+    open_ended += closed
     for part in [r for r in open_ended if r.number in doubtful and r.number in left_open]:
         for copy in copies_of(run, requests, part):
             if copy.number not in heads and doubtful.get(copy.number) != FAILED:

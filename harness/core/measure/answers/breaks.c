@@ -24,6 +24,7 @@ struct cut {
     nanos to;
     uint16_t node;
     enum cut_kind kind;
+    bool is_death;
 };
 
 struct cuts {
@@ -110,6 +111,7 @@ static struct cuts collect_cuts(const struct measure_state *m)
                 .to = kind == FAULT_KILL ? effect->from : effect->to,
                 .node = effect->node,
                 .kind = silences ? CUT_SILENCE : CUT_SURE,
+                .is_death = kind == FAULT_KILL,
             };
         }
     }
@@ -117,8 +119,10 @@ static struct cuts collect_cuts(const struct measure_state *m)
         const struct event *event = changes->events[i];
         if (event->node < m->scenario->process_count && event->at <= m->ret->drain_end &&
             event->node_change.state == NODE_STATE_EXITED && !was_killed(m, event)) {
-            cuts.items[cuts.count++] = (struct cut){
-                .from = event->at - SEEN_WITHIN_NS, .to = event->at, .node = event->node};
+            cuts.items[cuts.count++] = (struct cut){.from = event->at - SEEN_WITHIN_NS,
+                                                    .to = event->at,
+                                                    .node = event->node,
+                                                    .is_death = true};
             if (!event->node_change.planned && event->at > m->ret->first_fault) {
                 cuts.items[cuts.count++] =
                     (struct cut){.from = nanos_max(event->at - TIDYING_NS, m->ret->first_fault),
@@ -207,6 +211,20 @@ enum service measure_breaks_judge(struct breaks *breaks, const struct event *end
         unsure = server == NODE_NONE ? nanos_max(unsure, latest(until, 0, nodes)) : unsure;
     }
     return unsure >= start ? SERVICE_UNJUDGED : SERVICE_RIGHT;
+}
+
+bool measure_breaks_has_outlived_node(const struct breaks *breaks, const struct event *end)
+{
+    const nanos start = start_of(breaks->m, end);
+
+    for (size_t i = 0; i < breaks->cuts.count && breaks->cuts.items[i].from <= end->at; i++) {
+        const struct cut *cut = &breaks->cuts.items[i];
+        if (cut->is_death && cut->node == breaks->m->servers[end->request_end.request] &&
+            cut->to >= start) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool measure_breaks_is_in_operation(const struct breaks *breaks, const struct event *end)

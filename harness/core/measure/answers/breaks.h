@@ -14,6 +14,9 @@ struct breaks *measure_breaks_new(const struct measure_state *m);
    one. If nobody knows who served it, nobody knows whether it was cut. */
 enum service measure_breaks_judge(struct breaks *breaks, const struct event *end, bool is_short);
 
+/* Was its own node killed, or did that exit, while the answer was under way? */
+bool measure_breaks_has_outlived_node(const struct breaks *breaks, const struct event *end);
+
 /* Nobody knows whom an operation ends, or when. */
 bool measure_breaks_is_in_operation(const struct breaks *breaks, const struct event *end);
 

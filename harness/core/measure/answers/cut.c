@@ -18,6 +18,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* So many answers are not all between a node that has finished them and their callers. */
+#define CLOSED_MIN 3
+
 static bool is_open_ended(const struct event *end)
 {
     return (end->request_end.answer.flags & ANSWER_OPEN_ENDED) != 0;
@@ -171,6 +174,28 @@ static enum service judge_unsized(struct breaks *breaks, const struct event *end
                : SERVICE_RIGHT;
 }
 
+/* A sound proxy breaks off where the chunks of its node do, and a careless one ends them properly.
+   An answer may also have left its node just in time, so only several are in doubt. */
+static void doubt_closed_answers(const struct measure_state *m, const struct breaks *breaks,
+                                 const struct length_signs *signs, uint8_t *judged)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    uint32_t *suspects = ARENA_ARRAY(m->scratch, uint32_t, ends->count + 1);
+    size_t count = 0;
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (measure_answers_served(m, end) && signs[end->request_end.request].may_be_closed &&
+            (measure_breaks_has_outlived_node(breaks, end) ||
+             measure_breaks_ended_in_silence(breaks, end))) {
+            suspects[count++] = end->request_end.request;
+        }
+    }
+    for (size_t i = 0; count >= CLOSED_MIN && i < count; i++) {
+        judged[suspects[i]] = SERVICE_UNJUDGED;
+    }
+}
+
 static enum service judge_short(struct breaks *breaks, const struct event *end,
                                 const struct length_signs *signs)
 {
@@ -200,7 +225,8 @@ void measure_answers_judge_cut(struct measure_state *m)
             continue;
         }
         const struct length_signs *signs = &all[end->request_end.request];
-        if (!signs->is_short && !signs->may_be_part && !is_open_ended(end)) {
+        if (!signs->is_short && !signs->may_be_part && !signs->may_be_closed &&
+            !is_open_ended(end)) {
             continue;
         }
         if (judged == NULL) {
@@ -213,11 +239,12 @@ void measure_answers_judge_cut(struct measure_state *m)
             *fate = (uint8_t)judge_short(breaks, end, signs);
         } else if (signs->may_be_part) {
             *fate = (uint8_t)judge_unsized(breaks, end, signs);
-        } else {
+        } else if (is_open_ended(end)) {
             *fate = (uint8_t)judge_open_ended(breaks, end, signs);
         }
     }
     if (judged != NULL) {
+        doubt_closed_answers(m, breaks, all, judged);
         suspect_copies(m, all, SERVICE_FAILED, judged);
         suspect_copies(m, all, SERVICE_UNJUDGED, judged);
         acquit_usual_ones(m, all, judged);

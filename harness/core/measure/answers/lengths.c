@@ -150,9 +150,10 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
         signs->is_whole = is_seen_whole(m, usual, end);
         signs->is_short = is_short && (has_proxy || (is_open && has_operation)) &&
                           (length == 0 || length != signs->announced);
-        signs->may_be_part = has_proxy && may_lack_end && !is_open && !signs->is_short &&
-                             !signs->is_whole &&
-                             !is_steady(&usual[m->replies[end->request_end.request].mix]);
+        const bool hides_end = has_proxy && !is_open && !signs->is_short && !signs->is_whole &&
+                               !is_steady(&usual[m->replies[end->request_end.request].mix]);
+        signs->may_be_part = hides_end && may_lack_end;
+        signs->may_be_closed = hides_end && !may_lack_end && signs->left_unsized;
         signs->has_shrunk = is_short && (is_open || signs->left_open) && !signs->is_whole &&
                             end->at >= m->ret->first_fault && gave_full[source_of(m, end)];
     }

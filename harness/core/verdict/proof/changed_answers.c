@@ -183,7 +183,7 @@ const char *verdict_why_unjudged(const struct review *review)
             ? "they are too short, or came in chunks, compressed or without a length, and the "
               "client may have taken a part for all; say how they end: 'right: {has: TEXT}'"
             : "they tell no length or are too short, and may have been cut; "
-              "let the nodes send a length, or chunks, which need HTTP/1.1, or say "
+              "let the nodes send a length, or say "
               "how they end: 'right: {has: TEXT}'");
 }
 
