@@ -269,7 +269,7 @@ static void note_failures_that_look_right(struct arena *arena, struct run_result
                          run->measurement.dead_end));
     }
     note_failed_successes(arena, run, run->measurement.cut_answers,
-                          "no length, or far too short, just when the node was hit "
+                          "far shorter than usual, or without a length, just when the node was hit "
                           "(docs/metrics.md, \"Right answers\")");
     note_failed_successes(arena, run, run->measurement.unclosed_answers,
                           "the JSON breaks off; look for a wrong 'Content-Length', or an error in "

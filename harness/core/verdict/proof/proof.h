@@ -128,6 +128,8 @@ const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
 const char *verdict_harm_of_newcomers(const struct review *review);
+/* Did its fault meet callers, and is it not judged since dark time came before their recovery? */
+bool verdict_is_swallowed(const struct measurement *measurement, uint32_t index);
 /* Names a bound that callers had missed before dark time excused them, or returns NULL. */
 const char *verdict_taken_by_dark(const struct review *review);
 const char *verdict_doubtful_dark(const struct review *review);

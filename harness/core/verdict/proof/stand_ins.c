@@ -47,8 +47,8 @@ static const char *unreached_text(const struct review *review)
                               (unsigned long long)count, count == 1 ? "caller was" : "callers were",
                               other_way(review->scenario),
                               is_program ? "the client has to tell what the nodes said"
-                                         : "if that is right, say at the request what "
-                                           "it holds: 'right: {has: \"TEXT\"}'");
+                                         : "if that is right, say at the request how its answer "
+                                           "ends: 'right: {has: \"TEXT\"}'");
 }
 
 /* The right words do not make a write that no node took, unless somebody looks for it afterwards.

@@ -31,6 +31,15 @@ static const char *excused_silence_text(const struct review *review, uint32_t in
     return NULL;
 }
 
+bool verdict_is_swallowed(const struct measurement *measurement, uint32_t index)
+{
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+
+    return !disturbance->was_active && text_equal(disturbance->unrecovered_why, unrecovered_dark) &&
+           disturbance->kind == DISTURBANCE_FAULT &&
+           measurement->faults[disturbance->faults[0]].was_active;
+}
+
 /* At a low rate dark time swallows a disturbance that began long before. What its callers had
    suffered by the time that the last of its faults came has nothing to do with the dark. */
 static const char *swallowed_wait_text(const struct review *review, uint32_t index)
@@ -40,9 +49,7 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
     nanos longest = 0;
     nanos hurt_for = 0;
 
-    if (disturbance->was_active || !text_equal(disturbance->unrecovered_why, unrecovered_dark) ||
-        disturbance->kind != DISTURBANCE_FAULT ||
-        !measurement->faults[disturbance->faults[0]].was_active) {
+    if (!verdict_is_swallowed(measurement, index)) {
         return NULL;
     }
     nanos last = measurement->faults[disturbance->faults[disturbance->fault_count - 1]].applied;
@@ -65,6 +72,45 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
                               "'%s' leaves out %s, as it became dark before ten requests could "
                               "show a recovery; raise the rate, or let the next fault come later",
                               bound->name, verdict_nanos_text(review->arena, longest));
+}
+
+/* Where all callers wait at the node until it is dark, none of them counts, and dark time swallows
+   the disturbance however late it comes. What had not happened by then has missed its bound. */
+static const char *swallowed_failover_text(const struct review *review, uint32_t index)
+{
+    static const enum metric since_onset[] = {METRIC_FIRST_SUCCESS, METRIC_DETECTION};
+    const struct measurement *measurement = review->measurement;
+    const struct disturbance *disturbance = &measurement->disturbances[index];
+    nanos hurt_for = 0;
+
+    if (!verdict_is_swallowed(measurement, index)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->disturbance == index &&
+            (record->unavoidable || record->disturbed || record->cancelled)) {
+            const nanos until =
+                record->unavoidable ? record->due + record->before_dark : record->ended;
+            hurt_for =
+                until > record->due ? nanos_max(hurt_for, until - disturbance->onset) : hurt_for;
+        }
+    }
+    for (size_t i = 0; i < sizeof since_onset / sizeof *since_onset; i++) {
+        const struct expectation *bound = verdict_tightest_bound(review, since_onset[i], index);
+        const struct figure figure = disturbance->figures[since_onset[i]];
+        if (bound != NULL && hurt_for > bound->limit &&
+            (figure.state != FIGURE_VALUE || figure.value > bound->limit)) {
+            return arena_printf(
+                review->arena,
+                "'%s' leaves out '%s', whose callers were still unserved after %s, as it "
+                "became dark then; let the fault that took the last node come later",
+                bound->name,
+                review->scenario->faults[measurement->faults[disturbance->faults[0]].fault].id,
+                verdict_nanos_text(review->arena, hurt_for));
+        }
+    }
+    return NULL;
 }
 
 static const char *before_dark_text(const struct review *review, const struct expectation *bound,
@@ -192,6 +238,7 @@ const char *verdict_taken_by_dark(const struct review *review)
         text = text != NULL ? text : missed_before_dark_text(review, i);
         text = text != NULL ? text : excused_silence_text(review, i);
         text = text != NULL ? text : swallowed_wait_text(review, i);
+        text = text != NULL ? text : swallowed_failover_text(review, i);
         text = text != NULL ? text : false_quiet_text(review, i);
         text = text != NULL ? text : joined_recovery_text(review, i);
     }

@@ -124,6 +124,30 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
                  "fault; bound 'switchover'";
 }
 
+/* Returns by entry of the mix the longest wait before the first fault. One entry that always takes
+   long says nothing of the others, but a rare one has no measure of its own. */
+static const nanos *find_usual_waits(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const size_t entries = review->scenario->traffic.request_count;
+    nanos *usual = ARENA_ARRAY(review->arena, nanos, entries + 1);
+    size_t *counts = ARENA_ARRAY(review->arena, size_t, entries + 1);
+    nanos of_all = 0;
+
+    for (size_t i = measure_requests_first_due(measurement, measurement->first_fault); i > 0; i--) {
+        const struct request_record *record = &measurement->requests[i - 1];
+        if (record->ended < measurement->first_fault && record->mix < entries) {
+            usual[record->mix] = nanos_max(usual[record->mix], record->ended - record->due);
+            of_all = nanos_max(of_all, usual[record->mix]);
+            counts[record->mix]++;
+        }
+    }
+    for (size_t i = 0; i < entries; i++) {
+        usual[i] = counts[i] < QUIET_REQUESTS ? of_all : usual[i];
+    }
+    return usual;
+}
+
 /* Callers who are not slow end no `switchover`, even if each of them waits for longer than its
    bound. */
 static const char *unresolved_switchover_text(const struct review *review, uint32_t index)
@@ -132,26 +156,21 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
     const struct disturbance *disturbance = &measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
     struct uncounted callers = {.count = 0};
-    nanos usual = 0;
 
     if (bound == NULL || bound->limit == 0 || bound->limit >= review->scenario->traffic.slow ||
         verdict_is_bounded(review, METRIC_WORST_LATENCY, index) ||
         verdict_is_bounded(review, METRIC_LATENCY_MAX, index)) {
         return NULL;
     }
-    for (size_t i = measure_requests_first_due(measurement, measurement->first_fault); i > 0; i--) {
-        const struct request_record *record = &measurement->requests[i - 1];
-        if (record->ended < measurement->first_fault) {
-            usual = nanos_max(usual, record->ended - record->due);
-        }
-    }
+    const nanos *usual = find_usual_waits(review);
     size_t end = measure_requests_first_due(measurement, disturbance->end);
     nanos from = disturbance->onset - review->scenario->traffic.slow; /* These may be under way. */
     for (size_t i = measure_requests_first_due(measurement, from); i < end; i++) {
         const struct request_record *record = &measurement->requests[i];
-        nanos wait = record->ended - record->due;
-        if (record->ended - disturbance->onset > bound->limit && !record->disturbed &&
-            !record->unavoidable && wait - usual - disturbance->lateness_max > bound->limit) {
+        nanos wait = record->unavoidable ? record->before_dark : record->ended - record->due;
+        if (record->due + wait - disturbance->onset > bound->limit && !record->disturbed &&
+            record->mix < review->scenario->traffic.request_count &&
+            wait - usual[record->mix] - disturbance->lateness_max > bound->limit) {
             uncounted_add(&callers, wait);
         }
     }
@@ -273,6 +292,9 @@ const char *verdict_unearned_figure(const struct review *review)
         if (text == NULL && is_judged(review, METRIC_SWITCHOVER, i)) {
             text = unresolved_switchover_text(review, i);
             text = text != NULL ? text : late_event_text(review, i);
+        }
+        if (text == NULL && verdict_is_swallowed(review->measurement, i)) {
+            text = unresolved_switchover_text(review, i);
         }
         if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
             text = detection_text(review, disturbance);
