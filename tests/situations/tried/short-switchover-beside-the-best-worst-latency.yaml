@@ -1,0 +1,8 @@
+# Callers wait for a second at a frozen node, which is not slow. Only the best fault is bounded.
+# Right: inconclusive.
+name: short-switchover-beside-the-best-worst-latency
+duration: 14s
+client: {order: round-robin}
+traffic: {slow: 2s}
+faults: [{at: 1s, for: 3s, kill: primary}, {at: 8s, for: 4s, pause: backup-1}]
+expect: {switchover: < 500ms, worst_latency.min: < 200ms}
