@@ -102,6 +102,7 @@ static nanos downtime_with_leavers(const struct review *review, struct gaps gaps
     const struct traffic *traffic = &review->scenario->traffic;
     const size_t addresses = scenario_addresses(traffic);
     const struct giving_up past = tally_past(review, address, addresses);
+    const bool is_wait_new = past.requests > 0 && !past.has_precedent;
     nanos down = measurement->addresses[address].downtime;
     bool was_last_down = false;
     bool has_last_left = false;
@@ -121,7 +122,7 @@ static nanos downtime_with_leavers(const struct review *review, struct gaps gaps
         while (gap < gaps.count && gaps.items[gap].to <= record->ended) {
             gap++;
         }
-        if (was_last_down || is_new_row || !past.has_precedent ||
+        if (was_last_down || is_new_row || is_wait_new ||
             (gap < gaps.count && gaps.items[gap].from < record->due)) {
             down += rate_span(traffic, record->due, addresses);
         }
