@@ -55,11 +55,11 @@ void verdict_page_doubt(const struct review *review)
     }
 }
 
-void verdict_page_doubt_unclicked(const struct review *review)
+void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass)
 {
     const struct page_measurement *page = &review->measurement->page;
 
-    if (!page->has_unclicked || review->scenario->expectation_count == 0) {
+    if (is_no_pass || !page->has_unclicked || review->scenario->expectation_count == 0) {
         return;
     }
     if (page->starved_unclicked >= starved_min_ns) {

@@ -317,8 +317,6 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? NULL : queue_text(review));
     verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review));
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
-    if (!has_failed && review->reasons->count == before) {
-        verdict_page_doubt_unclicked(review);
-    }
+    verdict_page_doubt_unclicked(review, has_failed || review->reasons->count > before);
     return review->reasons->count > before;
 }

@@ -276,6 +276,17 @@ static const char *refilled_floor_text(const struct review *review)
     return NULL;
 }
 
+static const char *short_switchover_text(const struct review *review, uint32_t index)
+{
+    if (!is_judged(review, METRIC_SWITCHOVER, index)) {
+        return verdict_is_swallowed(review->measurement, index)
+                   ? unresolved_switchover_text(review, index)
+                   : NULL;
+    }
+    const char *text = unresolved_switchover_text(review, index);
+    return text != NULL ? text : late_event_text(review, index);
+}
+
 const char *verdict_unearned_figure(const struct review *review)
 {
     const char *text = share_text(review);
@@ -289,13 +300,7 @@ const char *verdict_unearned_figure(const struct review *review)
         if (text == NULL && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
             text = undeclared_spread_text(review, i);
         }
-        if (text == NULL && is_judged(review, METRIC_SWITCHOVER, i)) {
-            text = unresolved_switchover_text(review, i);
-            text = text != NULL ? text : late_event_text(review, i);
-        }
-        if (text == NULL && verdict_is_swallowed(review->measurement, i)) {
-            text = unresolved_switchover_text(review, i);
-        }
+        text = text != NULL ? text : short_switchover_text(review, i);
         if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
             text = detection_text(review, disturbance);
         }
