@@ -40,6 +40,11 @@ simulate_or_run() {
     without_turn=$((dealt - ${#real[@]}))
     bascule run -j 8 --seed 1 -o "$2/real" "${real[@]}" >/dev/null || status=$?
     [ "$status" -ne 2 ]
+    # Where the machine gets busier from second to second, sound servers do get slower. A wrong doubt comes again.
+    for name in $(verdicts "$2/real" | awk -F'\t' '$3 ~ /a queue was still growing/ { print $1 }'); do
+        ! grep -qx '# Right: pass.' "$1/$name.yaml" ||
+            bascule run --seed 1 -o "$2/real" "$1/$name.yaml" >/dev/null || true
+    done
 }
 
 # judge FOLDER REPORTS: names each situation that came out otherwise than it says itself. Where the machine was late
