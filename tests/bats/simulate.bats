@@ -404,3 +404,18 @@ on_terminal() {
     run -3 --separate-stderr bascule simulate --shrink -o /dev/null/reports broken.yaml
     [[ $stderr == *"/dev/null/reports"* ]]
 }
+
+@test "simulate: a fault gives way to a later one of its kind only where they overlap" {
+    cat >steps.yaml <<'EOF'
+name: steps
+duration: 5s
+faults:
+  - {at: 1s, for: 1s, slow: primary, by: 200ms}
+  - {at: 2s, for: 1s, slow: primary, by: 300ms}
+expect: {failed_requests: 0}
+EOF
+    run -0 bascule simulate --seed 1 steps.yaml
+    [[ $output != *"gave way"* ]]
+    run -0 bascule simulate --seed 1 --set faults.1.at=1500ms steps.yaml
+    [[ $output == *"'slow-1' gave way"* ]]
+}

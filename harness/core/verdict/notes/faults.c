@@ -25,7 +25,8 @@ static const char *swallowed_text(struct arena *arena, const struct scenario *sc
                         metric_word(verdict_dark_metric(scenario)));
 }
 
-/* Of two faults of one kind on a node only the later one acts. */
+/* Of two faults of one kind on a node only the later one acts. One that is due as the other ends
+   may be applied a moment before that is cleared. */
 static bool was_replaced(const struct run_result *run, const struct fault_record *record)
 {
     const struct measurement *measurement = &run->measurement;
@@ -34,7 +35,8 @@ static bool was_replaced(const struct run_result *run, const struct fault_record
     for (const struct fault_record *later = record + 1;
          later < measurement->faults + measurement->fault_count; later++) {
         const struct fault *other = &run->scenario->faults[later->fault];
-        bool is_alike = other->kind == fault->kind && later->applied < record->cleared &&
+        bool is_alike = other->kind == fault->kind &&
+                        nanos_add(later->applied, VERDICT_BLINK_NS) < record->cleared &&
                         other->parameters.path == NULL &&
                         (fault_kind_class(fault->kind) == FAULT_CLASS_ANSWER ||
                          fault_kind_class(fault->kind) == FAULT_CLASS_WIRE);
