@@ -19,6 +19,9 @@ bool verdict_is_group_of_writes(const struct traffic *traffic, size_t group)
 bool verdict_is_in_group(const struct traffic *traffic, const struct request_record *record,
                          size_t group)
 {
+    if (group == VERDICT_EVERYBODY) {
+        return true;
+    }
     if (record->mix >= traffic->request_count) {
         return false;
     }

@@ -271,6 +271,8 @@ bool verdict_is_move_by_order(const struct scenario *scenario, const struct faul
 /* Requests are looked at in groups: each entry of the mix, all reads, all writes, and all. A mix
    from an access log has so many entries that none has a row of its own. */
 size_t verdict_group_count(const struct traffic *traffic);
+/* This stands for all requests of any mix. It is not among those that are counted. */
+#define VERDICT_EVERYBODY SIZE_MAX
 bool verdict_is_group_of_writes(const struct traffic *traffic, size_t group);
 bool verdict_is_in_group(const struct traffic *traffic, const struct request_record *record,
                          size_t group);

@@ -217,9 +217,6 @@ const char *verdict_diluted_downtime(const struct review *review)
         if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
             text = entry_text(review, bound);
-        } else if (bound->metric == METRIC_OUTAGE && verdict_is_upper_bound(bound) &&
-                   (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX)) {
-            text = verdict_hidden_outage(review, bound);
         }
     }
     return text;

@@ -30,18 +30,6 @@ static const int64_t *answers_of(struct arena *scratch, const struct review *rev
     return answers;
 }
 
-static bool used_to_give_up(const struct review *review, size_t group)
-{
-    for (size_t i = 0; i < review->measurement->request_count; i++) {
-        const struct request_record *record = &review->measurement->requests[i];
-        if (record->cancelled && record->ended < review->measurement->usual_until &&
-            verdict_is_in_group(&review->scenario->traffic, record, group)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_meant_by(const struct review *review, const struct expectation *bound,
                         const struct request_record *record)
 {
@@ -63,16 +51,25 @@ static bool has_waited_unbounded(const struct review *review, const struct expec
             measurement->disturbances[judged_in].figures[METRIC_OUTAGE].value <= bound->limit);
 }
 
-/* Returns the longest time in which callers of the group kept coming while none of them got a
-   right answer. Who asks several addresses means each of them, so there every caller counts. */
-static nanos longest_standstill(const struct review *review, const struct expectation *bound,
-                                size_t group, bool is_address)
+/* Who asks several addresses means each of them, so there any harm counts. */
+static bool has_asked_address(const struct review *review, const struct expectation *bound,
+                              const struct request_record *record)
 {
-    const bool do_leavers_count = !used_to_give_up(review, group);
+    return bound->fault == FAULT_NONE || is_meant_by(review, bound, record);
+}
+
+/* Returns the longest time in which callers of the group kept coming while none of them got a
+   right answer. As for `outage` itself, a late answer to an earlier caller ends it. */
+static nanos longest_standstill(const struct review *review, const struct expectation *bound,
+                                size_t group)
+{
+    const bool is_address = scenario_names_nodes(&review->scenario->traffic);
+    const bool do_leavers_count = !verdict_was_giving_up_usual(review, group);
+    const size_t callers_min = is_address ? 1 : WAITING_MIN;
     struct arena scratch;
     nanos since = 0;
     nanos longest = 0;
-    size_t count = 0;
+    size_t callers = 0;
 
     arena_init(&scratch, 0);
     const int64_t *first = answers_of(&scratch, review, group);
@@ -83,19 +80,16 @@ static nanos longest_standstill(const struct review *review, const struct expect
             continue;
         }
         for (; *next <= record->due; next++) {
-            count = 0;
+            callers = 0;
         }
         /* The answers of the warm-up are in no record, so the first wait may be the usual one. */
-        if (next == first && record->success && !record->disturbed && count == 0) {
-            continue;
-        }
-        bool is_meant = is_address
-                            ? bound->fault == FAULT_NONE || is_meant_by(review, bound, record)
-                            : has_waited_unbounded(review, bound, record);
-        if ((is_meant && (do_leavers_count || !record->cancelled)) || (is_address && count > 0)) {
-            since = count++ == 0 ? record->due : since;
-            longest = is_address || count >= WAITING_MIN ? nanos_max(longest, record->due - since)
-                                                         : longest;
+        const bool is_usual = next == first && record->success && !record->disturbed;
+        const bool counts =
+            (do_leavers_count || !record->cancelled) &&
+            (is_address ? has_asked_address : has_waited_unbounded)(review, bound, record);
+        if (callers == 0 ? counts && !is_usual : counts || is_address) {
+            since = callers++ == 0 ? record->due : since;
+            longest = callers >= callers_min ? nanos_max(longest, record->due - since) : longest;
         }
     }
     arena_done(&scratch);
@@ -105,7 +99,7 @@ static nanos longest_standstill(const struct review *review, const struct expect
 static const char *group_text(const struct review *review, const struct expectation *bound,
                               size_t group)
 {
-    const nanos time = longest_standstill(review, bound, group, false);
+    const nanos time = longest_standstill(review, bound, group);
 
     if (time <= bound->limit) {
         return NULL;
@@ -121,7 +115,7 @@ static const char *group_text(const struct review *review, const struct expectat
 static const char *address_text(const struct review *review, const struct expectation *bound,
                                 size_t address)
 {
-    const nanos time = longest_standstill(review, bound, address, true);
+    const nanos time = longest_standstill(review, bound, address);
 
     if (time <= bound->limit) {
         return NULL;
@@ -134,7 +128,7 @@ static const char *address_text(const struct review *review, const struct expect
                         verdict_nanos_text(review->arena, time));
 }
 
-const char *verdict_hidden_outage(const struct review *review, const struct expectation *bound)
+static const char *bound_text(const struct review *review, const struct expectation *bound)
 {
     const struct traffic *traffic = &review->scenario->traffic;
     const bool has_addresses = scenario_names_nodes(traffic);
@@ -148,6 +142,20 @@ const char *verdict_hidden_outage(const struct review *review, const struct expe
     for (size_t group = 0; text == NULL && group < verdict_group_count(traffic); group++) {
         text =
             has_addresses ? address_text(review, bound, group) : group_text(review, bound, group);
+    }
+    return text;
+}
+
+const char *verdict_hidden_outage(const struct review *review)
+{
+    const char *text = NULL;
+
+    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        if (bound->metric == METRIC_OUTAGE && verdict_is_upper_bound(bound) &&
+            (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX)) {
+            text = bound_text(review, bound);
+        }
     }
     return text;
 }

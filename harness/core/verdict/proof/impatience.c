@@ -14,31 +14,20 @@
 #define BURST_REQUESTS 100
 #define BURST_MIN      30
 
-bool verdict_was_giving_up_usual(const struct measurement *measurement)
-{
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        if (measurement->requests[i].cancelled &&
-            measurement->requests[i].ended < measurement->usual_until) {
-            return true;
-        }
-    }
-    return false;
-}
-
 struct giving_up {
     uint64_t requests, cancelled;
     bool has_precedent; /* of the past: somebody waited until `cancel.after` */
 };
 
-/* Tells of one of so many addresses. */
-static struct giving_up tally_past(const struct review *review, size_t address, size_t addresses)
+static struct giving_up tally_past(const struct review *review, size_t group)
 {
     const struct measurement *measurement = review->measurement;
     struct giving_up past = {.requests = 0};
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        if (record->ended < measurement->usual_until && record->mix % addresses == address) {
+        if (record->ended < measurement->usual_until &&
+            verdict_is_in_group(&review->scenario->traffic, record, group)) {
             past.requests++;
             past.cancelled += record->cancelled;
             past.has_precedent |=
@@ -46,6 +35,11 @@ static struct giving_up tally_past(const struct review *review, size_t address, 
         }
     }
     return past;
+}
+
+bool verdict_was_giving_up_usual(const struct review *review, size_t group)
+{
+    return tally_past(review, group).cancelled > 0;
 }
 
 static bool has_risen(struct giving_up past, struct giving_up now)
@@ -67,14 +61,14 @@ uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
             now.cancelled += record->cancelled;
         }
     }
-    return has_risen(tally_past(review, 0, 1), now) ? now.cancelled : 0;
+    return has_risen(tally_past(review, VERDICT_EVERYBODY), now) ? now.cancelled : 0;
 }
 
 uint64_t verdict_gave_up_in_a_burst(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     const size_t first = measure_requests_first_due(measurement, measurement->usual_until);
-    const struct giving_up past = tally_past(review, 0, 1);
+    const struct giving_up past = tally_past(review, VERDICT_EVERYBODY);
     struct giving_up window = {.requests = BURST_REQUESTS};
     uint64_t all = 0;
     size_t row = 0;
@@ -101,7 +95,8 @@ static nanos downtime_with_leavers(const struct review *review, struct gaps gaps
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
     const size_t addresses = scenario_addresses(traffic);
-    const struct giving_up past = tally_past(review, address, addresses);
+    const size_t group = addresses > 1 ? address : VERDICT_EVERYBODY;
+    const struct giving_up past = tally_past(review, group);
     const bool is_wait_new = past.requests > 0 && !past.has_precedent;
     nanos down = measurement->addresses[address].downtime;
     bool was_last_down = false;
@@ -110,7 +105,7 @@ static nanos downtime_with_leavers(const struct review *review, struct gaps gaps
     for (size_t i = 0, gap = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         bool is_slow = record->ended - record->due > traffic->slow;
-        if (record->mix % addresses != address) {
+        if (!verdict_is_in_group(traffic, record, group)) {
             continue;
         }
         bool is_new_row = has_last_left && past.cancelled == 0;

@@ -138,7 +138,7 @@ const char *verdict_doubtful_dark(const struct review *review);
 const char *verdict_unable_standby(const struct review *review, const struct fault_record *record);
 /* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
 const char *verdict_kept_by_impatience(const struct review *review);
-bool verdict_was_giving_up_usual(const struct measurement *measurement);
+bool verdict_was_giving_up_usual(const struct review *review, size_t group);
 /* Returns how many of those who were due in that time gave up, if their share is far over
    what the usual time makes likely, or else 0. */
 uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to);
@@ -147,9 +147,9 @@ uint64_t verdict_gave_up_in_a_burst(const struct review *review);
 /* These name successes that no node gave, and those that a node gave to another request. */
 const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
-/* Names an entry of the mix that went unserved for longer than `downtime` or `outage` allow. */
+/* These name a group that went unserved for longer than `downtime` or `outage` allow. */
 const char *verdict_diluted_downtime(const struct review *review);
-const char *verdict_hidden_outage(const struct review *review, const struct expectation *bound);
+const char *verdict_hidden_outage(const struct review *review);
 /* Names a bound on `switchover` or `staleness` for which some requests were too rare. */
 const char *verdict_sparse_traffic(const struct review *review);
 /* Names a bound on `failback` that was kept only between two faults, or by another fault's node. */

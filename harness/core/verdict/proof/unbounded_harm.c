@@ -390,6 +390,7 @@ const char *verdict_hidden_harm(const struct review *review)
         verdict_made_up_answers,  damage_text,         failures_text,
         giving_up_text,           verdict_hidden_wait, unnumbered_text,
         verdict_altered_requests, verdict_left_out,    verdict_diluted_downtime,
+        verdict_hidden_outage,
     };
     const char *text = NULL;
 

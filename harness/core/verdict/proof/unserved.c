@@ -252,7 +252,7 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
     if (verdict_gave_up_more(review, lately(review), NANOS_NEVER) > 0) {
         wait = nanos_max(unended_row(review, UNSERVED_GONE),
                          has_settled ? unended_share(review, UNSERVED_GONE, lately(review)) : 0);
-    } else if (!verdict_was_giving_up_usual(review->measurement)) {
+    } else if (!verdict_was_giving_up_usual(review, VERDICT_EVERYBODY)) {
         wait = unended_row(review, UNSERVED_GONE);
     }
     return wait == 0 && has_settled && review->measurement->metrics[METRIC_CANCELLED].value > 0
