@@ -155,9 +155,8 @@ misses() {
     report "$result" '.verdict == "fail" and (tostring | contains("200 of the type text/html"))'
 }
 
-# relayed PATH FALLBACK [KEYS] [FAULT]: nginx serves the page, asks the primary for its list, and does that once this
-# is dead.
-relayed() {
+# behind_nginx FALLBACK KEYS: nginx serves the page, asks the primary for its data, and does that once this is dead.
+behind_nginx() {
     command -v nginx >/dev/null || skip "nginx is not installed"
     cat >nginx.conf <<CONF
 daemon off; master_process off; user root; pid nginx.pid; events {}
@@ -166,15 +165,41 @@ http {
     server {
         listen 127.0.0.1:$web_port; root $built; add_header Content-Disposition \$arg_as;
         location /api/ { proxy_pass http://127.0.0.1:8080; error_page 502 = @dead; }
-        location @dead { $2; }
+        location @dead { $1; }
     }
 }
 CONF
-    web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" \
-        page "open: '$1', ${3:-see: Welcome, from: /api}, every: 100ms" \
-        < <(fed event=tick | sed "s/kill/${4:-kill}/" && echo 'traffic: {slow: 1500ms}')
+    web="nginx, -e, stderr, -p, $PWD, -c, nginx.conf" page "$2"
     judge it.yaml
     skip_if_busy
+}
+
+relayed() { # relayed PATH FALLBACK [KEYS] [FAULT]
+    behind_nginx "$2" "open: '$1', ${3:-see: Welcome, from: /api}, every: 100ms" \
+        < <(fed event=tick | sed "s/kill/${4:-kill}/" && echo 'traffic: {slow: 1500ms}')
+}
+
+# soon_back FALLBACK FAULT: the primary serves again 5 s before it is ready.
+soon_back() {
+    behind_nginx "$1" "open: '/poller.html?relayed', changes: '#figure', from: /api, every: 400ms" <<YAML
+duration: 11s
+nodes:
+  - {name: primary, port: 8080, ready: {http: /search},
+     command: [$python, $root/tests/situations/server, \$(address), \$(port), indexes=5]}
+  - {name: backup, port: 8081, command: [$python, $root/tests/situations/server, \$(address), \$(port)]}
+faults: [{at: 2s, $2}]
+expect: {switchover: < 3s}
+YAML
+}
+
+@test "page: a node that serves through a proxy before it is ready shows no switchover" {
+    soon_back 'return 502' 'restart: primary'
+    is_doubted_for "'primary' may have served again"
+}
+
+@test "page: one whose proxy did without such a node passes" {
+    soon_back 'proxy_pass http://127.0.0.1:8081' 'for: 4s, kill: primary'
+    report "$result" '.verdict == "pass"'
 }
 
 @test "page: a list that is 404 since the fault is no pass, whatever its id" {

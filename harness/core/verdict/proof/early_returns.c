@@ -65,13 +65,37 @@ static bool may_have_served(const struct review *review, uint16_t node, struct r
     return false;
 }
 
+/* A page has no quiet second. One task is enough that another node is known to have served, or
+   that began and ended while the port was closed. */
+static bool has_page_done_without(const struct review *review, const struct fault_record *record,
+                                  uint16_t node, nanos open)
+{
+    const struct measurement *measurement = review->measurement;
+    const size_t nodes = review->scenario->node_count;
+
+    for (size_t i = 0;
+         i < measurement->request_count && measurement->requests[i].due < record->cleared; i++) {
+        const struct request_record *task = &measurement->requests[i];
+        const bool was_elsewhere = node < nodes && task->node < nodes && task->node != node &&
+                                   task->ended > record->applied;
+        if (task->success &&
+            (was_elsewhere || (task->due > record->effective && task->ended < open))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *early_return_text(const struct review *review,
                                      const struct disturbance *disturbance,
                                      const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
     const nanos started = verdict_started_again(fault, record);
-    const nanos recovered = nanos_max(disturbance->quiet_from, disturbance->onset) + QUIET_NS;
+    const bool is_page = review->scenario->client.page.given;
+    const nanos recovered = is_page
+                                ? disturbance->end
+                                : nanos_max(disturbance->quiet_from, disturbance->onset) + QUIET_NS;
 
     for (size_t i = 0; record->was_active && started < recovered && i < record->target_count; i++) {
         const uint16_t node = record->targets[i];
@@ -80,7 +104,8 @@ static const char *early_return_text(const struct review *review,
         }
         const struct reopening back = find_reopening(review, record, node, started);
         if (back.open < nanos_min(recovered, record->cleared - VERDICT_BLINK_NS) &&
-            may_have_served(review, node, back, recovered)) {
+            (is_page ? !has_page_done_without(review, record, node, back.open)
+                     : may_have_served(review, node, back, recovered))) {
             return arena_printf(
                 review->arena,
                 "'%s' shows no switchover: '%s' may have served again after %s, before callers "

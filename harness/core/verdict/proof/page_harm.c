@@ -248,6 +248,14 @@ static const char *queue_text(const struct review *review)
         what);
 }
 
+/* Did the program that a fault was to take away serve on, or serve again too soon? */
+static const char *hardly_away_text(const struct review *review)
+{
+    const char *text = verdict_kept_by_drain(review);
+
+    return text != NULL ? text : verdict_early_return(review);
+}
+
 bool verdict_page_find_hollow(const struct review *review, bool has_failed)
 {
     const struct measurement *measurement = review->measurement;
@@ -259,7 +267,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     }
     verdict_page_add_once(review, REASON_NOT_MEASURED, diluted_text(review));
     verdict_page_add_once(review, REASON_NOT_MEASURED,
-                          has_failed ? NULL : verdict_kept_by_drain(review));
+                          has_failed ? NULL : hardly_away_text(review));
     for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
          i++) {
         const struct request_record *record = &measurement->requests[i];
