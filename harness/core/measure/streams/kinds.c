@@ -225,7 +225,38 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
     }
 }
 
-static void find_strange(struct measure_state *m, uint32_t index, enum message_likeness likeness)
+/* A node that lacks what was missed may send a marker under each of these numbers. Counts the new
+   numbers that came on other kinds, several in a row and with a fault. errors.c and numbers.c look
+   after errors and heartbeats. */
+static int64_t count_numbers_taken(const struct measure_state *m, uint32_t index,
+                                   const struct usual_kinds *usual, size_t past)
+{
+    const struct event_list *all = &m->callers[index].events;
+    const struct event *last = NULL; /* of a usual kind, with a number */
+    uint64_t highest = 0;
+    int64_t taken = 0;
+    int64_t row = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        if (event->stream.number <= highest || event->stream.is_error ||
+            event->stream.is_heartbeat) {
+            continue;
+        }
+        highest = event->stream.number;
+        if (is_usual(usual, event)) {
+            last = event;
+            row = 0;
+        } else if (i >= past && last != NULL && ++row >= REGULAR_EVENTS &&
+                   measure_streams_comes_of_a_fault(m, &m->callers[index], last->at)) {
+            taken += row == REGULAR_EVENTS ? row : 1;
+        }
+    }
+    return taken;
+}
+
+/* Returns how many numbers came on messages of other kinds. */
+static int64_t find_strange(struct measure_state *m, uint32_t index, enum message_likeness likeness)
 {
     const struct event_list *all = &m->callers[index].events;
     const struct event_list past = {
@@ -238,7 +269,7 @@ static void find_strange(struct measure_state *m, uint32_t index, enum message_l
 
     if (m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind ||
         !learn(&past, &usual)) {
-        return;
+        return 0;
     }
     m->ret->streams.is_mixed_otherwise |= is_mixed_otherwise(&usual, all, past.count);
     m->ret->streams.has_lost_a_kind |= has_lost_a_kind(m, index, &usual, past.count);
@@ -266,49 +297,17 @@ static void find_strange(struct measure_state *m, uint32_t index, enum message_l
     }
     m->ret->streams.is_crowded_out |= is_crowded_out(m, index, &usual, past.count, lull);
     find_padding(m, index, &usual, past.count, lull);
-}
-
-/* Too few events came before the fault to hold that the stream needs no heartbeats. But they were
-   no greeting, which comes at once, and since then there have been only those. */
-static bool has_run_dry(const struct measure_state *m, uint32_t index)
-{
-    const struct event_list *all = &m->callers[index].events;
-    nanos interval = m->scenario->traffic.streams[m->callers[index].entry].interval;
-    nanos first = NANOS_NEVER;
-    nanos last = 0;
-
-    for (size_t i = 0; i < all->count; i++) {
-        if (!all->events[i]->stream.is_heartbeat) {
-            last = all->events[i]->at;
-            first = nanos_min(first, last);
-        }
-    }
-    return first != NANOS_NEVER && last - first >= interval / 2 &&
-           last < nanos_add(m->ret->first_fault, QUIET_NS) && m->ret->first_fault != NANOS_NEVER &&
-           !measure_streams_is_too_long(m, index, m->ret->first_fault - last) &&
-           measure_streams_is_too_long(m, index,
-                                       all->events[all->count - 1]->at - last - 2 * (last - first));
-}
-
-static bool are_only_heartbeats(const struct event_list *messages)
-{
-    size_t count = 0;
-
-    while (count < messages->count && messages->events[count]->stream.is_heartbeat) {
-        count++;
-    }
-    return count > 0 && count == messages->count;
+    return count_numbers_taken(m, index, &usual, past.count);
 }
 
 void measure_stream_kinds_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
+        int64_t taken = 0;
         for (enum message_likeness likeness = 0; likeness < LIKENESSES; likeness++) {
-            find_strange(m, i, likeness);
+            const int64_t found = find_strange(m, i, likeness);
+            taken = found > taken ? found : taken;
         }
-        m->ret->streams.has_run_dry |= has_run_dry(m, i);
-        m->ret->streams.has_only_heartbeats |=
-            !m->scenario->traffic.streams[m->callers[i].entry].takes_any_kind &&
-            are_only_heartbeats(&m->callers[i].messages);
+        m->ret->streams.lost_to_other_kinds += taken;
     }
 }

@@ -70,6 +70,40 @@ static const char *errors_text(const struct review *review)
                                  : NULL;
 }
 
+/* A budget of lost events may have room for these. */
+static const char *marked_text(const struct review *review)
+{
+    const int64_t taken = review->measurement->streams.lost_to_other_kinds;
+    const struct expectation *bound =
+        verdict_tightest_bound(review, METRIC_STREAM_LOST, DISTURBANCE_NONE);
+    const int64_t lost = review->measurement->metrics[METRIC_STREAM_LOST].value + taken;
+
+    if (taken == 0 || (bound != NULL &&
+                       verdict_shortfall(figure_of(lost), bound->comparison, bound->limit) <= 0)) {
+        return NULL;
+    }
+    return arena_printf(
+        review->arena,
+        "with a fault, messages of a new kind came under the numbers of %lld events, "
+        "which 'stream_lost' does not count; if these are events, and no markers "
+        "of a gap, add to the stream: 'messages: any'",
+        (long long)taken);
+}
+
+static const char *unsurvived_text(const struct review *review)
+{
+    const struct fault_record *record = review->measurement->streams.unsurvived;
+
+    return record == NULL
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "a stream had events up to fault '%s', and only heartbeats since; a longer "
+                     "'duration' tells whether "
+                     "they come again, or if they need not, add to the stream: 'messages: any'",
+                     review->scenario->faults[record->fault].id);
+}
+
 /* The wait for an event that was overtaken is in no figure, since others came meanwhile. */
 static const char *order_text(const struct review *review)
 {
@@ -123,7 +157,7 @@ static const char *unspanned_text(const struct review *review)
     return NULL;
 }
 
-const char *verdict_poor_events(const struct review *review)
+static const char *other_messages_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
@@ -172,9 +206,19 @@ const char *verdict_poor_events(const struct review *review)
                "stream's events, which may be lost; if they count as events, add to the stream: "
                "'messages: any'";
     }
-    const char *text = padded_text(review);
-    text = text != NULL ? text : errors_text(review);
-    text = text != NULL ? text : order_text(review);
-    text = text != NULL ? text : unspanned_text(review);
-    return text != NULL ? text : verdict_lag(review);
+    return NULL;
+}
+
+const char *verdict_poor_events(const struct review *review)
+{
+    static const char *(*const ways[])(const struct review *) = {
+        other_messages_text, padded_text,    errors_text,     marked_text,
+        order_text,          unspanned_text, unsurvived_text, verdict_lag,
+    };
+    const char *text = NULL;
+
+    for (size_t i = 0; text == NULL && i < sizeof(ways) / sizeof(ways[0]); i++) {
+        text = ways[i](review);
+    }
+    return text;
 }
