@@ -419,3 +419,27 @@ EOF
     run -0 bascule simulate --seed 1 --set faults.1.at=1500ms steps.yaml
     [[ $output == *"'slow-1' gave way"* ]]
 }
+
+@test "simulate: a share of the connections that holds only health checks proves nothing" {
+    local fault seed
+    for fault in "cut_off: a" "blackhole: a" "reset: a" "delay: a, by: 2s" "throttle: a, rate: 20B/s"; do
+        cat >share.yaml <<EOF
+name: share
+duration: 6s
+nodes: [{name: a}, {name: b}]
+client: {retry: {attempts: 1}}
+traffic: {rate: 20/s}
+faults: [{at: 1s, for: 4s, $fault, of: 50%}]
+expect: {switchover: < 1s, failed_requests: 0}
+EOF
+        # This client cannot survive a hit, so no seed may pass.
+        for seed in {1..40}; do
+            bascule simulate --cures none --seed "$seed" share.yaml || true
+        done >verdicts
+        run -1 grep '^PASS' verdicts
+        grep -q "no caller had to wait" verdicts
+        run -3 bascule simulate --seed 15 --set 'expect={stream_gap: < 5s}' share.yaml \
+            --set 'traffic={rate: 0/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}'
+        [[ $output == *"no caller had to wait"* ]]
+    done
+}

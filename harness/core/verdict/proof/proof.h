@@ -11,6 +11,7 @@
      early_failover.c      had callers left the node before its fault came?
      untried_faults.c      did a fault leave untried what it is there to try?
      untried_kinds.c       ... in a way of its own kind?
+     untried_shares.c      ... or since its share held only health checks?
      untried_writes.c      ... or writes?
      untried_upgrades.c    ... or an upgrade?
      commits.c             ... or an `after_commit`, in all runs?
@@ -61,6 +62,8 @@ const char *verdict_unfelt_fault(const struct review *review);
 const char *verdict_early_failover(const struct review *review);
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record);
+const char *verdict_why_share_is_unfelt(const struct review *review,
+                                        const struct fault_record *record);
 const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                                           const struct fault_record *record);
 const struct spoiled_commits *verdict_find_commits(const struct review *review);

@@ -90,60 +90,6 @@ static bool is_register_idle(const struct review *review, const struct fault_rec
     return measurement->registers.any_value && !(met.register_write && met.register_read);
 }
 
-/* How long did answers take anyway, at most? Without a past the quickest under the fault tells. */
-static nanos usual_wait(const struct review *review, struct requests_met met)
-{
-    const struct measurement *measurement = review->measurement;
-    nanos usual = -1;
-
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->ended < measurement->first_fault) {
-            usual = nanos_max(usual, request->ended - request->due);
-        }
-    }
-    return usual >= 0 ? usual : met.shortest;
-}
-
-/* A fault may silence only a share of the connections, and those of a load balancer's health checks
-   are hits as well. A caller whose connection is among them has to wait for some time limit. */
-static bool has_silenced_no_caller(const struct review *review, const struct fault_record *record)
-{
-    const struct fault *fault = &review->scenario->faults[record->fault];
-
-    if ((fault->kind != FAULT_CUT_OFF && fault->kind != FAULT_BLACKHOLE) ||
-        fault->parameters.of_ppm == RATIO_ONE || !record->was_active ||
-        scenario_client_is_seen(&review->scenario->client) ||
-        scenario_judges_streams(review->scenario)) {
-        return false;
-    }
-    const struct requests_met met = verdict_met_by(review, record);
-    return !met.disturbed && met.longest < usual_wait(review, met) + VERDICT_BLINK_NS;
-}
-
-/* Health checks are among the requests of which a share is slowed. A client that gave the node up
-   for them was tried. */
-static bool has_slowed_no_caller(const struct review *review, const struct fault_record *record)
-{
-    const struct fault *fault = &review->scenario->faults[record->fault];
-
-    if (fault->kind != FAULT_SLOW || fault->parameters.ratio_ppm == RATIO_ONE ||
-        !record->was_active || record->disturbance == DISTURBANCE_NONE ||
-        !scenario_client_is_seen(&review->scenario->client)) {
-        return false;
-    }
-    const struct figure *figures = review->measurement->disturbances[record->disturbance].figures;
-    struct requests_met met = verdict_met_by(review, record);
-    const nanos least = fault->parameters.by - fault->parameters.jitter;
-    bool were_spared =
-        review->measurement->request_count == 0
-            ? record->stream_hold_up < least / 2
-            : met.any && !met.stumbled &&
-                  met.longest < nanos_max(least, nanos_min(met.shortest, usual_wait(review, met)) +
-                                                     least / 2);
-    return were_spared && figures[METRIC_DETECTION].state == FIGURE_ABSENT;
-}
-
 /* Each event is a hit, long before a stream has had `after_bytes`. */
 static bool has_cut_no_stream(const struct review *review, const struct fault_record *record)
 {
@@ -258,12 +204,9 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "it hit all nodes, and no request of the run had reached any; see that the client's "
                "address leads to those under 'nodes'";
     }
-    if (has_silenced_no_caller(review, record)) {
-        return "no caller had to wait, so it may have hit only health checks; raise 'of'";
-    }
-    if (has_slowed_no_caller(review, record)) {
-        return "no caller had to wait, so it may have hit only health checks; raise 'ratio' or the "
-               "rate";
+    why = verdict_why_share_is_unfelt(review, record);
+    if (why != NULL) {
+        return why;
     }
     if (verdict_had_no_turn(review->scenario, review->measurement, record) &&
         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) {

@@ -1,0 +1,85 @@
+/* A fault may hit only a share of the connections or requests, and health checks are among these.
+   Did it hit nothing else? docs/metrics.md, "Faults". */
+#include "core/verdict/proof/proof.h"
+
+/* How long did answers take anyway, at most? Without a past the quickest under the fault tells. */
+static nanos usual_wait(const struct review *review, struct requests_met met)
+{
+    const struct measurement *measurement = review->measurement;
+    nanos usual = -1;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->ended < measurement->first_fault) {
+            usual = nanos_max(usual, request->ended - request->due);
+        }
+    }
+    return usual >= 0 ? usual : met.shortest;
+}
+
+static bool silences(const struct fault *fault)
+{
+    return fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE;
+}
+
+/* Nobody sees the attempts of this client. But a caller whose connection is silenced has to wait
+   for some time limit. */
+static bool has_silenced_no_caller(const struct review *review, const struct fault_record *record)
+{
+    const struct requests_met met = verdict_met_by(review, record);
+
+    return silences(&review->scenario->faults[record->fault]) && !met.disturbed &&
+           met.longest < usual_wait(review, met) + VERDICT_BLINK_NS &&
+           (!scenario_judges_streams(review->scenario) ||
+            record->stream_hold_up < VERDICT_BLINK_NS);
+}
+
+/* Returns how long a caller waits at least whom the fault hits, and whose attempt does not fail.
+   It is 0 or less where no wait tells. */
+static nanos wait_of_a_hit(const struct fault *fault)
+{
+    struct fault whole = *fault;
+
+    if (fault->kind == FAULT_RESET) {
+        return NANOS_NEVER;
+    }
+    whole.parameters.of_ppm = whole.parameters.ratio_ppm = RATIO_ONE;
+    return silences(fault) ? 2 * VERDICT_BLINK_NS : measure_harm_least_wait(&whole);
+}
+
+/* A built-in client that gave the node up for its health checks was tried. */
+static bool has_spared_all_attempts(const struct review *review, const struct fault_record *record)
+{
+    const nanos least = wait_of_a_hit(&review->scenario->faults[record->fault]);
+    const struct requests_met met = verdict_met_by(review, record);
+
+    if (least <= 0 || record->disturbance == DISTURBANCE_NONE ||
+        review->measurement->disturbances[record->disturbance].figures[METRIC_DETECTION].state !=
+            FIGURE_ABSENT) {
+        return false;
+    }
+    if (review->measurement->request_count == 0) {
+        return record->stream_hold_up < least / 2;
+    }
+    const nanos usual = nanos_min(met.shortest, usual_wait(review, met));
+    return met.any && !met.stumbled && met.longest < nanos_max(least, nanos_add(usual, least / 2));
+}
+
+const char *verdict_why_share_is_unfelt(const struct review *review,
+                                        const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+    const bool is_of_requests = fault->kind == FAULT_SLOW;
+    const uint32_t share = is_of_requests ? fault->parameters.ratio_ppm : fault->parameters.of_ppm;
+
+    if (share == RATIO_ONE || !record->was_active ||
+        !(scenario_client_is_seen(&review->scenario->client)
+              ? has_spared_all_attempts(review, record)
+              : has_silenced_no_caller(review, record))) {
+        return NULL;
+    }
+    return is_of_requests
+               ? "no caller had to wait, so it may have hit only health checks; raise 'ratio' or "
+                 "the rate"
+               : "no caller had to wait, so it may have hit only health checks; raise 'of'";
+}
