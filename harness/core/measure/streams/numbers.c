@@ -159,6 +159,31 @@ static bool heartbeats_stand_in(const struct measure_state *m, const struct call
     return row == REGULAR_EVENTS;
 }
 
+/* Heartbeats that tell the newest number show a loss that no later event does. Returns how many
+   events they announced long before the end that never came. They may always have been ahead. */
+static int64_t count_outstanding(const struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].messages;
+    int64_t highest = 0;
+    int64_t announced = 0;
+    int64_t usual_lead = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        const int64_t number =
+            event->stream.number <= INT64_MAX ? (int64_t)event->stream.number : 0;
+        if (!event->stream.is_heartbeat) {
+            highest = number > highest ? number : highest;
+        } else if (event->at < m->ret->first_fault) {
+            usual_lead =
+                highest > 0 && number - highest > usual_lead ? number - highest : usual_lead;
+        } else if (measure_streams_is_too_long(m, index, m->ret->traffic_end - event->at)) {
+            announced = number > announced ? number : announced;
+        }
+    }
+    return announced - highest > usual_lead ? announced - highest - usual_lead : 0;
+}
+
 static void note_numbered_time(struct stream_oddities *streams, const struct event_list *all)
 {
     nanos first = NANOS_NEVER;
@@ -197,6 +222,7 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
     m->ret->streams.has_stand_ins |= events.span - events.distinct >= REGULAR_EVENTS &&
                                      !m->scenario->traffic.streams[caller->entry].takes_any_kind &&
                                      heartbeats_stand_in(m, caller);
+    m->ret->streams.outstanding += do_heartbeats_count ? 0 : count_outstanding(m, index);
     tally->lost += all.span - all.distinct;
     tally->duplicated += events.count - events.distinct;
 }

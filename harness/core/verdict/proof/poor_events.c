@@ -70,24 +70,33 @@ static const char *errors_text(const struct review *review)
                                  : NULL;
 }
 
-/* A budget of lost events may have room for these. */
-static const char *marked_text(const struct review *review)
+/* Names lost events that `stream_lost` does not count, unless its budget has room for them. */
+static const char *uncounted_loss_text(const struct review *review)
 {
-    const int64_t taken = review->measurement->streams.lost_to_other_kinds;
+    const struct stream_oddities *streams = &review->measurement->streams;
     const struct expectation *bound =
         verdict_tightest_bound(review, METRIC_STREAM_LOST, DISTURBANCE_NONE);
-    const int64_t lost = review->measurement->metrics[METRIC_STREAM_LOST].value + taken;
+    const int64_t uncounted = streams->lost_to_other_kinds + streams->outstanding;
+    const struct figure lost =
+        figure_of(review->measurement->metrics[METRIC_STREAM_LOST].value + uncounted);
 
-    if (taken == 0 || (bound != NULL &&
-                       verdict_shortfall(figure_of(lost), bound->comparison, bound->limit) <= 0)) {
+    if (uncounted == 0 ||
+        (bound != NULL && verdict_shortfall(lost, bound->comparison, bound->limit) <= 0)) {
         return NULL;
+    }
+    if (streams->outstanding > 0) {
+        return arena_printf(
+            review->arena,
+            "heartbeats told the numbers of %lld events that had not come by the end, "
+            "which 'stream_lost' does not count; a longer 'duration' tells whether they do",
+            (long long)streams->outstanding);
     }
     return arena_printf(
         review->arena,
         "with a fault, messages of a new kind came under the numbers of %lld events, "
         "which 'stream_lost' does not count; if these are events, and no markers "
         "of a gap, add to the stream: 'messages: any'",
-        (long long)taken);
+        (long long)streams->lost_to_other_kinds);
 }
 
 static const char *unsurvived_text(const struct review *review)
@@ -212,7 +221,7 @@ static const char *other_messages_text(const struct review *review)
 const char *verdict_poor_events(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        other_messages_text, padded_text,    errors_text,     marked_text,
+        other_messages_text, padded_text,    errors_text,     uncounted_loss_text,
         order_text,          unspanned_text, unsurvived_text, verdict_lag,
     };
     const char *text = NULL;
