@@ -325,6 +325,12 @@ struct excused_silence {
     nanos dark_from;
 };
 
+/* Messages that are no news end a silence all the same. */
+struct padding {
+    nanos gap;     /* so far apart were true events with only such between them ... */
+    nanos put_off; /* ... and so much of that followed the first of these */
+};
+
 /* How the worst stream went wrong, although none was silent for long. */
 struct stream_oddities {
     nanos lag;               /* so far it fell behind ... */
@@ -340,13 +346,13 @@ struct stream_oddities {
     uint64_t out_of_order; /* events that came after later ones, as was neither usual nor allowed */
     nanos overtaken_for;   /* so long after a later one an event came, allowed or not */
     nanos strange;         /* for so long nearly all its events were of unusual kinds */
-    nanos padded_gap;      /* so far apart were usual events with only such between them ... */
-    nanos put_off;         /* ... and so much of that followed the first of these */
-    nanos unnumbered;      /* for so long they had lost their numbers */
-    nanos numbered_from;   /* by then each stream with numbers had got one ... */
-    nanos numbered_until;  /* ... and from then on one of them got no more */
-    bool has_numbers;      /* on an event that is no heartbeat */
-    bool has_only_erred;   /* it never had anything else but greetings and heartbeats */
+    struct padding by_other_kinds;
+    struct padding by_repeats; /* of numbers that the caller had had */
+    nanos unnumbered;          /* for so long they had lost their numbers */
+    nanos numbered_from;       /* by then each stream with numbers had got one ... */
+    nanos numbered_until;      /* ... and from then on one of them got no more */
+    bool has_numbers;          /* on an event that is no heartbeat */
+    bool has_only_erred;       /* it never had anything else but greetings and heartbeats */
     bool has_only_heartbeats;
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */

@@ -218,8 +218,9 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
         nanos gap = at - all->events[last]->at;
         if (i >= past && i > last + 1 && gap > 3 * lull &&
             measure_streams_comes_of_a_fault(m, &m->callers[index], at - gap)) {
-            ret->padded_gap = nanos_max(ret->padded_gap, gap);
-            ret->put_off = nanos_max(ret->put_off, at - all->events[last + 1]->at);
+            ret->by_other_kinds.gap = nanos_max(ret->by_other_kinds.gap, gap);
+            ret->by_other_kinds.put_off =
+                nanos_max(ret->by_other_kinds.put_off, at - all->events[last + 1]->at);
         }
         last = is_usual(usual, all->events[i]) ? i : last;
     }

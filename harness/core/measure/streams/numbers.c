@@ -184,6 +184,29 @@ static int64_t count_outstanding(const struct measure_state *m, uint32_t index)
     return announced - highest > usual_lead ? announced - highest - usual_lead : 0;
 }
 
+/* A node that goes on from an old checkpoint keeps the caller busy with what it knows. */
+static void find_repeats(struct measure_state *m, uint32_t index)
+{
+    const struct event_list *all = &m->callers[index].events;
+    struct padding *padding = &m->ret->streams.by_repeats;
+    const struct event *newest = NULL;
+    nanos first_repeat = NANOS_NEVER;
+
+    for (size_t i = 0; i < all->count; i++) {
+        const struct event *event = all->events[i];
+        if (event->stream.number == 0 || event->stream.is_heartbeat) {
+            continue;
+        }
+        if (newest != NULL && event->at > first_repeat && event->at >= m->ret->first_fault) {
+            padding->gap = nanos_max(padding->gap, event->at - newest->at);
+            padding->put_off = nanos_max(padding->put_off, event->at - first_repeat);
+        }
+        const bool is_new = newest == NULL || event->stream.number > newest->stream.number;
+        newest = is_new ? event : newest;
+        first_repeat = is_new ? NANOS_NEVER : nanos_min(first_repeat, event->at);
+    }
+}
+
 static void note_numbered_time(struct stream_oddities *streams, const struct event_list *all)
 {
     nanos first = NANOS_NEVER;
@@ -223,6 +246,10 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
                                      !m->scenario->traffic.streams[caller->entry].takes_any_kind &&
                                      heartbeats_stand_in(m, caller);
     m->ret->streams.outstanding += do_heartbeats_count ? 0 : count_outstanding(m, index);
+    if (events.count > events.distinct &&
+        !m->scenario->traffic.streams[caller->entry].takes_any_kind) {
+        find_repeats(m, index);
+    }
     tally->lost += all.span - all.distinct;
     tally->duplicated += events.count - events.distinct;
 }

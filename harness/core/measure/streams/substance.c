@@ -114,9 +114,10 @@ static void find_absence(struct measure_state *m, uint32_t index, const struct s
                 measure_streams_comes_of_a_fault(m, &m->callers[index], nanos_max(last, until));
             if ((is_prompt || (pace.gaps >= QUIET_REQUESTS && !has_moved_on)) &&
                 !m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind) {
-                ret->padded_gap = nanos_max(ret->padded_gap, gap);
-                ret->put_off = nanos_max(ret->put_off, all->events[i]->at -
-                                                           all->events[i - others]->at - pace.lull);
+                ret->by_other_kinds.gap = nanos_max(ret->by_other_kinds.gap, gap);
+                ret->by_other_kinds.put_off =
+                    nanos_max(ret->by_other_kinds.put_off,
+                              all->events[i]->at - all->events[i - others]->at - pace.lull);
             }
             ret->has_run_dry |= is_prompt && is_all(part) && pace.gaps >= STEADY_FROM &&
                                 !has_come && others >= REGULAR_EVENTS && i + 1 == all->count;

@@ -20,14 +20,14 @@ const char *verdict_lag(const struct review *review)
                             : "give it that 'interval', and 'messages: any'");
 }
 
-/* Was a bound kept only by messages of a new kind, such as a greeting? */
-static const char *padded_text(const struct review *review)
+/* Returns the bound that was kept only by that padding, or NULL. Sets the wait that misses it. */
+static const struct expectation *kept_by(const struct review *review, struct padding padding,
+                                         nanos *ret_wait)
 {
-    const struct stream_oddities *streams = &review->measurement->streams;
     /* A silence of that length would have moved `switchover`. */
-    bool would_disturb = streams->padded_gap > review->scenario->traffic.slow +
-                                                   verdict_longest_interval(review->scenario) &&
-                         !verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE);
+    bool would_disturb =
+        padding.gap > review->scenario->traffic.slow + verdict_longest_interval(review->scenario) &&
+        !verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE);
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
@@ -35,19 +35,39 @@ static const char *padded_text(const struct review *review)
         bool is_of_all =
             (verdict_speaks_for_all_faults(review, bound) || review->scenario->fault_count == 1) &&
             (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX);
-        nanos wait = is_gap ? streams->padded_gap : streams->put_off;
+        nanos wait = is_gap ? padding.gap : padding.put_off;
         bool is_switchover = bound->metric == METRIC_STREAM_SWITCHOVER ||
                              (bound->metric == METRIC_SWITCHOVER && would_disturb);
         if ((is_gap || is_switchover) && is_of_all && verdict_is_upper_bound(bound) &&
             wait > bound->limit && verdict_judge_in_run(review, bound).verdict == VERDICT_PASS) {
-            return arena_printf(review->arena,
-                                "a stream had none of its usual events for %s, and kept '%s' only "
-                                "by messages of another kind; if these are no greetings or signs "
-                                "of life, add to the stream: 'messages: any'",
-                                verdict_nanos_text(review->arena, wait), bound->name);
+            *ret_wait = wait;
+            return bound;
         }
     }
     return NULL;
+}
+
+static const char *padded_text(const struct review *review)
+{
+    const struct stream_oddities *streams = &review->measurement->streams;
+    nanos wait = 0;
+    const struct expectation *bound = kept_by(review, streams->by_other_kinds, &wait);
+
+    if (bound != NULL) {
+        return arena_printf(review->arena,
+                            "a stream had none of its usual events for %s, and kept '%s' only "
+                            "by messages of another kind; if these are no greetings or signs "
+                            "of life, add to the stream: 'messages: any'",
+                            verdict_nanos_text(review->arena, wait), bound->name);
+    }
+    bound = kept_by(review, streams->by_repeats, &wait);
+    return bound == NULL
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "a stream had no new event for %s, and kept '%s' only by numbers that it "
+                     "had had; if each node counts for itself, add to the stream: 'messages: any'",
+                     verdict_nanos_text(review->arena, wait), bound->name);
 }
 
 static const char *errors_text(const struct review *review)
