@@ -21,6 +21,16 @@ endless() { # endless NAME
     } | scenario "$1"
 }
 
+# A calm run that waits, with its nodes up, until the file `go` is there. So a test sees it however slow it is.
+held() { # held NAME [PORT]
+    calm "$1"
+    cat >>"$1.yaml" <<YAML
+services:
+  - {name: latch, port: ${2:-8090}, ready: {within: 120s}, command: [sh, -c,
+     "until [ -e $PWD/go ]; do sleep 0.05; done; exec $python -m http.server --bind 127.0.0.1 \$(port)"]}
+YAML
+}
+
 # What a killed harness may leave the most of: a stopped process, a relay, a rule in the kernel.
 busy() { # busy NAME
     endless "$1" <<'YAML'
@@ -122,13 +132,13 @@ without_times() { # and without the numbers of runs, which a rerun for noise shi
 
 @test "isolation: --isolate=never runs in turn, on ports of the host" {
     local first
-    first=$(free_ports 3)
-    calm one
+    first=$(free_ports 4)
+    held one $((first + 3))
     calm two
-    sed -i 's/^duration:.*/duration: 2s/' one.yaml # long enough to be seen
     isolate=never start host -j 4 --port-base "$first" one.yaml two.yaml
     wait_until "$patience_s" are_bound "$first" 3
     [ -z "$(networks host)" ]
+    touch go
     finish host 0
     run ! at_once host.reports/{one,two}.json
     report host.reports/one.json ".runs[0].nodes[0].url == \"http://127.0.0.1:$first\"
@@ -288,9 +298,9 @@ time.sleep(60)' "$first" 3>&- 4>&- &
 
 @test "isolation: a worker that is killed makes its own scenario inconclusive, no other" {
     local victim networks
-    calm one && sed -i 's/^duration:.*/duration: 3s/' one.yaml
+    held one
     busy two
-    calm three && sed -i 's/^duration:.*/duration: 3s/' three.yaml
+    held three
     start three -j 3 one.yaml two.yaml three.yaml
     wait_until "$patience_s" are_networks three 3
     wait_until "$patience_s" are_stubs three 1 T
@@ -298,6 +308,7 @@ time.sleep(60)' "$first" 3>&- 4>&- &
     # The first process of its namespaces, whose nodes are its children.
     victim=$(stat_of three | awk '$2 == "(bascule-stub)" && $3 == "T" { print $4 }')
     kill -KILL "$victim"
+    touch go
     finish three 3
     report three.reports/one.json passed
     report three.reports/three.json passed
