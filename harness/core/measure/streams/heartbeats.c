@@ -1,4 +1,5 @@
-/* Is a stream left with nothing but heartbeats? They show a connection, and no source behind it.
+/* Is a stream left with nothing but heartbeats, or a greeting? They show a connection, and no
+   source behind it.
 
      order ping order order ping ping order ┤ fault ├ ping ping ping ping ping ping
 
@@ -42,17 +43,46 @@ static bool are_only_heartbeats(const struct event_list *messages)
     return count > 0 && count == messages->count;
 }
 
-/* Returns the last fault that met a stream in that time, or NULL. */
-static const struct fault_record *fault_within(const struct measure_state *m, struct interval time)
+/* Returns the last fault that met a stream in that time, or NULL. The event that begins it
+   may have been on its way then, unless the stream was opened anew for it. */
+static const struct fault_record *fault_within(const struct measure_state *m,
+                                               const struct caller *caller, struct interval time)
 {
+    nanos opened = INT64_MIN;
+
+    for (size_t i = 0; i < caller->opening_count && caller->openings[i].from <= time.from; i++) {
+        opened = caller->openings[i].from;
+    }
     for (size_t i = m->ret->fault_count; i-- > 0;) {
         const struct fault_record *record = &m->ret->faults[i];
-        if (record->met_stream && record->effective > time.from && record->effective < time.to &&
+        if (record->met_stream && record->applied > opened &&
+            record->effective > time.from - IN_TRANSIT_NS && record->effective < time.to &&
             !scenario_fault_is_slight(m->scenario, &m->scenario->faults[record->fault])) {
             return record;
         }
     }
     return NULL;
+}
+
+static bool is_head(const struct event_list *all, size_t i)
+{
+    return i == 0 || all->events[i - 1]->stream.opening != all->events[i]->stream.opening;
+}
+
+/* A greeting begins an opening, and is like none of the events that came amid one. */
+static bool is_greeting(const struct event_list *all, size_t which)
+{
+    bool has_others = false;
+
+    for (size_t i = 0; is_head(all, which) && i < which; i++) {
+        if (!is_head(all, i) && !all->events[i]->stream.is_heartbeat) {
+            if (measure_streams_is_like(all->events[i], all->events[which])) {
+                return false;
+            }
+            has_others = true;
+        }
+    }
+    return has_others;
 }
 
 /* Events that come by chance may pause for long. But only the next one shows that they have
@@ -64,8 +94,12 @@ static const struct fault_record *find_unsurvived(const struct measure_state *m,
     const struct event_list *all = &caller->events;
     nanos last = NANOS_NEVER;
     nanos lull = 0;
+    size_t end = all->count;
 
-    for (size_t i = 0; i < all->count; i++) {
+    while (end > 0 && (all->events[end - 1]->stream.is_heartbeat || is_greeting(all, end - 1))) {
+        end--;
+    }
+    for (size_t i = 0; i < end; i++) {
         if (!all->events[i]->stream.is_heartbeat) {
             lull = last == NANOS_NEVER ? 0 : nanos_max(lull, all->events[i]->at - last);
             last = all->events[i]->at;
@@ -73,13 +107,12 @@ static const struct fault_record *find_unsurvived(const struct measure_state *m,
     }
     /* What came all at once was a greeting. */
     if (stream->takes_any_kind || lull < stream->interval / 2 || last == NANOS_NEVER ||
-        !all->events[all->count - 1]->stream.is_heartbeat) {
+        end == all->count) {
         return NULL;
     }
-    /* An event may have been on its way when the fault came. */
-    return fault_within(
-        m, (struct interval){last - IN_TRANSIT_NS,
-                             nanos_min(last + LULLS_MAX * lull, m->ret->traffic_end - QUIET_NS)});
+    return fault_within(m, caller,
+                        (struct interval){last, nanos_min(last + LULLS_MAX * lull,
+                                                          m->ret->traffic_end - QUIET_NS)});
 }
 
 void measure_stream_heartbeats_fill(struct measure_state *m)

@@ -125,12 +125,11 @@ static const char *unsurvived_text(const struct review *review)
 
     return record == NULL
                ? NULL
-               : arena_printf(
-                     review->arena,
-                     "a stream had events up to fault '%s', and only heartbeats since; a longer "
-                     "'duration' tells whether "
-                     "they come again, or if they need not, add to the stream: 'messages: any'",
-                     review->scenario->faults[record->fault].id);
+               : arena_printf(review->arena,
+                              "a stream had events up to fault '%s', and only heartbeats or a "
+                              "greeting since; a longer 'duration' tells whether they come again, "
+                              "or if they need not, add to the stream: 'messages: any'",
+                              review->scenario->faults[record->fault].id);
 }
 
 /* The wait for an event that was overtaken is in no figure, since others came meanwhile. */
