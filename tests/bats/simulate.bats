@@ -443,3 +443,20 @@ EOF
         [[ $output == *"no caller had to wait"* ]]
     done
 }
+
+@test "simulate: nor do rare errors that only health checks got" {
+    local seed
+    cat >rare.yaml <<'EOF'
+name: rare
+duration: 6s
+client: {retry: {attempts: 1}, health_check: {path: /api/raft/status, interval: 100ms, fall: 5}}
+traffic: {rate: 10/s}
+faults: [{at: 1s, for: 4s, respond: primary, status: 503, ratio: 2%}]
+expect: {switchover: < 1s, failed_requests: 0}
+EOF
+    for seed in {1..20}; do
+        bascule simulate --cures none --seed "$seed" rare.yaml || true
+    done >verdicts
+    run -1 grep '^PASS' verdicts
+    grep -q "no attempt of a caller" verdicts
+}

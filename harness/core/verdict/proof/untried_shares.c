@@ -22,29 +22,30 @@ static bool silences(const struct fault *fault)
     return fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE;
 }
 
-/* Nobody sees the attempts of this client. But a caller whose connection is silenced has to wait
-   for some time limit. */
-static bool has_silenced_no_caller(const struct review *review, const struct fault_record *record)
-{
-    const struct requests_met met = verdict_met_by(review, record);
-
-    return silences(&review->scenario->faults[record->fault]) && !met.disturbed &&
-           met.longest < usual_wait(review, met) + VERDICT_BLINK_NS &&
-           (!scenario_judges_streams(review->scenario) ||
-            record->stream_hold_up < VERDICT_BLINK_NS);
-}
-
 /* Returns how long a caller waits at least whom the fault hits, and whose attempt does not fail.
    It is 0 or less where no wait tells. */
 static nanos wait_of_a_hit(const struct fault *fault)
 {
     struct fault whole = *fault;
 
-    if (fault->kind == FAULT_RESET) {
+    if (fault->kind == FAULT_RESET || fault->kind == FAULT_RESPOND) {
         return NANOS_NEVER;
     }
     whole.parameters.of_ppm = whole.parameters.ratio_ppm = RATIO_ONE;
     return silences(fault) ? 2 * VERDICT_BLINK_NS : measure_harm_least_wait(&whole);
+}
+
+/* Nobody sees the attempts of this client. But a caller who is silenced or delayed has to wait
+   for some time limit. A reset shows in no wait. */
+static bool has_held_up_no_caller(const struct review *review, const struct fault_record *record)
+{
+    const nanos least = wait_of_a_hit(&review->scenario->faults[record->fault]);
+    const struct requests_met met = verdict_met_by(review, record);
+
+    return least >= 2 * VERDICT_BLINK_NS && least != NANOS_NEVER && !met.disturbed &&
+           met.longest < usual_wait(review, met) + VERDICT_BLINK_NS &&
+           (!scenario_judges_streams(review->scenario) ||
+            record->stream_hold_up < VERDICT_BLINK_NS);
 }
 
 /* A built-in client that gave the node up for its health checks was tried. */
@@ -65,6 +66,20 @@ static bool has_spared_all_attempts(const struct review *review, const struct fa
     return met.any && !met.stumbled && met.longest < nanos_max(least, nanos_add(usual, least / 2));
 }
 
+/* Health checks may ask for the same path as callers. */
+static bool has_refused_no_caller(const struct review *review, const struct fault_record *record)
+{
+    const struct fault_parameters *how = &review->scenario->faults[record->fault].parameters;
+    bool are_errors = how->path == NULL && how->ratio_ppm < RATIO_ONE;
+
+    for (size_t i = 0; i < how->status_count; i++) {
+        are_errors &= how->statuses[i] >= 500;
+    }
+    return are_errors && record->was_active && review->scenario->traffic.stream_count == 0 &&
+           scenario_client_is_seen(&review->scenario->client) &&
+           has_spared_all_attempts(review, record);
+}
+
 const char *verdict_why_share_is_unfelt(const struct review *review,
                                         const struct fault_record *record)
 {
@@ -72,10 +87,14 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
     const bool is_of_requests = fault->kind == FAULT_SLOW;
     const uint32_t share = is_of_requests ? fault->parameters.ratio_ppm : fault->parameters.of_ppm;
 
+    if (fault->kind == FAULT_RESPOND && has_refused_no_caller(review, record)) {
+        return "no attempt of a caller failed, so it hit only health checks; raise 'ratio' or the "
+               "rate";
+    }
     if (share == RATIO_ONE || !record->was_active ||
         !(scenario_client_is_seen(&review->scenario->client)
               ? has_spared_all_attempts(review, record)
-              : has_silenced_no_caller(review, record))) {
+              : has_held_up_no_caller(review, record))) {
         return NULL;
     }
     return is_of_requests
