@@ -206,7 +206,8 @@ static bool is_crowded_out(const struct measure_state *m, uint32_t index,
            measure_streams_comes_of_a_fault(m, &m->callers[index], all->events[first - 1]->at);
 }
 
-/* Even one message of another kind cuts a silence in two. */
+/* Even one message of another kind cuts a silence in two. It may be a rare event, so the silence
+   has to be long, unless it begins an opening, as a greeting does. */
 static void find_padding(struct measure_state *m, uint32_t index, const struct usual_kinds *usual,
                          size_t past, nanos lull)
 {
@@ -216,7 +217,9 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
     for (size_t i = 1, last = 0; i < all->count; i++) {
         nanos at = all->events[i]->at;
         nanos gap = at - all->events[last]->at;
-        if (i >= past && i > last + 1 && gap > 3 * lull &&
+        bool is_greeting =
+            all->events[last + 1]->stream.opening != all->events[last]->stream.opening;
+        if (i >= past && i > last + 1 && gap > (is_greeting ? lull : 3 * lull) &&
             measure_streams_comes_of_a_fault(m, &m->callers[index], at - gap)) {
             ret->by_other_kinds.gap = nanos_max(ret->by_other_kinds.gap, gap);
             ret->by_other_kinds.put_off =
