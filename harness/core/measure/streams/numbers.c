@@ -181,7 +181,10 @@ static int64_t count_outstanding(const struct measure_state *m, uint32_t index)
             announced = number > announced ? number : announced;
         }
     }
-    return announced - highest > usual_lead ? announced - highest - usual_lead : 0;
+    const int64_t lacking = announced - highest > usual_lead ? announced - highest - usual_lead : 0;
+
+    /* A server may tell any number, and those of all streams are added up. */
+    return lacking < INT32_MAX ? lacking : INT32_MAX;
 }
 
 /* A node that goes on from an old checkpoint keeps the caller busy with what it knows. */
