@@ -295,6 +295,21 @@ TEST(so_is_one_call_that_hangs_until_its_node_thaws)
     assert_non_null(builder_measure()->page.unanswered);
 }
 
+/* The second head is that of an answer which is of no use, as the run ends too soon to tell. */
+TEST(so_is_one_that_was_under_way_when_the_fault_came)
+{
+    for (int is_made_good = 0; is_made_good < 2; is_made_good++) {
+        begin();
+        builder_fault(FAULT_KILL, 1U << PRIMARY, 3 * S, NANOS_NEVER);
+        sign(S, PAGE_ACCEPTED);
+        tell(6 * S, NODE_NONE,
+             (struct page_facts){.sign = PAGE_UNANSWERED, .span = 3 * S + 5 * MS});
+        tell(7 * S, NODE_NONE,
+             (struct page_facts){.sign = PAGE_ACCEPTED, .span = is_made_good ? 4 * S : 0});
+        assert_int_equal(builder_measure()->page.unanswered == NULL, is_made_good);
+    }
+}
+
 TEST(it_has_been_away_since_it_failed_and_not_since_that_was_told)
 {
     begin();

@@ -38,11 +38,12 @@ static void add_absence(const struct measure_state *m, struct absences *absences
     absences->longest_row =
         absences->row > absences->longest_row ? absences->row : absences->longest_row;
     /* The person waits for what is missing, so a short fault may leave no time for a second
-       absence. */
+       absence. A call is missed from its start, which may lie just before the fault. */
     for (size_t i = 0; !touches_dark && absences->lasts_until == 0 && i < m->ret->fault_count;
          i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        if (fault->applied <= absences->last_began && absences->last_began < fault->cleared) {
+        if (fault->applied <= nanos_min(absences->last_began + QUIET_NS, event->at) &&
+            absences->last_began < fault->cleared) {
             absences->lasts_until = fault->cleared;
         }
     }
