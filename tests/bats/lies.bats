@@ -233,6 +233,25 @@ YAML
     run -0 bascule simulate --seed 1 --set client.profile=apiservice stays.yaml \
         --set 'faults=[{at: 3s, respond: primary, path: /api/raft/status, status: 500}]'
     [[ $output == *"note: fault 'respond-1' met no stream"* ]]
+    run -0 bascule simulate --seed 1 --set 'expect={stream_gap: < 2s, failed_requests: 0}' stays.yaml \
+        --set 'faults=[{at: 1s, for: 1s, kill: primary}, {at: 8s, for: 4s, flap: primary, every: 2s, down: 1s}]'
+    [[ $output == *"note: fault 'flap-2' met no stream"* ]]
+    run -0 bascule simulate --seed 1 --set 'expect={stream_gap: < 2s, failed_requests: 0}' stays.yaml \
+        --set 'faults=[{at: 1s, for: 4s, flap: primary, every: 2s, down: 1s}]'
+    [[ $output != *"met no stream"* ]]
+}
+
+@test "lies: a pass names the fault of a share that no stream felt" {
+    scenario share <<'YAML'
+client: {keepalive: false}
+traffic: {rate: 200/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 100ms}]}
+faults: [{at: 1s, for: 4s, delay: primary, by: 300ms, of: 5%}]
+expect: {stream_gap: < 2s, failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 share.yaml
+    [[ $output == *"note: fault 'delay-1' hits only a share"* ]]
+    run -0 bascule simulate --seed 1 --set 'faults=[{at: 1s, for: 4s, delay: primary, by: 300ms, of: 99%}]' share.yaml
+    [[ $output != *"only a share"* ]]
 }
 
 server_at() { # server_at NAME PORT

@@ -246,6 +246,9 @@ void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run);
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
+/* Returns how a note on that fault goes on behind its name, or NULL if streams felt it. */
+const char *verdict_how_streams_were_spared(const struct run_result *run,
+                                            const struct fault_record *record);
 void verdict_note_untried_mix(struct arena *arena, struct run_result *run);
 void verdict_note_faults(struct arena *arena, const struct journal *journal,
                          struct run_result *run);

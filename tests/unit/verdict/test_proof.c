@@ -75,8 +75,8 @@ static const struct {
     {slow_down, "4 of 300 requests were slow", METRIC_SUCCESS_RATIO, false},
     {slow_down, "4 of 300 requests were slow", METRIC_LATENCY_P99, true},
     {slow_down, "4 of 300 requests were slow", METRIC_SERVICE_MAX, true},
-    {silence, "silent for too long 2 times without any fault", METRIC_STREAM_GAP, true},
-    {silence, "silent for too long 2 times", METRIC_STREAM_LOST, false},
+    {silence, "silent for too long without any fault (silences: 2)", METRIC_STREAM_GAP, true},
+    {silence, "silent for too long without any fault", METRIC_STREAM_LOST, false},
 };
 
 TEST(undisturbed_and_unhealthy)

@@ -185,7 +185,7 @@ static void doubt_closed_answers(const struct measure_state *m, const struct bre
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        if (measure_answers_served(m, end) && signs[end->request_end.request].may_be_closed &&
+        if (measure_answers_served(m, end) && signs[end->request_end.request].may_be_relayed_part &&
             (measure_breaks_has_outlived_node(breaks, end) ||
              measure_breaks_ended_in_silence(breaks, end))) {
             suspects[count++] = end->request_end.request;
@@ -225,7 +225,7 @@ void measure_answers_judge_cut(struct measure_state *m)
             continue;
         }
         const struct length_signs *signs = &all[end->request_end.request];
-        if (!signs->is_short && !signs->may_be_part && !signs->may_be_closed &&
+        if (!signs->is_short && !signs->may_be_part && !signs->may_be_relayed_part &&
             !is_open_ended(end)) {
             continue;
         }

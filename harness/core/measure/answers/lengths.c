@@ -153,7 +153,7 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
         const bool hides_end = has_proxy && !is_open && !signs->is_short && !signs->is_whole &&
                                !is_steady(&usual[m->replies[end->request_end.request].mix]);
         signs->may_be_part = hides_end && may_lack_end;
-        signs->may_be_closed = hides_end && !may_lack_end && signs->left_unsized;
+        signs->may_be_relayed_part = hides_end && !may_lack_end && signs->left_unsized;
         signs->has_shrunk = is_short && (is_open || signs->left_open) && !signs->is_whole &&
                             end->at >= m->ret->first_fault && gave_full[source_of(m, end)];
     }

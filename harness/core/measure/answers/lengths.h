@@ -12,9 +12,10 @@ struct length_signs {
     bool is_short;      /* plainly, beside those before the first fault */
     bool may_be_part;   /* it left open, or unsized for a program, and neither length nor content
                            tells its end */
-    bool may_be_closed; /* likewise, but it left unsized for a service, which may end it properly */
-    bool has_shrunk;    /* it left open since the fault, and is short for its node */
-    bool is_whole;      /* by its content */
+    bool may_be_relayed_part; /* likewise, but it left unsized for a service, which may end it
+                                 properly */
+    bool has_shrunk;          /* it left open since the fault, and is short for its node */
+    bool is_whole;            /* by its content */
 };
 
 /* By so much two lengths may differ and be the same: a digit or a letter here and there. */

@@ -214,9 +214,11 @@ void verdict_doubt_baseline(const struct review *review)
                             VERDICT_BASELINE_SLOW_PERCENT,
                             verdict_backlog_text(review, measurement->first_fault));
     } else if (measurement->baseline_silences > 0) {
-        text = arena_printf(review->arena,
-                            "streams were silent for too long %llu times before the first fault",
-                            (unsigned long long)measurement->baseline_silences);
+        text = arena_printf(
+            review->arena,
+            "streams were silent for too long before the first fault (silences: %llu); see that "
+            "their 'path' sends events as often as their 'interval' says",
+            (unsigned long long)measurement->baseline_silences);
     } else if (measurement->first_fault >= baseline_min_ns && !has_page_paused(review) &&
                !any_success_before(measurement, measurement->first_fault)) {
         text = no_success_text(review);

@@ -48,39 +48,6 @@ static bool was_replaced(const struct run_result *run, const struct fault_record
     return false;
 }
 
-static bool can_touch_a_stream(const struct traffic *traffic, const struct fault *fault)
-{
-    bool has_path = fault->parameters.path == NULL;
-
-    for (size_t i = 0; !has_path && i < traffic->stream_count; i++) {
-        has_path = scenario_fault_covers_path(&fault->parameters, traffic->streams[i].path);
-    }
-    return has_path && fault->kind != FAULT_WRONG_ROLE;
-}
-
-/* Streams stay where a fault has sent them, while requests may return. */
-static bool has_spared_streams(const struct run_result *run, const struct fault_record *record)
-{
-    if (run->verdict != VERDICT_PASS || record->disturbance == DISTURBANCE_NONE ||
-        !scenario_judges_streams(run->scenario) || !run->measurement.are_feeders_known) {
-        return false;
-    }
-    const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];
-    bool has_met =
-        disturbance->met_stream &&
-        (can_touch_a_stream(&run->scenario->traffic, &run->scenario->faults[record->fault]) ||
-         disturbance->figures[METRIC_STREAM_SWITCHOVER].state != FIGURE_ABSENT);
-    return disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
-           disturbance->fault_count == 1 && !has_met;
-}
-
-static const char *spared_streams_text(const struct fault *fault)
-{
-    return fault->kind == FAULT_RUN ? "ended no stream, and none was opened after it: the bounds "
-                                      "on streams speak only of those that were open"
-                                    : "met no stream, so the bounds on streams say nothing of it";
-}
-
 static bool was_not_drained(const struct measurement *measurement,
                             const struct fault_record *record)
 {
@@ -282,6 +249,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
         fault->kind == FAULT_FLAP || fault->kind == FAULT_UPGRADE) {
         return;
     }
+    const char *how_streams_were_spared = verdict_how_streams_were_spared(run, record);
     if (verdict_never_returned(measurement, fault, record, QUIET_NS)) {
         what = "was over, but its node was not seen to serve again when the run ended: see its "
                "log, or give its return more time";
@@ -300,8 +268,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "came only between the leader and those who ask at its 'port'; to try an election, "
                "use 'pause', "
                "'kill' or 'partition'";
-    } else if (has_spared_streams(run, record)) {
-        what = spared_streams_text(fault);
+    } else if (how_streams_were_spared != NULL) {
+        what = how_streams_were_spared;
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other, or only through a "
                "service";

@@ -49,10 +49,11 @@ static const char *undisturbed_text(const struct review *review)
     }
     if (measurement->baseline_silences > 0 &&
         !verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE)) {
-        return arena_printf(review->arena,
-                            "streams were silent for too long %llu times without any fault; bound "
-                            "'stream_gap' if that is allowed",
-                            (unsigned long long)measurement->baseline_silences);
+        return arena_printf(
+            review->arena,
+            "streams were silent for too long without any fault (silences: %llu); bound "
+            "'stream_gap' if that is allowed",
+            (unsigned long long)measurement->baseline_silences);
     }
     return NULL;
 }
