@@ -3,7 +3,10 @@ import { createHash } from 'node:crypto';
 
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
 const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script', 'Font', 'Ping']);
-const PROBE = /^[^*]*\/(health|healthz|healthcheck|ping|readyz|livez)\/?$/; // after an id it is somebody's
+const PROBE_WORDS = 'health([zy]|[-_]?check)?|ping|readyz|readiness|livez|liveness';
+const PROBE_PARTS = 'ready|live|alive|started|startup|status|check'; // Without such a word these may be data.
+// After an id it is somebody's.
+const PROBE = new RegExp(`^[^*]*/_*(${PROBE_WORDS})(/(${PROBE_PARTS}))?_*/?$|^\\w+ (/api|/-)?/ready$`, 'i');
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const VALUES_KEPT = 50;
@@ -24,7 +27,7 @@ const VALUES_KEPT = 50;
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
- * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or a service's answer
+ * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or what a service sends
  * @property {boolean} isBeacon such a part, of which only the status matters
  * @property {boolean} isPicture
  * @property {boolean} isRecording `<audio>` or `<video>` asks
@@ -34,7 +37,7 @@ const VALUES_KEPT = 50;
  * @property {boolean} [isJson] its answer has to be a whole text of JSON
  * @property {boolean} [mustHaveBytes] it is a part whose head does not tell whether it is empty
  * @property {number} [missedSince] of a stream: since when the page had been without it, when it was opened
- * @property {number} [toldAt] when its data were last told of
+ * @property {number} [toldAt] when its data were last told of; of a service's stream, when it last had an event
  * @property {boolean} [hasHung] and that was told
  * @property {number} [status]
  * @property {number} [answeredAt] when the head of its answer came
@@ -109,7 +112,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
         begunAt: at,
         bytes: 0,
         isPart: from === undefined &&
-            (PARTS.has(type) ? node !== undefined || isService : isWanted && isService && !isStream),
+            (PARTS.has(type) ? node !== undefined || isService : isWanted && isService),
         isBeacon: type === 'Ping',
         isPicture: type === 'Image',
         isRecording: type === 'Media',

@@ -8,6 +8,7 @@
 //   stand-ins.mjs  knows a proxy's answers  starving.mjs  notices when the browser does not get to run
 //   pictures.mjs   sees broken pictures     dropped.mjs   misses what is asked for once
 //   contents.mjs   knows useless data       errors.mjs    finds what `not` names
+//   loops.mjs      finds requests in a loop choices.mjs   sees whether a page keeps to one node
 //   early-visitor.mjs  has the page open before each fault
 //   downloads.mjs      waits for files, and weighs them
 //   storage.mjs        puts cookies and storage back

@@ -5,6 +5,8 @@
 // A click uses a page up, and the next fault may come while it loads anew, or may have turned new callers away already.
 // So from the second fault on the visitor also clicks a spare page, the one that has lain open for longest.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { mayKeepToItsNode } from './choices.mjs';
+import { canLieOpen } from './person.mjs';
 import { now, tell, within } from './tell.mjs';
 
 /** @typedef {import('./person.mjs').Person} Person */
@@ -13,8 +15,7 @@ const PAGES_MAX = 4; // Each takes the browser's time, even while it only lies o
 const GLANCE = 100; // between two looks at the calls of a page that has just loaded
 
 /** @param {import('./tell.mjs').Options} options */
-export const countEarlyPages = ({ click, task, faults }) =>
-    (click === undefined || task !== undefined ? 0 : Math.min(faults, PAGES_MAX));
+export const countEarlyPages = (options) => (canLieOpen(options) ? Math.min(options.faults, PAGES_MAX) : 0);
 
 export class EarlyVisitor {
     #faultAt = Infinity; // of the first fault since the last click
@@ -23,6 +24,7 @@ export class EarlyVisitor {
     /** @type {Person[]} */ #due = []; // the pages that this visit has still to click
     /** @type {Set<Person>} */ #clicked = new Set();
     /** @type {Map<Person, Promise<boolean>>} */ #loads = new Map();
+    /** @type {{ clickedAt: number, node: string }[]} */ #stays = [];
 
     /** @param {Person[]} pages Each has been rehearsed, and all but the first are spares. */
     constructor(pages) {
@@ -76,7 +78,11 @@ export class EarlyVisitor {
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
             const [page] = this.#due.splice(0, 1);
             this.#clicked.add(page);
-            await page.doTask(this.#loads.get(page), { early: true });
+            const clickedAt = now();
+            const node = await page.doTask(this.#loads.get(page), { early: true });
+            if (node !== undefined) {
+                this.#stays.push({ clickedAt, node });
+            }
             await this.#open(page);
         }
     }
@@ -86,6 +92,9 @@ export class EarlyVisitor {
         const owed = [...this.#due, ...(this.#faultAt === Infinity ? [] : this.#next)];
         if (owed.some((page) => !this.#clicked.has(page))) {
             tell(0, 'unclicked', { span: now() - this.#lastFaultAt });
+        }
+        for (const { clickedAt, node } of mayKeepToItsNode() ? this.#stays : []) {
+            tell(0, 'stayed', { node, span: now() - clickedAt });
         }
         this.pages.forEach((page) => void page.stop());
     }

@@ -3,13 +3,11 @@
 import { describeCall, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
 import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
+import { Loops } from './loops.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
 import { now, oneLine, within } from './tell.mjs';
 
-const LOOP = { count: 40, within: 3000 };
-// The time or a random number in a query only keeps caches away. Under another name the time may be a cursor.
-const CACHE_BUSTER = /(?<=[?&])(((_|_?t|cb|nocache|cachebust\w*)=)?1\d{12}|(\w+=)?0\.\d{12,})(?=&|$)/gi;
 const WHOLE_WITHIN = 1000; // an answer that ends so soon after its head is no stream
 const LEFT_WITHIN = 200; // a page that leaves an answer so soon wanted only its head
 const MUTE_FROM = 2; // a stream that has ended so often in a row without an event is back only with one
@@ -32,7 +30,7 @@ export class Network {
     /** @type {Map<string, Call>} */ open = new Map();
     /** @type {Call[]} */ calls = [];
     /** @type {{ at: number, node?: string, call: Call }[]} */ data = [];
-    /** @type {{ at: number, key: string }[]} */ #sent = [];
+    loops = new Loops();
     /** @type {Map<string, string>} The calls that went to nodes, and those that went astray, in all loads. */
     #strays = new Map();
     #ofNodes = new Set();
@@ -50,7 +48,6 @@ export class Network {
     #pagesLeft = 0;
     /** @type {Promise<unknown>} All that the browser has told so far has been taken in. */
     caughtUp = Promise.resolve();
-    /** @type {string | undefined} What was asked in a loop since the page was loaded. */ loop;
     isRehearsing = true;
     hasPlayed = false;
 
@@ -89,7 +86,8 @@ export class Network {
         this.#pagesLeft++;
         this.#feeds.forEach((feed) => feed.forget());
         this.owed.forget();
-        [this.calls, this.data, this.#sent, this.loop] = [[], [], [], undefined];
+        this.loops.forget();
+        [this.calls, this.data] = [[], []];
     }
 
     /** A place that the page takes for one of its nodes, and that is none. */
@@ -195,14 +193,9 @@ export class Network {
             this.#ofNodes.add(name);
         }
         if (call.isWanted || call.isScripted) {
-            const key = `${request.method} ${request.url.replace(CACHE_BUSTER, '')} ${request.postData}`;
             keep(this.calls, call);
-            keep(this.#sent, { at, key });
-            const same = this.#sent.filter((sent) => sent.key === key && sent.at > at - LOOP.within);
-            if (same.length >= LOOP.count) {
-                this.loop ??= `${name} to ${call.place} ${same.length} times in ${Math.round(at - same[0].at)} ms`;
-            }
         }
+        this.loops.add(call, request);
     }
 
     /** @param {{ requestId: string, timestamp: number,
@@ -257,7 +250,7 @@ export class Network {
             this.owed.tellApart(call, this.#serving);
         }
         const isTrusted = call.isStream && (this.#eventful.get(call.name) ?? 0) < MUTE_FROM;
-        if (!call.failure && (isTrusted || (call.isPart && call.isWanted && !call.mustEnd))) {
+        if (!call.failure && (isTrusted || (call.isPart && call.isWanted && !call.isStream && !call.mustEnd))) {
             this.owed.settle(call); // its next event may be far off, or the page may not read its body
         }
         this.#receive(call, event.timestamp, false);
@@ -289,6 +282,9 @@ export class Network {
             if (at > (call.toldAt ?? -Infinity) + TELL_EVERY) {
                 this.#tellData(call, at);
             }
+        } else if (call.isPart && !call.failure && isEvent) {
+            call.toldAt = at;
+            this.owed.settle(call);
         }
     }
 

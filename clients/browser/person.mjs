@@ -2,6 +2,7 @@
 // changed, a node has sent data for it, and no error is shown. At an error they click again, and when their patience
 // is over they reload. Then they pause and begin anew; or, with `changes`, wait for the next change.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { noteChoice } from './choices.mjs';
 import { readError, saysError } from './errors.mjs';
 import { diagnose, wrongAddress } from './flaws.mjs';
 import { findButton, findField, findText, overview, read } from './screen.mjs';
@@ -17,6 +18,11 @@ const STAGGER = 1000; // the last tab begins so much later, since in step all wo
 const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is as bad as so much more of waiting
 
 /** @typedef {import('./flaws.mjs').Sight} Sight */
+
+/** Is the page loaded first, and used only by a later step? A task makes its own loads, and with `changes` the page
+ * stays open anyway. @param {import('./tell.mjs').Options} options */
+export const canLieOpen = ({ click, fill, task, changes }) =>
+    (click !== undefined || fill.length > 0) && task === undefined && changes === undefined;
 
 const pictured = { badness: 500, isFlaw: false }; // the worst moment of all tabs
 
@@ -222,7 +228,7 @@ export class Person {
 
     /** A page may look well and still do these. */
     #tellMisconduct() {
-        const { loop, falseNode } = this.tab.network;
+        const { loops: { found: loop }, falseNode } = this.tab.network;
         if (loop && !this.#hasToldLoop) {
             this.#hasToldLoop = true;
             tell(this.tab.number, 'flaw', { reason: 'page_request_loop', text: `the page sent ${loop}` });
@@ -316,13 +322,18 @@ export class Person {
         this.#tellMisconduct();
     }
 
-    /** @param {Promise<boolean>} [opening] */
+    /** Returns the node that the page kept to, if it chose one. @param {Promise<boolean>} [opening] */
     async doTask(opening, { began = now(), early = false } = {}) {
         this.#load(opening);
         this.#tell('began', began, { early });
-        if (await this.#persist(began) && !this.isStopped) {
+        if (!await this.#persist(began)) {
+            return undefined;
+        }
+        const chosen = noteChoice(this.tab.network);
+        if (!this.isStopped) {
             await this.afterTask(began);
         }
+        return chosen;
     }
 
     /** Begins to load the page, for a click that comes later. */
@@ -345,8 +356,8 @@ export class Person {
     }
 
     async #repeatTask() {
-        const { click, every, tabs } = this.options;
-        const alternates = click !== undefined && !this.task;
+        const { every, tabs } = this.options;
+        const alternates = canLieOpen(this.options);
         await sleep(Math.min(every, STAGGER) * this.tab.number / Math.max(tabs - 1, 1));
         // The first pause is on a page whose task is done, and every second one on a page that waits for its click.
         for (let isFirst = true; !this.isStopped; isFirst = false) {

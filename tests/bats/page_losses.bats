@@ -165,6 +165,7 @@ http {
     server {
         listen 127.0.0.1:$web_port; root $built; add_header Content-Disposition \$arg_as;
         location /api/ { proxy_pass http://127.0.0.1:8080; error_page 502 = @dead; }
+        location /events { proxy_pass http://127.0.0.1:8080; proxy_buffering off; error_page 502 = @dead; }
         location @dead { $1; }
     }
 }
@@ -190,6 +191,19 @@ nodes:
 faults: [{at: 2s, $2}]
 expect: {switchover: < 3s}
 YAML
+}
+
+@test "page: a stream through the page's own server is missed, although the list fails over" {
+    behind_nginx 'return 502' "open: '/beside.html?beside=relayed', changes: '#figure', every: 300ms" \
+        < <(fed event=tick | sed 's/7s/9s/' && echo 'traffic: {slow: 1500ms}')
+    is_doubted_for 'GET /events (stream) has failed or hung'
+}
+
+@test "page: one that goes on through that server passes" {
+    behind_nginx 'proxy_pass http://127.0.0.1:8081; proxy_buffering off' \
+        "open: '/beside.html?beside=relayed&follows', changes: '#figure', every: 300ms" \
+        < <(fed event=tick | sed 's/7s/9s/' && echo 'traffic: {slow: 1500ms}')
+    report "$result" '.verdict == "pass"'
 }
 
 @test "page: a node that serves through a proxy before it is ready shows no switchover" {
@@ -347,6 +361,11 @@ YAML
 @test "page: JSON behind a guard is read only if it had one from the start" {
     [ -z "$lacks" ] || skip "$lacks"
     node "$root/tests/page/guards.mjs"
+}
+
+@test "page: the usual paths of health checks are no data, and their likes among people's data are" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/probes.mjs"
 }
 
 @test "page: what its only node serves while it drains shows no switchover" {

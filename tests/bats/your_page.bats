@@ -160,6 +160,19 @@ YAML
     fails_for page_request_loop
 }
 
+@test "page: so is one that keeps failing with the time under any name, and a picture that does" {
+    local how
+    for how in nagging peeking; do
+        page "open: '/sly.html?sly=$how', click: Load, see: '#result', every: 2s" <<'YAML'
+duration: 9s
+traffic: {slow: 9s}
+faults: [{at: 1s, kill: primary}]
+expect: {page_wait: < 9s}
+YAML
+        fails_for page_request_loop
+    done
+}
+
 # sly HOW FAULT: the page of that name is not well, although it soon shows something.
 sly() {
     page "open: '/sly.html?sly=$1', click: Load, see: '#result', not: role=alert, patience: 3s, every: 200ms" <<YAML
@@ -184,6 +197,38 @@ expect: {page_well: 100%}
 YAML
     # The kill comes in the first pause, which the tab spends on a page whose task is done.
     fails_for page_one_address
+}
+
+@test "page: so is one that is only typed into" {
+    page "open: /chooser.html, fill: {Search: tea}, see: Found, patience: 3s" <<'YAML'
+duration: 10s
+faults: [{at: 2s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    fails_for page_one_address
+}
+
+@test "page: one that draws its node is no pass if it lay open at another than was killed" {
+    page "open: '/chooser.html?turns', click: Show, see: Found, patience: 3s" <<'YAML'
+duration: 10s
+faults: [{at: 3s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "inconclusive" and any(.reasons[]; .text | contains("had drawn another"))'
+    is_valid journal "$journal"
+}
+
+@test "page: one that is clicked once and then watched passes" {
+    page "open: '/chooser.html?polls', click: Show, changes: '#result', every: 300ms" <<'YAML'
+duration: 5s
+faults: [{at: 2s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass" and (.reasons == [])'
 }
 
 @test "page: a harmless fault does not use up the page that was open before the real one" {

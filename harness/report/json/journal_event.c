@@ -400,7 +400,7 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
         add_time(line, "length", page->length);
     }
     if (page->sign == PAGE_STARVED || page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED ||
-        page->sign == PAGE_UNCLICKED) {
+        page->sign == PAGE_UNCLICKED || page->sign == PAGE_STAYED) {
         add_time(line, "span", page->span);
     }
     if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {

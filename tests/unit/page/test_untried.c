@@ -114,3 +114,31 @@ TEST(a_page_that_lay_open_and_was_never_clicked_is_no_pass)
     tell(9 * S, NODE_NONE, (struct page_facts){.sign = PAGE_STARVED, .span = S, .length = S});
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
 }
+
+static void begin_with_an_open_page(uint16_t first_load, uint16_t stayed_at)
+{
+    begin();
+    builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+    repetition(200 * MS, 300 * MS, first_load);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(4 * S, 4100 * MS, BACKUP_1);
+    tell(4050 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_FAILED});
+    tell(10 * S, stayed_at, (struct page_facts){.sign = PAGE_STAYED, .span = 5 * S});
+}
+
+TEST(a_page_that_draws_its_node_and_lay_open_at_another_is_no_pass)
+{
+    begin_with_an_open_page(BACKUP_1, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    tell(10 * S, PRIMARY, (struct page_facts){.sign = PAGE_STAYED, .span = 4 * S});
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(one_whose_loads_all_begin_alike_has_moved_by_itself)
+{
+    begin_with_an_open_page(PRIMARY, BACKUP_1);
+    repetition(6 * S, 6100 * MS, BACKUP_2);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+    repetition(7 * S, 7100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+}

@@ -120,6 +120,9 @@ static bool meets_page(const struct measure_state *m, const struct fault_record 
 
     for (size_t i = 0; i < list->count && list->events[i]->at < fault->cleared; i++) {
         const struct event *event = list->events[i];
+        if (event->program.page.sign == PAGE_STAYED) {
+            continue; /* It tells of an earlier time. */
+        }
         bool is_done = event->program.page.sign == PAGE_DONE;
         bool is_there = measure_is_among(fault->targets, fault->target_count, event->node) ||
                         (is_done && event->node == NODE_NONE);

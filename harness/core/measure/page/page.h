@@ -59,14 +59,15 @@ struct page_measurement {
     const char *unanswered; /* a call that the page has done without since then; NULL */
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
     const char *queued;     /* one, or "the page", that took ever longer up to the end; NULL */
+    const char *missed_open_page; /* a fault that spared the page which lay open for it; NULL */
     struct page_shares since_settled;
     nanos starved_max;  /* of a repetition: the error of all waits */
     nanos open_wait;    /* the longest that the end of the run cut before it was overdue */
     nanos unended_wait; /* the same, less starving, of those that were not done even after it */
     nanos wait_in_false_dark; /* the longest, with the dark time in which a node gave data; or 0 */
+    uint16_t early_node;      /* that node */
     bool has_unclicked;      /* the run ended before a page was clicked that lay open for a fault */
     nanos starved_unclicked; /* for so long the browser did not run since that fault */
-    uint16_t early_node;     /* that node */
 };
 
 /* Is it twice as long as the longest that is usual, and by enough to be no noise? */

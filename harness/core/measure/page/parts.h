@@ -31,6 +31,9 @@ struct call_names {
     size_t count;
 };
 
+/* bystander.c */
+void measure_page_find_bystander(struct measure_state *m);
+
 /* calls.c */
 /* Returns their count if it is not among them. */
 size_t measure_page_find_call(const struct call_names *names, const char *call);

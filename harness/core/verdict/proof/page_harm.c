@@ -248,6 +248,20 @@ static const char *queue_text(const struct review *review)
         what);
 }
 
+static const char *bystander_text(const struct review *review)
+{
+    const char *fault = review->measurement->page.missed_open_page;
+
+    if (fault == NULL || review->scenario->expectation_count == 0) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "each load of the page draws a node and keeps to it, and the one that lay "
+                        "open for fault '%s' had drawn another, so no open page was seen to fail "
+                        "over; run it again, or let the page begin with the node that is hit",
+                        fault);
+}
+
 /* Did the program that a fault was to take away serve on, or serve again too soon? */
 static const char *hardly_away_text(const struct review *review)
 {
@@ -325,6 +339,8 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? NULL : queue_text(review));
     verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review));
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
+    verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED,
+                          has_failed ? NULL : bystander_text(review));
     verdict_page_doubt_unclicked(review, has_failed || review->reasons->count > before);
     return review->reasons->count > before;
 }
