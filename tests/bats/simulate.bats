@@ -460,3 +460,16 @@ EOF
     run -1 grep '^PASS' verdicts
     grep -q "no attempt of a caller" verdicts
 }
+
+@test "simulate: faults of spares that held up a trial are not said to have met no caller" {
+    cat >trial.yaml <<'EOF'
+name: trial
+duration: 12s
+nodes: 2
+traffic: {rate: 50/s, slow: 200ms, requests: [{path: /api/providers}, {path: /api/raft/status}]}
+chaos: {every: 3s, heal: 2500ms}
+expect: {unavoidable: 0}
+EOF
+    run -3 bascule simulate --seed 5 trial.yaml
+    [[ $output == *"worst latency 1.5"*"each fault hit a node"* && $output != *"no fault met"* ]]
+}

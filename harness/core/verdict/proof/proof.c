@@ -140,6 +140,19 @@ static bool is_idle(const struct scenario *scenario, const struct run_result *ru
            (run->measurement.met_nobody || did_none_bite(scenario, &run->measurement));
 }
 
+static const char *idle_text(const struct review *review)
+{
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        if (record->disturbed && record->disturbance != DISTURBANCE_NONE) {
+            return "each fault hit a node that was serving nobody, and too few callers came there "
+                   "meanwhile to show a failover; another seed may do better";
+        }
+    }
+    return "no fault met a caller: each hit a node that was serving nobody, or nothing that "
+           "callers ask for; another seed may do better";
+}
+
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run)
 {
     bool lacks_figure = false;
@@ -389,8 +402,5 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         return true;
     }
     run->idle = is_idle(review->scenario, run, run->verdict == VERDICT_INCONCLUSIVE);
-    return run->idle && add_if_any(review, REASON_FAULT_UNCONFIRMED,
-                                   "no fault met a caller: each hit a node that was serving "
-                                   "nobody, or nothing that callers ask for; "
-                                   "another seed may do better");
+    return run->idle && add_if_any(review, REASON_FAULT_UNCONFIRMED, idle_text(review));
 }

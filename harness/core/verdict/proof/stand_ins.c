@@ -41,14 +41,16 @@ static const char *unreached_text(const struct review *review)
     }
     return count == 0
                ? NULL
-               : arena_printf(review->arena,
-                              "%llu %s told of a success while no request reached "
-                              "a node that could answer, or none gave that answer%s; %s",
-                              (unsigned long long)count, count == 1 ? "caller was" : "callers were",
-                              other_way(review->scenario),
-                              is_program ? "the client has to tell what the nodes said"
-                                         : "if that is right, say at the request how its answer "
-                                           "ends: 'right: {has: \"TEXT\"}'");
+               : arena_printf(
+                     review->arena,
+                     "%llu %s told of a success while no request reached "
+                     "a node that could answer, or none gave that answer%s; %s",
+                     (unsigned long long)count, count == 1 ? "caller was" : "callers were",
+                     other_way(review->scenario),
+                     is_program
+                         ? "the client has to tell what the nodes said"
+                         : "if a cache may do that, say at the request how its answer ends, and no "
+                           "other: 'right: {has: \"TEXT\"}' (a write needs 'verify' too)");
 }
 
 /* The right words do not make a write that no node took, unless somebody looks for it afterwards.
