@@ -270,20 +270,12 @@ static const char *hardly_away_text(const struct review *review)
     return text != NULL ? text : verdict_early_return(review);
 }
 
-bool verdict_page_find_hollow(const struct review *review, bool has_failed)
+/* Finds the repetitions whose end nobody knows, and the harm that no expectation bounds. */
+static void doubt_repetitions(const struct review *review, bool has_failed)
 {
     const struct measurement *measurement = review->measurement;
-    size_t before = review->reasons->count;
 
-    /* This says more than that the last repetition happened to be one of those that fail. */
-    if (!verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE)) {
-        verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_growing_count(review));
-    }
-    verdict_page_add_once(review, REASON_NOT_MEASURED, diluted_text(review));
-    verdict_page_add_once(review, REASON_NOT_MEASURED,
-                          has_failed ? NULL : hardly_away_text(review));
-    for (size_t i = 0; review->scenario->expectation_count > 0 && i < measurement->request_count;
-         i++) {
+    for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (record->outcome == OUTCOME_UNFINISHED && !has_failed) {
             verdict_page_add_once(
@@ -302,10 +294,27 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
             verdict_page_add_once(review, REASON_UNBOUNDED_HARM, waiting_text(review));
         }
     }
-    if (review->scenario->expectation_count > 0 && is_long_in_the_dark(review)) {
+    if (is_long_in_the_dark(review)) {
         verdict_page_add_once(
             review, REASON_UNBOUNDED_HARM,
             unwell_text(review, "waited for over 5 s in all while no node could answer"));
+    }
+}
+
+bool verdict_page_find_hollow(const struct review *review, bool has_failed)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t before = review->reasons->count;
+
+    /* This says more than that the last repetition happened to be one of those that fail. */
+    if (!verdict_is_bounded(review, METRIC_PAGE_WELL, DISTURBANCE_NONE)) {
+        verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_growing_count(review));
+    }
+    verdict_page_add_once(review, REASON_NOT_MEASURED, diluted_text(review));
+    verdict_page_add_once(review, REASON_NOT_MEASURED,
+                          has_failed ? NULL : hardly_away_text(review));
+    if (review->scenario->expectation_count > 0) {
+        doubt_repetitions(review, has_failed);
     }
     if (!has_failed && is_open_wait_in_doubt(review)) {
         verdict_page_add_once(
