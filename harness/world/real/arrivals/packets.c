@@ -68,6 +68,12 @@ static bool is_watched(const struct arrivals_settings *settings, uint16_t node)
            (is_on_loopback || is_ipv6 || isolation_is_inside());
 }
 
+/* In the machine's own network only loopback is read, unless there are containers. */
+static bool is_on_loopback_alone(const struct packet_tap *tap)
+{
+    return !isolation_is_inside() && !scenario_has_node(tap->settings.scenario, NODE_CONTAINER);
+}
+
 /* ---- what a packet says ---- */
 
 static bool is_at(const struct node_place *place, uint32_t address, uint16_t port)
@@ -85,6 +91,32 @@ static bool is_at(const struct node_place *place, uint32_t address, uint16_t por
     return *inner != 0 && (place->inner_port == 0 || place->inner_port == port);
 }
 
+/* A program that listens on all addresses may be reached by any of this machine, as by the
+   127.0.1.1 of its host name. Returns the node that alone has the port, if the address is such a
+   one. */
+static uint16_t node_by_port(const struct packet_tap *tap, uint32_t address, uint16_t port)
+{
+    const struct node_places *places = tap->settings.places;
+    uint16_t found = NODE_NONE;
+
+    if (address >> 24 != IN_LOOPBACKNET && !is_on_loopback_alone(tap)) {
+        return NODE_NONE;
+    }
+    for (uint16_t process = 0; process < places->process_count; process++) {
+        const struct node_place *own = &places->own[process];
+        if (own->port != port) {
+            continue;
+        }
+        if (found != NODE_NONE || process >= places->node_count ||
+            tap->settings.scenario->nodes[process].kind != NODE_COMMAND ||
+            own->address != INADDR_LOOPBACK) {
+            return NODE_NONE;
+        }
+        found = process;
+    }
+    return found;
+}
+
 static uint16_t node_at(const struct packet_tap *tap, uint32_t address, uint16_t port)
 {
     const struct scenario *scenario = tap->settings.scenario;
@@ -94,7 +126,7 @@ static uint16_t node_at(const struct packet_tap *tap, uint32_t address, uint16_t
             return node;
         }
     }
-    return NODE_NONE;
+    return node_by_port(tap, address, port);
 }
 
 static void keep_stray(struct packet_tap *tap, const unsigned char *packet, size_t size, nanos at)
@@ -218,17 +250,13 @@ static int set_filter(const struct packet_tap *tap, int fd)
     return tcp_packets_filter(fd, ports, count, tap->tells_abandoned, settings->arena);
 }
 
-/* The filter first, then the packets: before it is bound it gets none. In the machine's own network
-   it is bound to loopback, unless there are containers. */
+/* The filter first, then the packets: before it is bound it gets none. */
 static int open_socket(struct packet_tap *tap)
 {
     const struct sockaddr_ll place = {
         .sll_family = AF_PACKET,
         .sll_protocol = htons(ETH_P_ALL),
-        .sll_ifindex =
-            isolation_is_inside() || scenario_has_node(tap->settings.scenario, NODE_CONTAINER)
-                ? 0
-                : (int)if_nametoindex("lo"),
+        .sll_ifindex = is_on_loopback_alone(tap) ? (int)if_nametoindex("lo") : 0,
     };
     const int on = 1;
     const int size = RECEIVE_BUFFER;
