@@ -49,6 +49,9 @@ static unsigned long long budget_for(const struct review *review)
 }
 
 /* The requests of a register take no `right`. */
+/* The requests of a register take no `right`. */
+static const char register_advice[] = "see in the nodes' logs why they answer 'register' so";
+
 static bool is_of_register(const struct review *review, const struct answer_change *change)
 {
     return review->scenario->traffic.requests[change->mix].role != REGISTER_NO_ROLE;
@@ -59,7 +62,7 @@ static const char *remedy_for(const struct review *review, const struct answer_c
 {
     if (is_of_register(review, change)) {
         return change->status < 400
-                   ? "see in the nodes' logs why they answer 'register' so"
+                   ? register_advice
                    : arena_printf(review->arena,
                                   "add 'answered_4xx: 0' to expect, or, if it is allowed, "
                                   "'answered_4xx: at most %llu'",
@@ -220,13 +223,16 @@ bool verdict_find_wrong_answers(const struct review *review)
     if (measurement->lax_entry != NULL) {
         VERDICT_ADD_REASON(
             review, REASON_UNBOUNDED_HARM,
-            "since the first fault, or at one node, answers to '%s %s' %s; if your callers read "
-            "that, say at the request what they need: 'right: {has: \"TEXT\"}'",
+            "since the first fault, or at one node, answers to '%s %s' %s; %s",
             http_method_word(measurement->lax_entry->method), measurement->lax_entry->path,
             measurement->is_lax_by_binary
                 ? "are binary although their type is text, as when Content-Encoding is lost"
                 : "hold what JSON does not allow, such as NaN, a warning, a byte-order mark, a "
-                  "second value or none, or gain or lose a guard like while(1)");
+                  "second value or none, or gain or lose a guard like while(1)",
+            measurement->lax_entry->role != REGISTER_NO_ROLE
+                ? register_advice
+                : "if your callers read that, say at the request what they need: 'right: {has: "
+                  "\"TEXT\"}'");
     }
     return measurement->lax_entry != NULL;
 }
