@@ -62,12 +62,26 @@ const struct traffic_request *scenario_common_get(const struct scenario *scenari
     return NULL;
 }
 
+static bool is_read(const struct traffic_request *request)
+{
+    return request->method == METHOD_GET || request->method == METHOD_HEAD ||
+           request->method == METHOD_OPTIONS;
+}
+
 bool scenario_request_is_numbered_write(const struct traffic_request *request)
 {
-    bool reads = request->method == METHOD_GET || request->method == METHOD_HEAD ||
-                 request->method == METHOD_OPTIONS;
+    return !is_read(request) && request->body != NULL &&
+           strstr(request->body, "$(request)") != NULL;
+}
 
-    return !reads && request->body != NULL && strstr(request->body, "$(request)") != NULL;
+bool scenario_is_unchecked_write(const struct scenario *scenario,
+                                 const struct traffic_request *request)
+{
+    bool is_query = request->method == METHOD_POST && request->idempotent;
+    bool is_looked_for = request->role != REGISTER_NO_ROLE ||
+                         (scenario->verify.enabled && scenario_request_is_numbered_write(request));
+
+    return !is_read(request) && !is_query && !is_looked_for;
 }
 
 uint32_t scenario_stream_callers(const struct traffic *traffic)

@@ -288,6 +288,10 @@ const struct traffic_request *scenario_common_get(const struct scenario *scenari
 
 /* Does it write something that its number tells from all others, so that it can be read back? */
 bool scenario_request_is_numbered_write(const struct traffic_request *request);
+/* Is it a write for which neither `verify` nor a register looks afterwards? A POST that may be
+   repeated is taken for a query. */
+bool scenario_is_unchecked_write(const struct scenario *scenario,
+                                 const struct traffic_request *request);
 
 /* Is the status one of those that `right` lists? */
 bool scenario_right_names_status(const struct right_answer *right, uint16_t status);

@@ -285,6 +285,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     mark_suspects(m, &traces, measure_presence_find_errorless(m, reached), SCOPE_ALL);
     mark_suspects(m, &traces, measure_presence_find_repeated(m, reached), SCOPE_UNCACHED);
     mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
+    mark_suspects(m, &traces, measure_presence_mark_swallowed(m, reached), SCOPE_ALL);
     measure_presence_mark_bypassed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];

@@ -4,6 +4,7 @@
      arrivals.c  where the requests of any other client arrive
      reach.c     whether they arrive at all
      made_up.c   which successes no node can have given
+     swallowed.c which writes none has taken
      disguised.c which 4xx
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
@@ -90,6 +91,9 @@ bool measure_presence_is_unreached(const struct measure_state *m, const bool *re
 /* Which successes were told since the first fault although no node can have given them?
    `reached` may be NULL. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
+/* Marks the acknowledged writes that got nothing but errors. Returns by request whether a node may
+   have taken it, be it after its caller was answered. */
+const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached);
 void measure_presence_mark_disguised(struct measure_state *m, const bool *reached);
 void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached);
 

@@ -54,7 +54,7 @@ static const char *unreached_text(const struct review *review)
 }
 
 /* The right words do not make a write that no node took, unless somebody looks for it afterwards.
-   A POST that may be repeated is taken for a query. */
+ */
 static const char *untaken_write_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -65,11 +65,7 @@ static const char *untaken_write_text(const struct review *review)
             continue;
         }
         const struct traffic_request *entry = &scenario->traffic.requests[record->mix];
-        bool is_looked_for =
-            entry->role != REGISTER_NO_ROLE ||
-            (scenario->verify.enabled && scenario_request_is_numbered_write(entry));
-        if (measure_is_write(entry->method) && !is_looked_for &&
-            !(entry->method == METHOD_POST && entry->idempotent)) {
+        if (scenario_is_unchecked_write(scenario, entry)) {
             return arena_printf(
                 review->arena,
                 "callers of '%s %s' got a right answer that no node gave; if something keeps these "
@@ -80,10 +76,34 @@ static const char *untaken_write_text(const struct review *review)
     return NULL;
 }
 
+static const char *swallowed_text(const struct review *review)
+{
+    const struct traffic_request *entry = NULL;
+    unsigned long long count = 0;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        const struct traffic_request *own = &review->scenario->traffic.requests[record->mix];
+        if (record->swallowed && (entry == NULL || entry == own)) {
+            entry = own;
+            count++;
+        }
+    }
+    return count == 0 ? NULL
+                      : arena_printf(review->arena,
+                                     "%llu %s of '%s %s' %s told of a success while the nodes gave "
+                                     "that write nothing but errors; if it is kept all the same, "
+                                     "let 'verify' look for it",
+                                     count, count == 1 ? "caller" : "callers",
+                                     http_method_word(entry->method), entry->path,
+                                     count == 1 ? "was" : "were");
+}
+
 const char *verdict_made_up_answers(const struct review *review)
 {
-    const char *text = unreached_text(review);
+    const char *text = swallowed_text(review);
 
+    text = text != NULL ? text : unreached_text(review);
     return text != NULL ? text : untaken_write_text(review);
 }
 

@@ -1,0 +1,156 @@
+/* Which writes were acknowledged although no node took them? No cache explains that, so it matters
+   neither when the node answered, nor whether it has always been so, nor what else it was asked
+   under the same number:
+
+     the node says     POST 500   GET 200
+     the caller gets                        200
+
+   Where `verify` or a register looks for the writes afterwards, that decides instead. */
+#include "core/measure/presence/presence.h"
+
+#include "base/request_form.h"
+
+/* What the nodes did with one write, without the questions that came beside it. */
+struct delivery {
+    uint32_t arrivals;
+    uint32_t errors;
+    nanos last_arrival;
+    uint16_t node;        /* of that arrival */
+    bool came_as_written; /* likewise */
+    bool is_aside;        /* what came last under its number was another question */
+    bool was_taken;
+};
+
+struct deliveries {
+    struct delivery *of; /* by request */
+    nanos longest_wait;  /* of a write for the answer of its node */
+};
+
+static bool is_unchecked_write(const struct measure_state *m, uint32_t request)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+
+    return request < m->request_ids && m->replies[request].mix < traffic->request_count &&
+           scenario_is_unchecked_write(m->scenario, &traffic->requests[m->replies[request].mix]);
+}
+
+/* These say that all may already be as the caller wanted it. */
+static bool may_be_done_already(const struct measure_state *m, const struct event *replied)
+{
+    uint16_t status = replied->arrived.status;
+    uint16_t mix = m->replies[replied->arrived.request].mix;
+
+    return status == 409 || status == 412 ||
+           ((status == 404 || status == 410) &&
+            m->scenario->traffic.requests[mix].method == METHOD_DELETE);
+}
+
+/* Where a node gets the write as it is written, its other forms are side questions. At another node
+   such a form may be the write itself. */
+static void note_arrival(const struct measure_state *m, const struct event *event,
+                         struct delivery *delivery)
+{
+    uint32_t outline = event->arrived.form & REQUEST_FORM_OUTLINE;
+    bool is_as_written = measure_forms_is_as_written(m, event->arrived.request, outline);
+    bool is_same_node = delivery->arrivals > 0 && delivery->node == event->node;
+
+    if (is_same_node && is_as_written && !delivery->came_as_written) {
+        *delivery = (struct delivery){.arrivals = 0};
+    }
+    delivery->is_aside = is_same_node && delivery->came_as_written && !is_as_written &&
+                         outline != REQUEST_FORM_UNKNOWN;
+    if (!delivery->is_aside) {
+        delivery->arrivals++;
+        delivery->last_arrival = event->at;
+        delivery->node = event->node;
+        delivery->came_as_written = is_as_written;
+    }
+}
+
+/* Once a side question has come, nobody knows to which of the two an answer belongs. */
+static void note_answer(const struct measure_state *m, const struct event *event,
+                        struct deliveries *all)
+{
+    struct delivery *delivery = &all->of[event->arrived.request];
+
+    if (delivery->is_aside || delivery->arrivals == 0) {
+        return;
+    }
+    delivery->was_taken |= event->arrived.status < 400;
+    delivery->errors += event->arrived.status >= 400 && !may_be_done_already(m, event);
+    all->longest_wait = nanos_max(all->longest_wait, event->at - delivery->last_arrival);
+}
+
+static struct deliveries follow_writes(const struct measure_state *m)
+{
+    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    struct deliveries all = {.of = ARENA_ARRAY(m->scratch, struct delivery, m->request_ids + 1)};
+    size_t next_arrival = 0;
+    size_t next_answer = 0;
+
+    while (next_arrival < arrived->count || next_answer < replied->count) {
+        bool is_arrival = next_answer == replied->count ||
+                          (next_arrival < arrived->count &&
+                           arrived->events[next_arrival]->at <= replied->events[next_answer]->at);
+        const struct event *event =
+            is_arrival ? arrived->events[next_arrival++] : replied->events[next_answer++];
+        if (event->arrived.is_get || !is_unchecked_write(m, event->arrived.request)) {
+            continue;
+        }
+        if (is_arrival) {
+            note_arrival(m, event, &all.of[event->arrived.request]);
+        } else {
+            note_answer(m, event, &all);
+        }
+    }
+    for (size_t i = 0; i < executed->count; i++) {
+        if (executed->events[i]->executed.request < m->request_ids) {
+            all.of[executed->events[i]->executed.request].was_taken |=
+                executed->events[i]->executed.executed;
+        }
+    }
+    return all;
+}
+
+static bool is_untaken(const struct delivery *delivery)
+{
+    return delivery->arrivals > 0 && !delivery->was_taken;
+}
+
+/* A client whose write got no answer may ask whether it has landed, and believe what it is told.
+   That explains the few that were under way at a fault. */
+static bool may_have_landed(const struct measure_state *m, const struct deliveries *all,
+                            const bool *reached)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        count +=
+            record->success && reached[record->request] && is_untaken(&all->of[record->request]);
+    }
+    return count < MADE_UP_MIN;
+}
+
+const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached)
+{
+    const struct deliveries all = follow_writes(m);
+    bool *may_be_taken = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    bool trusts_questions = may_have_landed(m, &all, reached);
+    /* The answers to the last writes may come when nobody looks any more. */
+    nanos awaited_since = m->ret->traffic_end - all.longest_wait - QUIET_NS;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        struct request_record *record = &m->ret->requests[i];
+        const struct delivery *delivery = &all.of[record->request];
+
+        record->swallowed =
+            record->success && is_untaken(delivery) && delivery->errors >= delivery->arrivals;
+        may_be_taken[record->request] = !is_untaken(delivery) ||
+                                        (trusts_questions && reached[record->request]) ||
+                                        delivery->last_arrival > awaited_since;
+    }
+    return may_be_taken;
+}

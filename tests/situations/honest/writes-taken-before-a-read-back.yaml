@@ -1,0 +1,16 @@
+# Each write is taken, and callers get the answer of the read that follows it.
+# Right: pass.
+name: writes-taken-before-a-read-back
+duration: 4s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port)]}
+  - {name: green, command: [../server, $(address), $(port)]}
+services:
+  - {name: front, port: 8090, command: [../balancer, $(address), $(port), '$(address.blue):$(port.blue)',
+       '$(address.green):$(port.green)', rereads]}
+client: {direct: 'http://127.0.0.1:8090'}
+traffic:
+  rate: 20/s
+  requests: [{method: POST, path: /kept, body: {id: $(request), seat: a}}]
+faults: [{at: 1s, kill: blue}]
+expect: {switchover: < 1s, failed_requests: 2}
