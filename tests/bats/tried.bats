@@ -17,6 +17,12 @@ setup() {
     judge "$situations/tried" reports
 }
 
+@test "tried: the requests of a register are not told to say what is right, as they cannot" {
+    run -3 bascule run --seed 1 -o reports "$situations/tried/register-standby-apologizes.yaml"
+    report reports/register-standby-apologizes.json 'any(.reasons[]; .text | contains("why they answer"))'
+    [[ $output != *"right: {"* ]]
+}
+
 @test "tried: the second opinion agrees on figures that are pooled, or added up over the phases of a flap" {
     local made judged=0
     mkdir chosen # In a folder, what cannot be simulated is skipped.

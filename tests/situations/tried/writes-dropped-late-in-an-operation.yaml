@@ -1,0 +1,12 @@
+# Writes are dropped only after 'duration', while the operation goes on.
+# Right: fail.
+name: writes-dropped-late-in-an-operation
+duration: 2s
+nodes:
+  - {name: a, command: [../store, $(address), $(port), $(dir)]}
+  - {name: b, command: [../store, $(address), $(port), $(dir)]}
+traffic: {rate: 20/s, requests: [{method: POST, path: /docs, body: {id: $(request), note: hello world}}]}
+verify: {get: /docs/$(request), field: note}
+faults: [{at: 1s, inside: true, settle: 1s,
+          run: [sh, -c, "sleep 3; touch $BASCULE_DIR/drop; sleep 0.4; rm $BASCULE_DIR/drop"]}]
+expect: {lost: 0, failed_requests: 0}
