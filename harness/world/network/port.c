@@ -178,6 +178,25 @@ void port_owner_text(uint16_t port, char ret_text[static PORT_OWNER_TEXT_MAX])
     }
 }
 
+/* Only such a socket keeps us from an address of loopback that nobody uses. */
+bool port_listens_everywhere(uint16_t port)
+{
+    const uint32_t unused = (INADDR_LOOPBACK | IN_CLASSA_HOST) - 1;
+    const struct sockaddr_in address = {
+        .sin_family = AF_INET, .sin_port = htons(port), .sin_addr.s_addr = htonl(unused)};
+    const int on = 1;
+    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+    if (fd < 0) {
+        return false;
+    }
+    bool is_taken = setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
+                    bind(fd, (const struct sockaddr *)&address, sizeof address) < 0 &&
+                    errno == EADDRINUSE;
+    close(fd);
+    return is_taken;
+}
+
 /* The socket is bound and does not listen: the port is ours until the descriptor is closed, and
    free at once after it. */
 static int bind_any(uint16_t *ret_port)

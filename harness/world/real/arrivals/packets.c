@@ -4,6 +4,7 @@
 #include "base/status_line.h"
 #include "world/http/client.h"
 #include "world/network/isolation.h"
+#include "world/network/port.h"
 #include "world/network/tcp_packets.h"
 
 #include <errno.h>
@@ -48,8 +49,9 @@ struct packet_tap {
     struct arrivals_settings settings;
     struct arrival_reader *reader;
     bool tells_abandoned;
-    uint32_t *hidden;  /* by node: so many faults hide it */
-    bool *is_unplaced; /* by node: it is being started, and its address is not known yet */
+    uint32_t *hidden;    /* by node: so many faults hide it */
+    bool *is_everywhere; /* by node: it was seen to listen on all addresses */
+    bool *is_unplaced;   /* by node: it is being started, and its address is not known yet */
     struct stray_packet *first_stray;
     struct stray_packet *last_stray;
     size_t stray_bytes;
@@ -92,29 +94,18 @@ static bool is_at(const struct node_place *place, uint32_t address, uint16_t por
 }
 
 /* A program that listens on all addresses may be reached by any of this machine, as by the
-   127.0.1.1 of its host name. Returns the node that alone has the port, if the address is such a
-   one. */
-static uint16_t node_by_port(const struct packet_tap *tap, uint32_t address, uint16_t port)
+   127.0.1.1 of its host name. Where it does not, another one may have its port there. */
+static bool is_also_at(const struct packet_tap *tap, uint16_t node, uint32_t address, uint16_t port)
 {
-    const struct node_places *places = tap->settings.places;
-    uint16_t found = NODE_NONE;
+    const struct node_place *place = &tap->settings.places->own[node];
 
-    if (address >> 24 != IN_LOOPBACKNET && !is_on_loopback_alone(tap)) {
-        return NODE_NONE;
+    if (place->port != port || place->address != INADDR_LOOPBACK ||
+        tap->settings.scenario->nodes[node].kind != NODE_COMMAND ||
+        (address >> 24 != IN_LOOPBACKNET && !is_on_loopback_alone(tap))) {
+        return false;
     }
-    for (uint16_t process = 0; process < places->process_count; process++) {
-        const struct node_place *own = &places->own[process];
-        if (own->port != port) {
-            continue;
-        }
-        if (found != NODE_NONE || process >= places->node_count ||
-            tap->settings.scenario->nodes[process].kind != NODE_COMMAND ||
-            own->address != INADDR_LOOPBACK) {
-            return NODE_NONE;
-        }
-        found = process;
-    }
-    return found;
+    tap->is_everywhere[node] = tap->is_everywhere[node] || port_listens_everywhere(port);
+    return tap->is_everywhere[node];
 }
 
 static uint16_t node_at(const struct packet_tap *tap, uint32_t address, uint16_t port)
@@ -122,11 +113,12 @@ static uint16_t node_at(const struct packet_tap *tap, uint32_t address, uint16_t
     const struct scenario *scenario = tap->settings.scenario;
     for (uint16_t node = 0; node < scenario->node_count; node++) {
         const struct node_place *place = &tap->settings.places->own[node];
-        if (is_at(place, address, port) && is_watched(&tap->settings, node)) {
+        if ((is_at(place, address, port) || is_also_at(tap, node, address, port)) &&
+            is_watched(&tap->settings, node)) {
             return node;
         }
     }
-    return node_by_port(tap, address, port);
+    return NODE_NONE;
 }
 
 static void keep_stray(struct packet_tap *tap, const unsigned char *packet, size_t size, nanos at)
@@ -304,6 +296,7 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
                            (scenario_may_suffer(settings->scenario, FAULT_LOSS) ||
                             scenario_may_suffer(settings->scenario, FAULT_BLACKHOLE));
     tap->hidden = ARENA_ARRAY(settings->arena, uint32_t, settings->scenario->node_count);
+    tap->is_everywhere = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
     tap->is_unplaced = ARENA_ARRAY(settings->arena, bool, settings->scenario->process_count);
     tap->watch = (struct loop_watch){.fd = open_socket(tap), .ready = packets_ready};
     if (tap->watch.fd < 0 || loop_watch(settings->loop, &tap->watch, LOOP_READ, &error) < 0) {
