@@ -225,7 +225,14 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
 {
     struct open_request *open = open_request_of(arrivals, flow);
     uint16_t status = status_line_read(bytes, size);
+    const char *blank;
 
+    /* An interim answer, such as 100 Continue, may share its packet with the final one. */
+    while (status / 100 == 1 && (blank = memmem(bytes, size, "\r\n\r\n", 4)) != NULL) {
+        size -= (size_t)(blank + 4 - bytes);
+        bytes = blank + 4;
+        status = status_line_read(bytes, size);
+    }
     if (open->is_open && status >= 200) {
         open->is_open = false;
         arrivals->settings.report(
