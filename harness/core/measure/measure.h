@@ -74,7 +74,7 @@ struct request_record {
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
     bool made_up;   /* a success that no node can have given, told since the first fault */
     bool disguised; /* likewise a 4xx */
-    bool swallowed; /* a write that was acknowledged, and got only errors from the nodes */
+    bool swallowed; /* a write that was acknowledged, and got only refusals from the nodes */
     bool altered;   /* it reached its node in another form than before the first fault */
     bool has_hung;  /* a stub that was told to hang has logged it */
     bool maybe_cached; /* a read that reached no node: something before them may have answered */

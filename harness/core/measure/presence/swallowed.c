@@ -10,15 +10,23 @@
 
 #include "base/request_form.h"
 
+/* One arrival of a write at a node. */
+struct attempt_seen {
+    nanos at;
+    uint32_t outline;
+    uint16_t node;
+    uint16_t status; /* 0: no answer yet */
+    bool is_as_written;
+};
+
 /* What the nodes did with one write, without the questions that came beside it. */
 struct delivery {
+    struct attempt_seen last;
     uint32_t arrivals;
-    uint32_t errors;
-    nanos last_arrival;
-    uint16_t node;        /* of that arrival */
-    bool came_as_written; /* likewise */
-    bool is_aside;        /* what came last under its number was another question */
+    uint32_t refusals;
     bool was_taken;
+    bool may_be_done; /* a node said that it is there already */
+    bool is_aside;    /* what came last under its number was another question */
 };
 
 struct deliveries {
@@ -45,25 +53,34 @@ static bool may_be_done_already(const struct measure_state *m, const struct even
             m->scenario->traffic.requests[mix].method == METHOD_DELETE);
 }
 
-/* Where a node gets the write as it is written, its other forms are side questions. At another node
-   such a form may be the write itself. */
+/* These ask for the write once more at another place. */
+static bool is_sent_on(uint16_t status)
+{
+    return status == 307 || status == 308;
+}
+
+/* Where a node gets the write as it is written, or has just failed it, other forms are side
+   questions. At another node such a form may be the write itself. */
 static void note_arrival(const struct measure_state *m, const struct event *event,
                          struct delivery *delivery)
 {
     uint32_t outline = event->arrived.form & REQUEST_FORM_OUTLINE;
     bool is_as_written = measure_forms_is_as_written(m, event->arrived.request, outline);
-    bool is_same_node = delivery->arrivals > 0 && delivery->node == event->node;
+    bool is_another_form = delivery->arrivals > 0 && delivery->last.node == event->node &&
+                           outline != REQUEST_FORM_UNKNOWN && outline != delivery->last.outline &&
+                           !is_sent_on(delivery->last.status);
 
-    if (is_same_node && is_as_written && !delivery->came_as_written) {
+    if (is_another_form && is_as_written) {
         *delivery = (struct delivery){.arrivals = 0};
     }
-    delivery->is_aside = is_same_node && delivery->came_as_written && !is_as_written &&
-                         outline != REQUEST_FORM_UNKNOWN;
+    delivery->is_aside =
+        is_another_form && (delivery->last.is_as_written || delivery->last.status >= 500);
     if (!delivery->is_aside) {
         delivery->arrivals++;
-        delivery->last_arrival = event->at;
-        delivery->node = event->node;
-        delivery->came_as_written = is_as_written;
+        delivery->last = (struct attempt_seen){.at = event->at,
+                                               .outline = outline,
+                                               .node = event->node,
+                                               .is_as_written = is_as_written};
     }
 }
 
@@ -72,13 +89,17 @@ static void note_answer(const struct measure_state *m, const struct event *event
                         struct deliveries *all)
 {
     struct delivery *delivery = &all->of[event->arrived.request];
+    uint16_t status = event->arrived.status;
+    bool is_refusal = status >= 400 || is_sent_on(status);
 
     if (delivery->is_aside || delivery->arrivals == 0) {
         return;
     }
-    delivery->was_taken |= event->arrived.status < 400;
-    delivery->errors += event->arrived.status >= 400 && !may_be_done_already(m, event);
-    all->longest_wait = nanos_max(all->longest_wait, event->at - delivery->last_arrival);
+    delivery->last.status = status;
+    delivery->was_taken |= !is_refusal;
+    delivery->refusals += is_refusal;
+    delivery->may_be_done |= may_be_done_already(m, event);
+    all->longest_wait = nanos_max(all->longest_wait, event->at - delivery->last.at);
 }
 
 static struct deliveries follow_writes(const struct measure_state *m)
@@ -145,12 +166,13 @@ const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
         const struct delivery *delivery = &all.of[record->request];
+        bool is_vouched_for = trusts_questions && reached[record->request];
+        bool is_refused = delivery->refusals > 0 && !delivery->may_be_done &&
+                          (delivery->refusals >= delivery->arrivals || !is_vouched_for);
 
-        record->swallowed =
-            record->success && is_untaken(delivery) && delivery->errors >= delivery->arrivals;
-        may_be_taken[record->request] = !is_untaken(delivery) ||
-                                        (trusts_questions && reached[record->request]) ||
-                                        delivery->last_arrival > awaited_since;
+        record->swallowed = record->success && is_untaken(delivery) && is_refused;
+        may_be_taken[record->request] =
+            !is_untaken(delivery) || is_vouched_for || delivery->last.at > awaited_since;
     }
     return may_be_taken;
 }

@@ -91,13 +91,13 @@ static const char *swallowed_text(const struct review *review)
     }
     return entry == NULL
                ? NULL
-               : arena_printf(review->arena,
-                              "%llu %s of '%s %s' %s told of a success while the nodes gave "
-                              "that write nothing but errors; if it is kept all the same, "
-                              "let 'verify' look for it",
-                              count, count == 1 ? "caller" : "callers",
-                              http_method_word(entry->method), entry->path,
-                              count == 1 ? "was" : "were");
+               : arena_printf(
+                     review->arena,
+                     "%llu %s of '%s %s' %s told of a success while the nodes gave "
+                     "that write nothing but errors or redirects; if it is kept all the same, "
+                     "let 'verify' look for it",
+                     count, count == 1 ? "caller" : "callers", http_method_word(entry->method),
+                     entry->path, count == 1 ? "was" : "were");
 }
 
 const char *verdict_made_up_answers(const struct review *review)
