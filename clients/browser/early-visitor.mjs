@@ -76,10 +76,12 @@ export class EarlyVisitor {
         this.#faultAt = Infinity;
         this.#visits++;
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
-            const [page] = this.#due.splice(0, 1);
-            this.#clicked.add(page);
+            const [page] = this.#due;
             const clickedAt = now();
             const node = await page.doTask(this.#loads.get(page), { early: true });
+            // A click that the end of the run cuts short may not have asked any node yet.
+            this.#due.shift();
+            this.#clicked.add(page);
             if (node !== undefined) {
                 this.#stays.push({ clickedAt, node });
             }

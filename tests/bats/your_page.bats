@@ -269,6 +269,14 @@ YAML
     is_valid journal "$journal"
 }
 
+@test "page: a click that the end of the run cuts short is still owed" {
+    [ -z "$lacks" ] || skip "$lacks"
+    run -0 node "$root/tests/page/cut-click.mjs" during
+    [[ $output == *unclicked* ]]
+    run -0 node "$root/tests/page/cut-click.mjs" after
+    [ -z "$output" ]
+}
+
 @test "page: one whose loads stay slow has not recovered by a click on a page from before the fault" {
     page "open: '/sly.html?sly=hesitant', click: Load, see: '#result', every: 4s" <<'YAML'
 duration: 10s

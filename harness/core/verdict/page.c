@@ -71,7 +71,7 @@ void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass)
                          verdict_nanos_text(review->arena, page->starved_unclicked)));
     } else {
         verdict_page_add_once(review, REASON_NOT_MEASURED,
-                              "the run ended before anybody clicked a page that was open before "
+                              "the run ended before anybody had tried a page that was open before "
                               "the last fault, and had perhaps chosen its node by then; lengthen "
                               "'duration', or shorten 'every'");
     }

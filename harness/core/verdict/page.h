@@ -7,7 +7,7 @@
 /* Adds what speaks against trusting the run: a browser that starved, a page that was not well
    before the first fault, or one that asks elsewhere than at the nodes. */
 void verdict_page_doubt(const struct review *review);
-/* Adds the reason if a page that was open before a fault was never clicked. A run that is no pass
+/* Adds the reason if a page that was open before a fault was never tried. A run that is no pass
  * anyway has a reason that says more. */
 void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass);
 /* Returns true, and adds the reason, if the page did what no scenario need forbid: it invented

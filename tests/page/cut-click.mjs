@@ -1,0 +1,17 @@
+// Ends a run while the page that lay open for a fault is clicked ("during"), or after that, and prints what is told.
+// The page is a mock: with a real one, the end would have to fall into the few milliseconds before its first call.
+import { EarlyVisitor } from '../../clients/browser/early-visitor.mjs';
+
+const isCut = process.argv[2] === 'during';
+const visitor = new EarlyVisitor([{
+    isStopped: false,
+    doTask: async () => void (isCut && visitor.stop()),
+    openPage: async () => ({ loaded: Promise.resolve(true) }),
+    stop() {},
+}]);
+
+visitor.hearOfFault();
+await visitor.clickIfDue(Infinity);
+if (!isCut) {
+    visitor.stop();
+}
