@@ -62,15 +62,9 @@ const struct traffic_request *scenario_common_get(const struct scenario *scenari
     return NULL;
 }
 
-static bool is_read(const struct traffic_request *request)
-{
-    return request->method == METHOD_GET || request->method == METHOD_HEAD ||
-           request->method == METHOD_OPTIONS;
-}
-
 bool scenario_request_is_numbered_write(const struct traffic_request *request)
 {
-    return !is_read(request) && request->body != NULL &&
+    return method_is_write(request->method) && request->body != NULL &&
            strstr(request->body, "$(request)") != NULL;
 }
 
@@ -81,7 +75,7 @@ bool scenario_is_unchecked_write(const struct scenario *scenario,
     bool is_looked_for = request->role != REGISTER_NO_ROLE ||
                          (scenario->verify.enabled && scenario_request_is_numbered_write(request));
 
-    return !is_read(request) && !is_query && !is_looked_for;
+    return method_is_write(request->method) && !is_query && !is_looked_for;
 }
 
 uint32_t scenario_stream_callers(const struct traffic *traffic)

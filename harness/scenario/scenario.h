@@ -286,6 +286,13 @@ uint64_t scenario_request_count(const struct scenario *scenario);
    node. NULL: there is none, as with a page, which sends what it likes. */
 const struct traffic_request *scenario_common_get(const struct scenario *scenario);
 
+/* Does such a request ask a node to change something? */
+static inline bool method_is_write(enum http_method method)
+{
+    return method == METHOD_POST || method == METHOD_PUT || method == METHOD_PATCH ||
+           method == METHOD_DELETE;
+}
+
 /* Does it write something that its number tells from all others, so that it can be read back? */
 bool scenario_request_is_numbered_write(const struct traffic_request *request);
 /* Is it a write for which neither `verify` nor a register looks afterwards? A POST that may be

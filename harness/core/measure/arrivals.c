@@ -144,7 +144,7 @@ static bool may_be_cached(const struct measure_state *m, const struct request_re
                        m->scenario->process_count > m->scenario->node_count;
 
     return has_service && record->attempts == 0 && record->mix < traffic->request_count &&
-           !measure_is_write(traffic->requests[record->mix].method);
+           !method_is_write(traffic->requests[record->mix].method);
 }
 
 void measure_arrivals_read(struct measure_state *m)

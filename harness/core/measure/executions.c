@@ -15,7 +15,7 @@ static size_t record_of(const struct measure_state *m, const struct event *execu
 bool measure_is_execution_of(const struct event *logged, const struct traffic_request *sent)
 {
     return logged->executed.executed &&
-           (!measure_is_write(sent->method) || measure_is_write(logged->executed.method));
+           (!method_is_write(sent->method) || method_is_write(logged->executed.method));
 }
 
 static uint32_t executed_count(const struct event_list *entries, const struct traffic_request *sent)
@@ -42,7 +42,7 @@ static bool was_emptied(const struct event_list *entries, const struct traffic_r
             return false;
         }
     }
-    return measure_is_write(sent->method) && sent->body != NULL && sent->body[0] != '\0';
+    return method_is_write(sent->method) && sent->body != NULL && sent->body[0] != '\0';
 }
 
 /* Can the body that the caller got be compared with that of the node? One that a proxy compressed
@@ -89,7 +89,7 @@ static const struct traffic_request *entry_of(const struct measure_state *m,
 bool measure_has_writes(const struct traffic *traffic)
 {
     for (size_t i = 0; i < traffic->request_count; i++) {
-        if (measure_is_write(traffic->requests[i].method)) {
+        if (method_is_write(traffic->requests[i].method)) {
             return true;
         }
     }
@@ -199,7 +199,7 @@ static struct counts count_all(const struct measure_state *m)
             counts.duplicates++;
             measure_recurrence_add(m, &doubled, record->ended);
         }
-        counts.exposed += measure_is_write(entry->method) && record->ended >= m->ret->first_fault;
+        counts.exposed += method_is_write(entry->method) && record->ended >= m->ret->first_fault;
         if (!record->success) {
             continue;
         }
@@ -209,7 +209,7 @@ static struct counts count_all(const struct measure_state *m)
            execute. */
         if (record->status >= 200 && record->status < 300 && !record->maybe_cached) {
             counts.confirmable++;
-            counts.accepted += measure_is_write(entry->method);
+            counts.accepted += method_is_write(entry->method);
             counts.lost += count == 0 || was_emptied(&entries[i], entry);
         }
     }
@@ -258,7 +258,7 @@ static uint64_t count_damage_at_stubs(const struct measure_state *m)
                                 entries[i].events[k]->executed.status == record->status;
         }
         damaged += is_duplicate(&entries[i], entry) ||
-                   (count == 0 && was_acknowledged && measure_is_write(entry->method) &&
+                   (count == 0 && was_acknowledged && method_is_write(entry->method) &&
                     !is_read_back(m->scenario, entry));
     }
     return damaged;

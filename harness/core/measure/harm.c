@@ -66,7 +66,7 @@ static bool fault_blocks(const struct fault *fault, const struct traffic_request
     case FAULT_UNHEALTHY:
         return scenario_is_health(request->path);
     case FAULT_WRONG_ROLE:
-        return measure_is_write(request->method);
+        return method_is_write(request->method);
     case FAULT_SLOW:
     case FAULT_TRICKLE:
     case FAULT_DELAY:

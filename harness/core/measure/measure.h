@@ -30,13 +30,6 @@ enum ability {
 
 const char *ability_word(enum ability ability);
 
-/* Does such a request ask a node to change something? */
-static inline bool measure_is_write(enum http_method method)
-{
-    return method == METHOD_POST || method == METHOD_PUT || method == METHOD_PATCH ||
-           method == METHOD_DELETE;
-}
-
 bool measure_has_writes(const struct traffic *traffic);
 /* Is there one that must not be repeated? */
 bool measure_has_single_writes(const struct traffic *traffic);

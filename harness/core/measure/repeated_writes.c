@@ -81,7 +81,7 @@ static bool is_beside_a_write(const struct measure_state *m, const struct event 
 
     return arrived->arrived.is_get && request < m->request_ids &&
            m->record_of[request] != RECORD_NONE &&
-           measure_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
+           method_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
 }
 
 /* By request: how often was a node seen to turn the request itself away? */

@@ -33,7 +33,7 @@ bool verdict_is_in_group(const struct traffic *traffic, const struct request_rec
     }
     size_t wide = group - traffic->request_count;
     return wide == GROUP_ALL ||
-           measure_is_write(traffic->requests[record->mix].method) == (wide == GROUP_WRITES);
+           method_is_write(traffic->requests[record->mix].method) == (wide == GROUP_WRITES);
 }
 
 const char *verdict_group_name(const struct review *review, size_t group)

@@ -178,7 +178,7 @@ void port_owner_text(uint16_t port, char ret_text[static PORT_OWNER_TEXT_MAX])
     }
 }
 
-/* Only such a socket keeps us from an address of loopback that nobody uses. */
+/* Binding an unused loopback address fails with EADDRINUSE only beside a wildcard listener. */
 bool port_listens_everywhere(uint16_t port)
 {
     const uint32_t unused = (INADDR_LOOPBACK | IN_CLASSA_HOST) - 1;

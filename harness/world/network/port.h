@@ -20,7 +20,7 @@ enum port_answer {
 /* Asks by a connection, which ends at once, to that port of a near address (IPv4, host byte order).
    Takes microseconds, and 5 ms if it is silent. */
 enum port_answer port_ask(uint32_t address, uint16_t port);
-/* Does a socket listen at that port on all addresses? It notices nothing of the question. */
+/* Returns whether that port has a wildcard listener, without connecting to it. */
 bool port_listens_everywhere(uint16_t port);
 
 /* Returns whether a connection to that port has brought bytes to the process that listens there. It

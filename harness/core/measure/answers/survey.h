@@ -18,7 +18,7 @@ struct answer_survey {
 static inline bool answers_are_to_writes(const struct measure_state *m, size_t mix)
 {
     return mix < m->scenario->traffic.request_count &&
-           measure_is_write(m->scenario->traffic.requests[mix].method);
+           method_is_write(m->scenario->traffic.requests[mix].method);
 }
 
 /* describe.c: the bits of kinds are the unusual ones of that entry. */

@@ -112,7 +112,7 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
 static bool is_write(const char *call)
 {
     for (enum http_method method = 0; method < HTTP_METHODS; method++) {
-        if (measure_is_write(method) && text_has_prefix(call, http_method_word(method))) {
+        if (method_is_write(method) && text_has_prefix(call, http_method_word(method))) {
             return true;
         }
     }

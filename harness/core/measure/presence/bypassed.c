@@ -48,7 +48,7 @@ static bool may_have_had_no_turn(const struct traffic *traffic, const struct ent
     size_t refreshes = 0;
 
     for (size_t i = 0; i < traffic->request_count; i++) {
-        if (!measure_is_write(traffic->requests[i].method) &&
+        if (!method_is_write(traffic->requests[i].method) &&
             text_equal(traffic->requests[i].path, traffic->requests[mix].path)) {
             reads += entries[i].succeeded_since;
             refreshes += entries[i].reached_since;
@@ -69,7 +69,7 @@ void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached
         if (entries[mix].succeeded_since < MADE_UP_MIN || entries[mix].reached_since > 0) {
             continue;
         }
-        bool is_made_up = measure_is_write(traffic->requests[mix].method) ||
+        bool is_made_up = method_is_write(traffic->requests[mix].method) ||
                           (entries[mix].came_again && !may_have_had_no_turn(traffic, entries, mix));
         m->ret->bypassed = &traffic->requests[mix];
         for (size_t i = 0; is_made_up && i < m->ret->request_count; i++) {

@@ -110,8 +110,7 @@ static bool has_lost_a_part(const struct measure_state *m, const struct usual_fo
     return outline != (usual->form & REQUEST_FORM_OUTLINE) &&
            !is_outline_with(entry, entry->method, true, outline) &&
            (is_outline_with(entry, entry->method, false, outline) ||
-            (measure_is_write(entry->method) &&
-             is_outline_with(entry, METHOD_GET, false, outline)));
+            (method_is_write(entry->method) && is_outline_with(entry, METHOD_GET, false, outline)));
 }
 
 static bool is_unusual(const struct usual_form *usual, const struct event *arrival)

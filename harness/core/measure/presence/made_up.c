@@ -115,7 +115,7 @@ static const bool *find_files(const struct measure_state *m, const bool *arrived
     bool *is_file = ARENA_ARRAY(m->scratch, bool, traffic->request_count + 1);
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        is_file[mix] = !measure_is_write(traffic->requests[mix].method);
+        is_file[mix] = !method_is_write(traffic->requests[mix].method);
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         is_file[m->ret->requests[i].mix] &= !arrived[m->ret->requests[i].request];

@@ -53,8 +53,8 @@ static bool may_be_done_already(const struct measure_state *m, const struct even
             m->scenario->traffic.requests[mix].method == METHOD_DELETE);
 }
 
-/* These ask for the write once more at another place. */
-static bool is_sent_on(uint16_t status)
+/* These redirects keep the method, so the write has still to be executed elsewhere. */
+static bool asks_to_resend(uint16_t status)
 {
     return status == 307 || status == 308;
 }
@@ -68,7 +68,7 @@ static void note_arrival(const struct measure_state *m, const struct event *even
     bool is_as_written = measure_forms_is_as_written(m, event->arrived.request, outline);
     bool is_another_form = delivery->arrivals > 0 && delivery->last.node == event->node &&
                            outline != REQUEST_FORM_UNKNOWN && outline != delivery->last.outline &&
-                           !is_sent_on(delivery->last.status);
+                           !asks_to_resend(delivery->last.status);
 
     if (is_another_form && is_as_written) {
         *delivery = (struct delivery){.arrivals = 0};
@@ -90,7 +90,7 @@ static void note_answer(const struct measure_state *m, const struct event *event
 {
     struct delivery *delivery = &all->of[event->arrived.request];
     uint16_t status = event->arrived.status;
-    bool is_refusal = status >= 400 || is_sent_on(status);
+    bool is_refusal = status >= 400 || asks_to_resend(status);
 
     if (delivery->is_aside || delivery->arrivals == 0) {
         return;
@@ -159,14 +159,14 @@ const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool 
 {
     const struct deliveries all = follow_writes(m);
     bool *may_be_taken = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-    bool trusts_questions = may_have_landed(m, &all, reached);
+    bool trusts_read_backs = may_have_landed(m, &all, reached);
     /* The answers to the last writes may come when nobody looks any more. */
     nanos awaited_since = m->ret->traffic_end - all.longest_wait - QUIET_NS;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
         const struct delivery *delivery = &all.of[record->request];
-        bool is_vouched_for = trusts_questions && reached[record->request];
+        bool is_vouched_for = trusts_read_backs && reached[record->request];
         bool is_refused = delivery->refusals > 0 && !delivery->may_be_done &&
                           (delivery->refusals >= delivery->arrivals || !is_vouched_for);
 

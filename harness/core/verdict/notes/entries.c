@@ -47,7 +47,7 @@ void verdict_note_entries(const struct review *review, struct run_result *run)
                                          "unless the request says what is 'right'",
                                          tally.refused, tally.answers, method, entry->path));
         }
-        if (measure_is_write(entry->method) && tally.served_since > 0 &&
+        if (method_is_write(entry->method) && tally.served_since > 0 &&
             tally.sent_on_since == tally.served_since) {
             reason_list_add(
                 &run->notes, review->arena, REASONS, "mix",

@@ -73,7 +73,7 @@ static bool went_writes_elsewhere(const struct run_result *run, const struct fau
         const struct request_record *request = &run->measurement.requests[i];
         if (request->ended < record->applied || request->due >= record->cleared ||
             request->mix >= traffic->request_count ||
-            !measure_is_write(traffic->requests[request->mix].method)) {
+            !method_is_write(traffic->requests[request->mix].method)) {
             continue;
         }
         if (request->disturbed || request->attempts > 1 || request->place == NODE_NONE ||

@@ -108,7 +108,7 @@ static void note_unasked_writes(struct arena *arena, struct run_result *run)
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         const struct traffic_request *entry = &scenario->traffic.requests[i];
         const char *method = http_method_word(entry->method);
-        if (!measure_is_write(entry->method) || entry->role != REGISTER_NO_ROLE) {
+        if (!method_is_write(entry->method) || entry->role != REGISTER_NO_ROLE) {
             continue;
         }
         if (has_only_register) {

@@ -11,7 +11,7 @@ static void add_spoiled(const struct review *review, const struct fault_record *
         if (event->kind == EVENT_EXECUTED && event->executed.status >= 400 &&
             event->executed.end >= record->applied && event->at <= record->cleared &&
             verdict_share_a_node(&event->node, 1, record->targets, record->target_count)) {
-            bool is_write = measure_is_write((enum http_method)event->executed.method);
+            bool is_write = method_is_write((enum http_method)event->executed.method);
             spoiled->any_write |= is_write;
             spoiled->any_read |= !is_write;
         }

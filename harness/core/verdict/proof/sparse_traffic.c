@@ -33,9 +33,8 @@ static bool is_left_behind(const struct review *review, uint32_t index, size_t g
             others_served =
                 record->disturbed ? NANOS_NEVER : nanos_min(others_served, record->ended);
         } else if (record->disturbed) {
-            is_behind |=
-                record->due > nanos_max(others_served, given_up) ||
-                (record->failed && measure_is_write(traffic->requests[record->mix].method));
+            is_behind |= record->due > nanos_max(others_served, given_up) ||
+                         (record->failed && method_is_write(traffic->requests[record->mix].method));
         } else {
             return false;
         }

@@ -33,7 +33,7 @@ static bool has_write_come(const struct review *review, const struct fault_recor
         }
         const struct traffic_request *entry = &traffic->requests[request->mix];
         bool counts = review->scenario->verify.enabled ? scenario_request_is_numbered_write(entry)
-                                                       : measure_is_write(entry->method);
+                                                       : method_is_write(entry->method);
         if (counts && (fault == NULL || !only_brushes(request, fault, from, to))) {
             return true;
         }
