@@ -10,5 +10,6 @@ register:
   read: {get: /docs/$(key), field: value}
 traffic: {rate: 40/s}
 faults: [{at: 1s, inside: true, settle: 1s,
-          run: [sh, -c, "sleep 3; touch $BASCULE_DIR/drop; sleep 0.4; rm $BASCULE_DIR/drop"]}]
+          run: [sh, -c, "cd $BASCULE_DIR; tail -fc +1 writes | head -c 90; touch drop;
+                         tail -fc 0 writes | head -c 16; rm drop"]}]
 expect: {lost: 0, staleness: 5s, failed_requests: 0}

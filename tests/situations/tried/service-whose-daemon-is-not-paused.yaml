@@ -5,6 +5,7 @@ duration: 5s
 nodes: [{name: app, port: 8090, command: [../balancer, $(address), $(port), "$(address.db):$(port.db)"]}]
 traffic: {rate: 20/s, requests: [{path: /x}]}
 services:
-  - {name: db, port: 8091, command: [sh, -c, '(setsid timeout 20 ../store $(address) $(port) $(dir) &); exec sleep 100']}
+  - {name: db, port: 8091,
+     command: [sh, -c, '(setsid timeout 20 ../store $(address) $(port) $(dir) &); exec tail -f /dev/null']}
 faults: [{at: 1s, pause: db}]
 expect: {switchover: < 1s, failed_requests: 0}

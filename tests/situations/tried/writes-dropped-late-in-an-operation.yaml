@@ -8,5 +8,6 @@ nodes:
 traffic: {rate: 20/s, requests: [{method: POST, path: /docs, body: {id: $(request), note: hello world}}]}
 verify: {get: /docs/$(request), field: note}
 faults: [{at: 1s, inside: true, settle: 1s,
-          run: [sh, -c, "sleep 3; touch $BASCULE_DIR/drop; sleep 0.4; rm $BASCULE_DIR/drop"]}]
+          run: [sh, -c, "cd $BASCULE_DIR; tail -fc +1 writes | head -c 90; touch drop;
+                         tail -fc 0 writes | head -c 16; rm drop"]}]
 expect: {lost: 0, failed_requests: 0}
