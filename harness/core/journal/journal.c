@@ -125,7 +125,7 @@ const char *page_sign_word(enum page_sign sign)
 {
     static const char *const words[PAGE_SIGNS] = {
         [PAGE_NO_SIGN] = "",
-#define PAGE_SIGN(name, word) [PAGE_##name] = (word),
+#define PAGE_SIGN(name, word, has_span) [PAGE_##name] = (word),
 #include "core/journal/page_signs.def"
 #undef PAGE_SIGN
     };

@@ -204,7 +204,7 @@ struct overheard_body {
 
 enum page_sign {
     PAGE_NO_SIGN,
-#define PAGE_SIGN(name, word) PAGE_##name,
+#define PAGE_SIGN(name, word, has_span) PAGE_##name,
 #include "core/journal/page_signs.def"
 #undef PAGE_SIGN
     PAGE_SIGNS

@@ -392,6 +392,12 @@ static void add_problem(struct text *line, const struct event *event)
 /* Pictures stand in the report alone. */
 static void add_page_facts(struct text *line, const struct page_facts *page)
 {
+    static const bool spanned[PAGE_SIGNS] = {
+#define PAGE_SIGN(name, word, has_span) [PAGE_##name] = (has_span),
+#include "core/journal/page_signs.def"
+#undef PAGE_SIGN
+    };
+
     add_word(line, "page", page_sign_word((enum page_sign)page->sign));
     if (page->sign == PAGE_FLAW) {
         add_word(line, "reason", reason_code((enum reason)page->reason));
@@ -399,8 +405,7 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if (page->sign == PAGE_STARVED) {
         add_time(line, "length", page->length);
     }
-    if (page->sign == PAGE_STARVED || page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED ||
-        page->sign == PAGE_UNCLICKED || page->sign == PAGE_STAYED) {
+    if (spanned[page->sign]) {
         add_time(line, "span", page->span);
     }
     if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {

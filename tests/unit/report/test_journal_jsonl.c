@@ -232,6 +232,16 @@ TEST(status)
 }
 
 /* Each kind is a line of valid JSON, and the least time does not overflow. */
+TEST(a_call_of_a_page_that_was_made_good_tells_how_long_it_was_owed)
+{
+    assert_line(*state,
+                (struct event){.node = NODE_NONE,
+                               .kind = EVENT_CLIENT,
+                               .program.page = {.sign = PAGE_ACCEPTED, .span = 7, .text = "GET /"}},
+                "{\"at\":0,\"seq\":0,\"event\":\"client\",\"client\":0,\"page\":\"accepted\","
+                "\"span\":7,\"text\":\"GET /\"}");
+}
+
 TEST(every_kind_has_its_word)
 {
     for (unsigned i = 0; i < EVENT_KINDS; i++) {
