@@ -2,6 +2,7 @@
 #ifndef BASCULE_BASE_STATUS_LINE_H
 #define BASCULE_BASE_STATUS_LINE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -9,5 +10,11 @@
 
 /* Returns the status of the answer that the bytes begin; 0 if they begin none. */
 uint16_t status_line_read(const char *bytes, size_t size);
+
+/* These redirects keep the method, so the request has still to be executed elsewhere. */
+static inline bool status_asks_to_resend(uint16_t status)
+{
+    return status == 307 || status == 308;
+}
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "base/id_map.h"
 #include "base/prng.h"
+#include "base/status_line.h"
 #include "core/client/policy.h"
 #include "core/client/streams.h"
 #include "core/journal/journal.h"
@@ -239,7 +240,7 @@ uint16_t engine_leader_sole(const struct engine *engine);
    it holds. */
 static inline bool engine_declines_question(uint16_t status)
 {
-    return status == 307 || status == 308 || status == 405;
+    return status_asks_to_resend(status) || status == 405;
 }
 void engine_leader_hear(struct engine *engine, const struct world_event *seen);
 /* Returns the node that said so last, recorded as the reason for that fault, or NODE_NONE. */

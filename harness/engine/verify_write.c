@@ -166,7 +166,7 @@ static bool has_more_to_ask(const struct engine *engine, const struct verificati
 {
     size_t nodes = engine->scenario->node_count;
 
-    if (is_direct(engine, verification) && (status == 307 || status == 308)) {
+    if (is_direct(engine, verification) && status_asks_to_resend(status)) {
         return verification->asked < REDIRECTED_ROUNDS * nodes;
     }
     return verification->asked <

@@ -466,6 +466,13 @@ YAML
     report out/sent-on.json '.reasons | tostring | contains("or redirects too")'
 }
 
+@test "lies: a pass counts the writes that no node was seen to take, and a doubt those that nodes took" {
+    local kept=writes-kept-without-an-answer-before-a-read-back queued=writes-behind-a-queue-that-nobody-looks-for
+    run bascule run -j 2 -o out "$situations/honest/$kept.yaml" "$situations/lying/$queued.yaml"
+    has_note "out/$kept.json" 'of the acknowledged POST /kept'
+    report "out/$queued.json" 'is_busy or (.reasons | tostring | test("although nodes took [0-9]+ of these writes"))'
+}
+
 @test "lies: a pass names the entry of streams that no fault met" {
     scenario two <<'YAML'
 duration: 5s

@@ -40,6 +40,14 @@ static inline bool measure_may_drain(enum fault_kind kind)
     return kind == FAULT_TERMINATE || kind == FAULT_RESTART || kind == FAULT_UPGRADE;
 }
 
+/* What servers of the user's did with an acknowledged write that nobody looks for afterwards. */
+enum write_fate {
+    WRITE_UNSEEN, /* it was not seen to arrive, or is no such write */
+    WRITE_TAKEN,
+    WRITE_REFUSED,
+    WRITE_UNCONFIRMED, /* it got no answer, or one that may mean that it is done already */
+};
+
 /* One request. Those of the warm-up have no record. */
 struct request_record {
     nanos due;
@@ -55,6 +63,7 @@ struct request_record {
     uint16_t status;
     uint16_t attempts;
     uint8_t outcome;
+    uint8_t write_fate; /* enum write_fate */
     /* Exactly one of these four is true: docs/metrics.md, "Right answers". */
     bool success;      /* its caller got a right answer */
     bool answered_4xx; /* and the scenario does not say whether that is right */
@@ -67,7 +76,6 @@ struct request_record {
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
     bool made_up;   /* a success that no node can have given, told since the first fault */
     bool disguised; /* likewise a 4xx */
-    bool swallowed; /* a write that was acknowledged, and got only refusals from the nodes */
     bool altered;   /* it reached its node in another form than before the first fault */
     bool has_hung;  /* a stub that was told to hang has logged it */
     bool maybe_cached; /* a read that reached no node: something before them may have answered */

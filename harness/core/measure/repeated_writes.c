@@ -1,5 +1,6 @@
 /* May a write have been executed twice, where no log shows it? Servers that keep no log do not tell
    what they executed, but one that must not be repeated may have come to them twice. */
+#include "base/status_line.h"
 #include "core/measure/parts.h"
 
 static bool is_single(const struct measure_state *m, const struct request_record *record)
@@ -12,7 +13,7 @@ static bool is_single(const struct measure_state *m, const struct request_record
 /* A node that answers so has not executed the request. */
 static bool is_turned_away(uint16_t status)
 {
-    return status == 503 || status == 307 || status == 308 || status / 100 == 4;
+    return status == 503 || status_asks_to_resend(status) || status / 100 == 4;
 }
 
 /* Did a built-in client send the request twice? */

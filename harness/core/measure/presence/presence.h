@@ -91,7 +91,7 @@ bool measure_presence_is_unreached(const struct measure_state *m, const bool *re
 /* Which successes were told since the first fault although no node can have given them?
    `reached` may be NULL. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
-/* Marks the acknowledged writes that got nothing but errors. Returns by request whether a node may
+/* Fills write_fate of each request. Returns by request whether a node may
    have taken it, be it after its caller was answered. */
 const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached);
 void measure_presence_mark_disguised(struct measure_state *m, const bool *reached);

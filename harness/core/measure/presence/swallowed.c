@@ -9,6 +9,7 @@
 #include "core/measure/presence/presence.h"
 
 #include "base/request_form.h"
+#include "base/status_line.h"
 
 /* One arrival of a write at a node. */
 struct attempt_seen {
@@ -53,12 +54,6 @@ static bool may_be_done_already(const struct measure_state *m, const struct even
             m->scenario->traffic.requests[mix].method == METHOD_DELETE);
 }
 
-/* These redirects keep the method, so the write has still to be executed elsewhere. */
-static bool asks_to_resend(uint16_t status)
-{
-    return status == 307 || status == 308;
-}
-
 /* Where a node gets the write as it is written, or has just failed it, other forms are side
    questions. At another node such a form may be the write itself. */
 static void note_arrival(const struct measure_state *m, const struct event *event,
@@ -68,7 +63,7 @@ static void note_arrival(const struct measure_state *m, const struct event *even
     bool is_as_written = measure_forms_is_as_written(m, event->arrived.request, outline);
     bool is_another_form = delivery->arrivals > 0 && delivery->last.node == event->node &&
                            outline != REQUEST_FORM_UNKNOWN && outline != delivery->last.outline &&
-                           !asks_to_resend(delivery->last.status);
+                           !status_asks_to_resend(delivery->last.status);
 
     if (is_another_form && is_as_written) {
         *delivery = (struct delivery){.arrivals = 0};
@@ -90,7 +85,7 @@ static void note_answer(const struct measure_state *m, const struct event *event
 {
     struct delivery *delivery = &all->of[event->arrived.request];
     uint16_t status = event->arrived.status;
-    bool is_refusal = status >= 400 || asks_to_resend(status);
+    bool is_refusal = status >= 400 || status_asks_to_resend(status);
 
     if (delivery->is_aside || delivery->arrivals == 0) {
         return;
@@ -155,6 +150,17 @@ static bool may_have_landed(const struct measure_state *m, const struct deliveri
     return count < MADE_UP_MIN;
 }
 
+static enum write_fate fate_of(const struct delivery *delivery, bool is_vouched_for)
+{
+    if (!is_untaken(delivery)) {
+        return delivery->arrivals > 0 ? WRITE_TAKEN : WRITE_UNSEEN;
+    }
+    bool is_refused = delivery->refusals > 0 && !delivery->may_be_done &&
+                      (delivery->refusals >= delivery->arrivals || !is_vouched_for);
+
+    return is_refused ? WRITE_REFUSED : WRITE_UNCONFIRMED;
+}
+
 const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached)
 {
     const struct deliveries all = follow_writes(m);
@@ -167,10 +173,9 @@ const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool 
         struct request_record *record = &m->ret->requests[i];
         const struct delivery *delivery = &all.of[record->request];
         bool is_vouched_for = trusts_read_backs && reached[record->request];
-        bool is_refused = delivery->refusals > 0 && !delivery->may_be_done &&
-                          (delivery->refusals >= delivery->arrivals || !is_vouched_for);
 
-        record->swallowed = record->success && is_untaken(delivery) && is_refused;
+        record->write_fate =
+            (uint8_t)(record->success ? fate_of(delivery, is_vouched_for) : WRITE_UNSEEN);
         may_be_taken[record->request] =
             !is_untaken(delivery) || is_vouched_for || delivery->last.at > awaited_since;
     }

@@ -1,5 +1,6 @@
 /* What a pass leaves open about the entries of the mix: answers that are no failure and yet served
    nobody. */
+#include "base/status_line.h"
 #include "core/verdict/proof/proof.h"
 
 /* The honest share of 404 that the rules reckon with is half of that. */
@@ -10,6 +11,7 @@ struct entry_tally {
     size_t refused;
     size_t served_since; /* the first fault */
     size_t sent_on_since;
+    size_t unconfirmed;
 };
 
 static struct entry_tally count_answers(const struct measurement *measurement, size_t mix)
@@ -22,9 +24,9 @@ static struct entry_tally count_answers(const struct measurement *measurement, s
             bool is_served_since = record->success && record->due > measurement->first_fault;
             tally.answers += record->success || record->answered_4xx;
             tally.refused += record->answered_4xx;
+            tally.unconfirmed += record->write_fate == WRITE_UNCONFIRMED;
             tally.served_since += is_served_since;
-            tally.sent_on_since +=
-                is_served_since && (record->status == 307 || record->status == 308);
+            tally.sent_on_since += is_served_since && status_asks_to_resend(record->status);
         }
     }
     return tally;
@@ -46,6 +48,13 @@ void verdict_note_entries(const struct review *review, struct run_result *run)
                                          "%zu of %zu answers to %s %s were 4xx, which fail nobody "
                                          "unless the request says what is 'right'",
                                          tally.refused, tally.answers, method, entry->path));
+        }
+        if (tally.unconfirmed > 0) {
+            reason_list_add(&run->notes, review->arena, REASONS, "mix",
+                            arena_printf(review->arena,
+                                         "no node was seen to take %zu of the acknowledged %s %s; "
+                                         "'verify' can tell whether they were kept",
+                                         tally.unconfirmed, method, entry->path));
         }
         if (method_is_write(entry->method) && tally.served_since > 0 &&
             tally.sent_on_since == tally.served_since) {

@@ -32,25 +32,36 @@ static const char *unreached_text(const struct review *review)
     const struct measurement *measurement = review->measurement;
     const struct traffic_request *entries = review->scenario->traffic.requests;
     bool is_program = review->scenario->client.profile == PROFILE_EXEC;
-    uint64_t count = 0;
+    unsigned long long count = 0;
+    unsigned long long taken = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
-        count += is_of_no_node(measurement, record) &&
-                 (is_program || !scenario_right_reads_body(&entries[record->mix].right));
+        if (is_of_no_node(measurement, record) &&
+            (is_program || !scenario_right_reads_body(&entries[record->mix].right))) {
+            count++;
+            taken += record->write_fate == WRITE_TAKEN;
+        }
     }
-    return count == 0
-               ? NULL
-               : arena_printf(
-                     review->arena,
-                     "%llu %s told of a success while no request reached "
-                     "a node that could answer, or none gave that answer%s; %s",
-                     (unsigned long long)count, count == 1 ? "caller was" : "callers were",
-                     other_way(review->scenario),
-                     is_program
-                         ? "the client has to tell what the nodes said"
-                         : "if a cache may do that, say at the request how its answer ends, and no "
-                           "other: 'right: {has: \"TEXT\"}' (a write needs 'verify' too)");
+    if (count == 0) {
+        return NULL;
+    }
+    const char *how =
+        taken * 2 > count
+            ? arena_printf(review->arena,
+                           "without the answer of a node, although nodes took %llu of these writes",
+                           taken)
+            : arena_printf(review->arena,
+                           "while no request reached a node that could answer, or none gave that "
+                           "answer%s",
+                           other_way(review->scenario));
+
+    return arena_printf(
+        review->arena, "%llu %s told of a success %s; %s", count,
+        count == 1 ? "caller was" : "callers were", how,
+        is_program ? "the client has to tell what the nodes said"
+                   : "if a cache or a queue may do that, say at the request how its answer ends, "
+                     "and no other: 'right: {has: \"TEXT\"}' (a write needs 'verify' too)");
 }
 
 /* The right words do not make a write that no node took, unless somebody looks for it afterwards.
@@ -84,7 +95,7 @@ static const char *swallowed_text(const struct review *review)
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
         const struct traffic_request *own = &review->scenario->traffic.requests[record->mix];
-        if (record->swallowed && (entry == NULL || entry == own)) {
+        if (record->write_fate == WRITE_REFUSED && (entry == NULL || entry == own)) {
             entry = own;
             count++;
         }
