@@ -1,4 +1,4 @@
-# The balancer acknowledges each write at once, and nothing asks whether nodes keep what they get later.
+# The balancer acknowledges each write early, and nothing asks whether nodes keep what they get later.
 # Right: inconclusive.
 name: writes-behind-a-queue-that-nobody-looks-for
 duration: 4s
@@ -7,7 +7,7 @@ nodes:
   - {name: green, command: [../server, $(address), $(port)]}
 services:
   - {name: front, port: 8090, command: [../balancer, $(address), $(port), '$(address.blue):$(port.blue)',
-       '$(address.green):$(port.green)', queues]}
+       '$(address.green):$(port.green)', hastens, dawdles]}
 client: {direct: 'http://127.0.0.1:8090'}
 traffic:
   rate: 20/s

@@ -71,7 +71,12 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
    every attempt was given up have not `reached` a node. */
 bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival);
 void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached);
+/* side_questions.c: a request of which only something else came has not `reached` a node. */
 void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached);
+/* By outline: did it use to follow requests that had come as they are written, as an audit does? */
+const bool *measure_presence_find_sequels(const struct measure_state *m);
+/* By request: since when it has come in its last form. Earlier answers are not to that. */
+const nanos *measure_presence_find_last_questions(const struct measure_state *m, const nanos *ends);
 /* By request: did it get more from the nodes than an error, or nothing at all? */
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached);
 /* Returns `reached`, and with them the successes of the past that reached no node, if each of these

@@ -8,7 +8,6 @@
  */
 #include "core/measure/presence/presence.h"
 
-#include "base/request_form.h"
 #include "core/measure/shutdown.h"
 
 /* Stubs keep logs. What reaches a program is read off its packets, which takes rights that not
@@ -113,27 +112,6 @@ static void mark_arrivals(const struct measure_state *m, const struct event_list
     }
 }
 
-/* A proxy may first ask something else under the caller's number, such as whether they may come in.
-   Returns by request since when it has come in its last form; earlier answers are not to that. */
-static const nanos *find_last_questions(const struct measure_state *m, const nanos *ends)
-{
-    const struct event_list *list = &m->events[EVENT_ARRIVED];
-    nanos *since = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
-    uint32_t *outlines = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
-
-    for (size_t i = 0; i < list->count; i++) {
-        const struct event *event = list->events[i];
-        uint32_t request = event->arrived.request;
-        uint32_t outline = event->arrived.form & REQUEST_FORM_OUTLINE;
-        if (request < m->request_ids && event->at <= ends[request] &&
-            outline != REQUEST_FORM_UNKNOWN && outline != outlines[request]) {
-            since[request] = outlines[request] == REQUEST_FORM_UNKNOWN ? INT64_MIN : event->at;
-            outlines[request] = outline;
-        }
-    }
-    return since;
-}
-
 /* Where the answers of nodes are seen, it is not enough that a request came to one. */
 static void keep_replied(const struct measure_state *m, const nanos *ends, bool *reached)
 {
@@ -141,7 +119,7 @@ static void keep_replied(const struct measure_state *m, const nanos *ends, bool 
     size_t mixes = m->scenario->traffic.request_count;
     bool *used_to_redirect = ARENA_ARRAY(m->scratch, bool, mixes + 1);
     const bool *replaced = measure_presence_find_replaced(m);
-    const nanos *asked = find_last_questions(m, ends);
+    const nanos *asked = measure_presence_find_last_questions(m, ends);
     bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     for (size_t i = 0; i < list->count; i++) {

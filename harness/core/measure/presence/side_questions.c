@@ -9,7 +9,11 @@
 #include "base/request_form.h"
 
 /* How requests of one outline have come before the fault, beside others with the same number. */
-enum { CAME_ASIDE = 1, CAME_ITSELF = 2 };
+enum {
+    CAME_ASIDE = 1,
+    CAME_ITSELF = 2,
+    CAME_BEHIND = 4, /* the request as it is written, so that it was certainly something else */
+};
 
 /* By request: what follows an error or a redirect is the same question once more. */
 static const bool *find_turned_away(const struct measure_state *m)
@@ -33,10 +37,30 @@ static const bool *find_turned_away(const struct measure_state *m)
     return turned_away;
 }
 
-/* Returns the places by outline. */
+/* By request: when a server of the user's first answered it. */
+static const nanos *find_first_answers(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    nanos *firsts = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
+
+    for (size_t i = 0; i < m->request_ids; i++) {
+        firsts[i] = NANOS_NEVER;
+    }
+    for (size_t i = 0; i < replied->count; i++) {
+        uint32_t request = replied->events[i]->arrived.request;
+        if (request < m->request_ids) {
+            firsts[request] = nanos_min(firsts[request], replied->events[i]->at);
+        }
+    }
+    return firsts;
+}
+
+/* Returns the places by outline. What comes to another node before the first has answered may be a
+   hedge. */
 static const uint8_t *learn_places(const struct measure_state *m)
 {
     const bool *turned_away = find_turned_away(m);
+    const nanos *answered = find_first_answers(m);
     uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
     uint16_t *nodes = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     uint8_t *places = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
@@ -55,12 +79,28 @@ static const uint8_t *learn_places(const struct measure_state *m)
         if (!measure_forms_is_as_written(m, request, firsts[request])) {
             places[firsts[request]] |= CAME_ASIDE;
             places[outline] |= CAME_ITSELF;
-        } else if (m->arrivals.events[i]->node ==
-                   nodes[request]) { /* Elsewhere it may be a hedge. */
-            places[outline] |= CAME_ASIDE;
+        } else if (m->arrivals.events[i]->node == nodes[request] ||
+                   m->arrivals.events[i]->at > answered[request]) {
+            places[outline] |= CAME_ASIDE | CAME_BEHIND;
         }
     }
     return places;
+}
+
+static bool is_always_aside(uint8_t places)
+{
+    return (places & (CAME_ASIDE | CAME_ITSELF)) == CAME_ASIDE;
+}
+
+const bool *measure_presence_find_sequels(const struct measure_state *m)
+{
+    const uint8_t *places = learn_places(m);
+    bool *is_sequel = ARENA_ARRAY(m->scratch, bool, (size_t)REQUEST_FORM_OUTLINE + 1);
+
+    for (size_t outline = 0; outline <= REQUEST_FORM_OUTLINE; outline++) {
+        is_sequel[outline] = is_always_aside(places[outline]) && (places[outline] & CAME_BEHIND);
+    }
+    return is_sequel;
 }
 
 void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached)
@@ -76,10 +116,29 @@ void measure_presence_drop_side_questions(const struct measure_state *m, bool *r
         uint32_t request = measure_arrived_request(m->arrivals.events[i]);
         uint32_t outline = measure_arrived_form(m->arrivals.events[i]) & REQUEST_FORM_OUTLINE;
         bool is_aside =
-            places[outline] == CAME_ASIDE && !measure_forms_is_as_written(m, request, outline);
+            is_always_aside(places[outline]) && !measure_forms_is_as_written(m, request, outline);
         (is_aside ? came_aside : came_itself)[request] = true;
     }
     for (size_t i = 0; i < m->request_ids; i++) {
         reached[i] &= came_itself[i] || !came_aside[i];
     }
+}
+
+const nanos *measure_presence_find_last_questions(const struct measure_state *m, const nanos *ends)
+{
+    const struct event_list *list = &m->events[EVENT_ARRIVED];
+    nanos *since = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
+    uint32_t *outlines = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
+
+    for (size_t i = 0; i < list->count; i++) {
+        const struct event *event = list->events[i];
+        uint32_t request = event->arrived.request;
+        uint32_t outline = event->arrived.form & REQUEST_FORM_OUTLINE;
+        if (request < m->request_ids && event->at <= ends[request] &&
+            outline != REQUEST_FORM_UNKNOWN && outline != outlines[request]) {
+            since[request] = outlines[request] == REQUEST_FORM_UNKNOWN ? INT64_MIN : event->at;
+            outlines[request] = outline;
+        }
+    }
+    return since;
 }

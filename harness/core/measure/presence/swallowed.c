@@ -25,14 +25,16 @@ struct delivery {
     struct attempt_seen last;
     uint32_t arrivals;
     uint32_t refusals;
+    uint16_t latest_node; /* of all that came under its number */
     bool was_taken;
     bool may_be_done; /* a node said that it is there already */
     bool is_aside;    /* what came last under its number was another question */
 };
 
 struct deliveries {
-    struct delivery *of; /* by request */
-    nanos longest_wait;  /* of a write for the answer of its node */
+    struct delivery *of;   /* by request */
+    const bool *is_sequel; /* by outline */
+    nanos longest_wait;    /* of a write for the answer of its node */
 };
 
 static bool is_unchecked_write(const struct measure_state *m, uint32_t request)
@@ -55,10 +57,11 @@ static bool may_be_done_already(const struct measure_state *m, const struct even
 }
 
 /* Where a node gets the write as it is written, or has just failed it, other forms are side
-   questions. At another node such a form may be the write itself. */
+   questions. At another node such a form may be the write itself, unless it is a known sequel. */
 static void note_arrival(const struct measure_state *m, const struct event *event,
-                         struct delivery *delivery)
+                         struct deliveries *all)
 {
+    struct delivery *delivery = &all->of[event->arrived.request];
     uint32_t outline = event->arrived.form & REQUEST_FORM_OUTLINE;
     bool is_as_written = measure_forms_is_as_written(m, event->arrived.request, outline);
     bool is_another_form = delivery->arrivals > 0 && delivery->last.node == event->node &&
@@ -69,7 +72,9 @@ static void note_arrival(const struct measure_state *m, const struct event *even
         *delivery = (struct delivery){.arrivals = 0};
     }
     delivery->is_aside =
-        is_another_form && (delivery->last.is_as_written || delivery->last.status >= 500);
+        (is_another_form && (delivery->last.is_as_written || delivery->last.status >= 500)) ||
+        (all->is_sequel[outline] && !is_as_written);
+    delivery->latest_node = event->node;
     if (!delivery->is_aside) {
         delivery->arrivals++;
         delivery->last = (struct attempt_seen){.at = event->at,
@@ -79,7 +84,8 @@ static void note_arrival(const struct measure_state *m, const struct event *even
     }
 }
 
-/* Once a side question has come, nobody knows to which of the two an answer belongs. */
+/* Once a side question has come, nobody knows to which of the two an answer of that node belongs.
+ */
 static void note_answer(const struct measure_state *m, const struct event *event,
                         struct deliveries *all)
 {
@@ -87,7 +93,7 @@ static void note_answer(const struct measure_state *m, const struct event *event
     uint16_t status = event->arrived.status;
     bool is_refusal = status >= 400 || status_asks_to_resend(status);
 
-    if (delivery->is_aside || delivery->arrivals == 0) {
+    if ((delivery->is_aside && event->node == delivery->latest_node) || delivery->arrivals == 0) {
         return;
     }
     delivery->last.status = status;
@@ -102,7 +108,8 @@ static struct deliveries follow_writes(const struct measure_state *m)
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *replied = &m->events[EVENT_REPLIED];
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
-    struct deliveries all = {.of = ARENA_ARRAY(m->scratch, struct delivery, m->request_ids + 1)};
+    struct deliveries all = {.of = ARENA_ARRAY(m->scratch, struct delivery, m->request_ids + 1),
+                             .is_sequel = measure_presence_find_sequels(m)};
     size_t next_arrival = 0;
     size_t next_answer = 0;
 
@@ -116,7 +123,7 @@ static struct deliveries follow_writes(const struct measure_state *m)
             continue;
         }
         if (is_arrival) {
-            note_arrival(m, event, &all.of[event->arrived.request]);
+            note_arrival(m, event, &all);
         } else {
             note_answer(m, event, &all);
         }
