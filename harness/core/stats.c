@@ -171,6 +171,13 @@ size_t stats_below(const int64_t *samples, size_t count, int64_t bound)
     return search_before(samples, sizeof(*samples), 0, count, bound);
 }
 
+bool stats_contains(const int64_t *samples, size_t count, int64_t sample)
+{
+    size_t place = stats_below(samples, count, sample);
+
+    return place < count && samples[place] == sample;
+}
+
 /* How many of the drawn things may be marked? */
 struct draw {
     double all, marked, drawn;

@@ -2,6 +2,7 @@
 #ifndef BASCULE_CORE_STATS_H
 #define BASCULE_CORE_STATS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -16,6 +17,8 @@ void stats_settle(int64_t *samples, size_t count, const unsigned *per_milles, si
 
 /* How many samples are below the bound? They have to be sorted. */
 size_t stats_below(const int64_t *samples, size_t count, int64_t bound);
+/* Is that one of the samples? They have to be sorted. */
+bool stats_contains(const int64_t *samples, size_t count, int64_t sample);
 
 /* Some of `all` things are marked, and `drawn` of them are taken blindly: how probable is it that
    no fewer than `at_least` of these are marked? Hypergeometric, to 12 digits or so. */

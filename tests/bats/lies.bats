@@ -473,6 +473,13 @@ YAML
     report "out/$queued.json" 'is_busy or (.reasons | tostring | test("although nodes took [0-9]+ of these writes"))'
 }
 
+@test "lies: a pass counts the successes for which only 'right' vouches" {
+    local altered=direct-query-lost-that-the-answer-does-not-need cached=direct-cached-answers-of-two-paths
+    run bascule run -j 2 -o out "$situations"/honest/{$altered,$cached}.yaml
+    has_note "out/$altered.json" 'of the successes reached their node otherwise'
+    has_note "out/$cached.json" 'of the successes were not the answer of a node'
+}
+
 @test "lies: a pass names the entry of streams that no fault met" {
     scenario two <<'YAML'
 duration: 5s

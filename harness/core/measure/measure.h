@@ -45,6 +45,7 @@ enum write_fate {
     WRITE_UNSEEN, /* it was not seen to arrive, or is no such write */
     WRITE_TAKEN,
     WRITE_REFUSED,
+    WRITE_ONLY_READ,   /* nothing but a GET came under its number */
     WRITE_UNCONFIRMED, /* it got no answer, or one that may mean that it is done already */
 };
 
@@ -399,7 +400,10 @@ struct measurement {
     size_t answer_change_count;
     size_t servers_in_doubt; /* answers that the logs of two stubs explain equally well */
     struct answer_change suspected_change; /* the largest that chance can explain, or of count 0 */
-    uint64_t cut_answers;       /* looked like successes, and have failed as they were cut off */
+    uint64_t cut_answers; /* looked like successes, and have failed as they were cut off */
+    uint64_t
+        spliced_answers; /* successes that seem to be a part of one answer and all of another */
+    uint64_t crossed_answers;   /* successes with the body that a node gave for another path */
     uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
     uint64_t unhashed;          /* successes since the first fault that newly lack a hash */
     uint64_t damaged_at_stubs;  /* writes lost or doubled there, where no figure tells */

@@ -34,13 +34,6 @@ static int64_t key_of(const struct measure_state *m, uint32_t request)
     return (int64_t)(m->replies[request].body_hash ^ (m->replies[request].mix + 1) * odd);
 }
 
-static bool has_key(const int64_t *sorted, size_t count, int64_t key)
-{
-    size_t place = stats_below(sorted, count, key);
-
-    return place < count && sorted[place] == key;
-}
-
 /* The keys of all answers that cannot have been cut, sorted. */
 static int64_t *collect_whole(const struct measure_state *m, const uint8_t *judged,
                               size_t *ret_count)
@@ -69,7 +62,8 @@ static void fail_cut_answers(struct measure_state *m, const uint8_t *judged)
         if (judged[request] == SERVICE_RIGHT) {
             continue;
         }
-        if (!m->replies[request].has_body_hash || !has_key(whole, count, key_of(m, request))) {
+        if (!m->replies[request].has_body_hash ||
+            !stats_contains(whole, count, key_of(m, request))) {
             m->ret->may_have_parts |=
                 judged[request] == SERVICE_UNJUDGED && m->replies[request].service == SERVICE_RIGHT;
             m->replies[request].service = judged[request];
@@ -125,7 +119,7 @@ static void suspect_copies(const struct measure_state *m, const struct length_si
         const uint32_t request = end->request_end.request;
         if (measure_answers_has_length(m, end) && !signs[request].was_seen &&
             judged[request] != SERVICE_FAILED &&
-            has_key(parts, count, key_of(m, request) ^ end->request_end.answer.length)) {
+            stats_contains(parts, count, key_of(m, request) ^ end->request_end.answer.length)) {
             judged[request] = (uint8_t)fate;
         }
     }
@@ -251,4 +245,5 @@ void measure_answers_judge_cut(struct measure_state *m)
         fail_cut_answers(m, judged);
     }
     doubt_shrunk_answers(m, all);
+    m->ret->spliced_answers = measure_answers_count_spliced(m, all);
 }

@@ -80,9 +80,8 @@ void measure_answers_count_unproven(struct measure_state *m)
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         const struct reply *reply = &m->replies[record->request];
-        size_t place = stats_below(whole, count, (int64_t)reply->body_hash);
         bool is_whole =
-            reply->has_body_hash && place < count && whole[place] == (int64_t)reply->body_hash;
+            reply->has_body_hash && stats_contains(whole, count, (int64_t)reply->body_hash);
         m->ret->unproven_bodies += record->success && is_exposed[record->request] && !is_whole;
     }
 }

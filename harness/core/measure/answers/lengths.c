@@ -89,6 +89,8 @@ static struct length_signs *read_heads(const struct measure_state *m)
         if (event->arrived.request < m->request_ids) {
             struct length_signs *signs = &all[event->arrived.request];
             signs->announced = body->may_go_on ? signs->announced : body->length;
+            signs->most_announced =
+                signs->announced > signs->most_announced ? signs->announced : signs->most_announced;
             signs->was_seen = true;
             signs->left_open = body->is_open_ended && event->arrived.status == 200;
             signs->left_unsized =

@@ -5,13 +5,14 @@
 #include "core/measure/parts.h"
 
 struct length_signs {
-    uint32_t announced; /* by the last node to answer; 0: that was not seen */
-    bool was_seen;      /* to leave a node */
-    bool left_open;     /* it left that node without a length or chunks */
-    bool left_unsized;  /* ... or without a length that was seen, as in chunks */
-    bool is_short;      /* plainly, beside those before the first fault */
-    bool may_be_part;   /* it left open, or unsized for a program, and neither length nor content
-                           tells its end */
+    uint32_t announced;      /* by the last node to answer; 0: that was not seen */
+    uint32_t most_announced; /* by any node */
+    bool was_seen;           /* to leave a node */
+    bool left_open;          /* it left that node without a length or chunks */
+    bool left_unsized;       /* ... or without a length that was seen, as in chunks */
+    bool is_short;           /* plainly, beside those before the first fault */
+    bool may_be_part; /* it left open, or unsized for a program, and neither length nor content
+                         tells its end */
     bool may_be_relayed_part; /* likewise, but it left unsized for a service, which may end it
                                  properly */
     bool has_shrunk;          /* it left open since the fault, and is short for its node */
@@ -26,6 +27,10 @@ static inline uint32_t measure_answers_slack(uint32_t length)
 
 /* Returns them by request. */
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m);
+
+/* spliced.c: how many callers got a part of one answer before another? */
+uint64_t measure_answers_count_spliced(const struct measure_state *m,
+                                       const struct length_signs *signs);
 
 bool measure_answers_has_length(const struct measure_state *m, const struct event *end);
 

@@ -287,6 +287,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
     mark_suspects(m, &traces, measure_presence_mark_swallowed(m, reached), SCOPE_ALL);
     measure_presence_mark_bypassed(m, reached);
+    m->ret->crossed_answers = measure_presence_count_crossed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
         const struct fault_record *held = &m->ret->faults[i];
         const struct fault *fault = &m->scenario->faults[held->fault];

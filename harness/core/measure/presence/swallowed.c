@@ -26,6 +26,7 @@ struct delivery {
     uint32_t arrivals;
     uint32_t refusals;
     uint16_t latest_node; /* of all that came under its number */
+    bool was_read;        /* a GET came under its number */
     bool was_taken;
     bool may_be_done; /* a node said that it is there already */
     bool is_aside;    /* what came last under its number was another question */
@@ -119,10 +120,12 @@ static struct deliveries follow_writes(const struct measure_state *m)
                            arrived->events[next_arrival]->at <= replied->events[next_answer]->at);
         const struct event *event =
             is_arrival ? arrived->events[next_arrival++] : replied->events[next_answer++];
-        if (event->arrived.is_get || !is_unchecked_write(m, event->arrived.request)) {
+        if (!is_unchecked_write(m, event->arrived.request)) {
             continue;
         }
-        if (is_arrival) {
+        if (event->arrived.is_get) {
+            all.of[event->arrived.request].was_read = true;
+        } else if (is_arrival) {
             note_arrival(m, event, &all);
         } else {
             note_answer(m, event, &all);
@@ -159,8 +162,11 @@ static bool may_have_landed(const struct measure_state *m, const struct deliveri
 
 static enum write_fate fate_of(const struct delivery *delivery, bool is_vouched_for)
 {
-    if (!is_untaken(delivery)) {
-        return delivery->arrivals > 0 ? WRITE_TAKEN : WRITE_UNSEEN;
+    if (delivery->arrivals == 0) {
+        return delivery->was_read && !delivery->was_taken ? WRITE_ONLY_READ : WRITE_UNSEEN;
+    }
+    if (delivery->was_taken) {
+        return WRITE_TAKEN;
     }
     bool is_refused = delivery->refusals > 0 && !delivery->may_be_done &&
                       (delivery->refusals >= delivery->arrivals || !is_vouched_for);

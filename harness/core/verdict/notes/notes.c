@@ -162,9 +162,13 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     const struct review review = {
         .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
     const char *answers = verdict_suspected_answers(&review);
+    const char *vouched = verdict_left_to_right(&review);
 
     if (answers != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);
+    }
+    if (vouched != NULL) {
+        reason_list_add(&run->notes, arena, REASONS, "mix", vouched);
     }
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const char *leftover = verdict_failed_leftover(&review, &run->measurement.faults[i]);

@@ -150,6 +150,8 @@ uint64_t verdict_gave_up_in_a_burst(const struct review *review);
 /* These name successes that no node gave, and those that a node gave to another request. */
 const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
+/* Of a pass: counts those of either kind that `right` has let through. */
+const char *verdict_left_to_right(const struct review *review);
 /* These name a group that went unserved for longer than `downtime` or `outage` allow. */
 const char *verdict_diluted_downtime(const struct review *review);
 const char *verdict_hidden_outage(const struct review *review);

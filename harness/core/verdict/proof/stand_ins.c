@@ -87,7 +87,8 @@ static const char *untaken_write_text(const struct review *review)
     return NULL;
 }
 
-static const char *swallowed_text(const struct review *review)
+static const char *swallowed_text(const struct review *review, enum write_fate fate,
+                                  const char *how)
 {
     const struct traffic_request *entry = NULL;
     unsigned long long count = 0;
@@ -95,49 +96,101 @@ static const char *swallowed_text(const struct review *review)
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
         const struct traffic_request *own = &review->scenario->traffic.requests[record->mix];
-        if (record->write_fate == WRITE_REFUSED && (entry == NULL || entry == own)) {
+        if (record->write_fate == fate && (entry == NULL || entry == own)) {
             entry = own;
             count++;
         }
     }
     return entry == NULL
                ? NULL
-               : arena_printf(
-                     review->arena,
-                     "%llu %s of '%s %s' %s told of a success while the nodes gave "
-                     "that write nothing but errors or redirects; if it is kept all the same, "
-                     "let 'verify' look for it",
-                     count, count == 1 ? "caller" : "callers", http_method_word(entry->method),
-                     entry->path, count == 1 ? "was" : "were");
+               : arena_printf(review->arena,
+                              "%llu %s of '%s %s' %s told of a success while %s; if it is "
+                              "kept all the same, let 'verify' look for it",
+                              count, count == 1 ? "caller" : "callers",
+                              http_method_word(entry->method), entry->path,
+                              count == 1 ? "was" : "were", how);
+}
+
+/* No line of the scenario makes these right. */
+static const char *garbled_text(const struct review *review)
+{
+    unsigned long long spliced = review->measurement->spliced_answers;
+    unsigned long long crossed = review->measurement->crossed_answers;
+
+    if (spliced > 0) {
+        return arena_printf(review->arena,
+                            "%llu %s longer than a whole one, after two nodes had begun to give "
+                            "it; who has passed on a part must break off, and not ask again",
+                            spliced, spliced == 1 ? "answer was" : "answers were each");
+    }
+    return crossed == 0
+               ? NULL
+               : arena_printf(review->arena,
+                              "%llu %s the answer that a node gave for another path; look for a "
+                              "connection that is used again after a timeout, or at the keys of a "
+                              "cache",
+                              crossed, crossed == 1 ? "caller got" : "callers got");
 }
 
 const char *verdict_made_up_answers(const struct review *review)
 {
-    const char *text = swallowed_text(review);
+    const char *text = garbled_text(review);
 
+    text = text != NULL
+               ? text
+               : swallowed_text(review, WRITE_REFUSED,
+                                "the nodes gave that write nothing but errors or redirects");
+    text = text != NULL ? text
+                        : swallowed_text(review, WRITE_ONLY_READ,
+                                         "only a GET came to the nodes in place of that write");
     text = text != NULL ? text : unreached_text(review);
     return text != NULL ? text : untaken_write_text(review);
 }
 
-const char *verdict_altered_requests(const struct review *review)
+/* A register judges its own answers, and its paths hold ids that each node chooses. A `field` is
+   there whatever was asked, so only `has` can vouch for an answer. */
+static unsigned long long count_altered(const struct review *review, bool with_has)
 {
-    const struct measurement *measurement = review->measurement;
-    const struct traffic_request *entries = review->scenario->traffic.requests;
     unsigned long long count = 0;
 
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        /* A register judges its own answers, and its paths hold ids that each node chooses. */
-        count += record->success && record->altered &&
-                 entries[record->mix].role == REGISTER_NO_ROLE &&
-                 !scenario_right_reads_body(&entries[record->mix].right);
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *record = &review->measurement->requests[i];
+        const struct traffic_request *entry = &review->scenario->traffic.requests[record->mix];
+        count += record->success && record->altered && entry->role == REGISTER_NO_ROLE &&
+                 (entry->right.has != NULL) == with_has;
     }
+    return count;
+}
+
+const char *verdict_altered_requests(const struct review *review)
+{
+    unsigned long long count = count_altered(review, false);
+
     return count == 0
                ? NULL
-               : arena_printf(review->arena,
-                              "%llu %s node otherwise than before the fault: "
-                              "by method, path, query, body or 'Authorization'; if that is right, "
-                              "say at the "
-                              "request what the answer holds: 'right: {has: \"TEXT\"}'",
-                              count, count == 1 ? "request reached its" : "requests reached their");
+               : arena_printf(
+                     review->arena,
+                     "%llu %s node otherwise than before the fault: "
+                     "by method, path, query, body or 'Authorization'; if that is right, "
+                     "say at the request what only its own answer holds: 'right: {has: \"TEXT\"}'",
+                     count, count == 1 ? "request reached its" : "requests reached their");
+}
+
+const char *verdict_left_to_right(const struct review *review)
+{
+    unsigned long long altered = count_altered(review, true);
+    unsigned long long unreached = 0;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        unreached += is_of_no_node(review->measurement, &review->measurement->requests[i]);
+    }
+    if (altered + unreached == 0) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "%llu of the successes %s, and only 'right' vouches for these; see that "
+                        "no wrong answer would meet it",
+                        altered > 0 ? altered : unreached,
+                        altered > 0 ? "reached their node otherwise than before the fault"
+                                    : "were not the answer of a node");
 }

@@ -1,0 +1,17 @@
+# The standby is asked without the query, and `has` says that its answer is the right one all the same.
+# Right: pass.
+name: direct-query-lost-that-the-answer-does-not-need
+duration: 3s
+nodes:
+  - {name: blue, command: [../server, $(address), $(port)]}
+  - {name: green, command: [../server, $(address), $(port)]}
+services:
+  - {name: front, port: 8090, command: [../balancer, $(address), $(port), '$(address.blue):$(port.blue)',
+       '$(address.green):$(port.green)', strays, spreads]}
+client: {direct: 'http://127.0.0.1:8090'}
+traffic:
+  rate: 20/s
+  slow: 2s
+  requests: [{path: '/items?owner=bob', right: {has: api-3}}]
+faults: [{at: 1s, kill: blue}]
+expect: {failed_requests: 2}
