@@ -313,6 +313,68 @@ static void look_at_other_homes(struct engine *engine)
     verify->was_answered = first.was_answered;
 }
 
+static bool was_accepted(const struct taker *taker)
+{
+    return taker->was_seen && taker->node != NODE_NONE;
+}
+
+/* Asks one node after the other itself, beginning with the one that has last shown a write. */
+static bool is_shown_by_a_node(struct engine *engine, uint32_t request, nanos limit)
+{
+    struct verify_run *verify = engine->verify;
+
+    verify->was_answered = false;
+    verify->last_trial = nobody_answered(engine);
+    for (size_t i = 0; i < engine->scenario->node_count; i++) {
+        engine_verify_try(engine, request, verify->home);
+        if (!wait_for(engine, 1, limit) || verify->was_answered) {
+            break;
+        }
+        verify->home = (uint16_t)((verify->home + 1U) % engine->scenario->node_count);
+    }
+    (void)await_answers(engine, limit);
+    return verify->was_answered;
+}
+
+/* A gateway may show from its cache what no node has accepted, so some node has to show such a
+   write itself. Nodes may have other paths: they are asked only if they show one that they did
+   accept, or have let down too many for an accident. */
+static void look_past_balancer(struct engine *engine)
+{
+    enum { LET_DOWN_MIN = 5 };
+    struct verify_run *verify = engine->verify;
+    const struct verify_run first = *verify;
+    const uint32_t count = (uint32_t)scenario_request_count(engine->scenario);
+    const nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
+    uint32_t accepted = REQUEST_NONE;
+    uint32_t unaccepted = 0;
+    uint32_t let_down = 0;
+
+    for (uint32_t request = 0; request < count; request++) {
+        if (engine_verify_is_to_be_found(engine, request)) {
+            bool is_accepted = was_accepted(&verify->takers[request]);
+            accepted = is_accepted ? request : accepted;
+            unaccepted += !is_accepted;
+            let_down += !is_accepted && verify->takers[request].was_seen;
+        }
+    }
+    verify->home = accepted != REQUEST_NONE ? verify->takers[accepted].node : 0;
+    bool goes_on = let_down >= LET_DOWN_MIN || (unaccepted > 0 && accepted != REQUEST_NONE &&
+                                                is_shown_by_a_node(engine, accepted, limit));
+    for (uint32_t request = 0; goes_on && request < count; request++) {
+        goes_on = !engine_verify_is_to_be_found(engine, request) ||
+                  was_accepted(&verify->takers[request]) ||
+                  is_shown_by_a_node(engine, request, limit);
+        if (!goes_on) {
+            const struct world_event last = verify->last_trial;
+            verify->home = NODE_NONE;
+            engine_verify_record(engine, request, &last, last.node != NODE_NONE);
+        }
+    }
+    verify->home = first.home;
+    verify->was_answered = first.was_answered;
+}
+
 /* The last question is about a write that never was. If it is found too, the answers mean
    nothing. */
 static void look_for_all(struct engine *engine)
@@ -324,6 +386,9 @@ static void look_for_all(struct engine *engine)
         return;
     }
     look_at_other_homes(engine);
+    if (engine->scenario->client.profile == PROFILE_DIRECT) {
+        look_past_balancer(engine);
+    }
     if (engine->verify->keeps_faults) {
         end_faults(engine); /* Only all nodes together can say that none has it. */
     }

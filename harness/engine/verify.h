@@ -34,17 +34,18 @@ enum stay { STAY_NONE, STAY_LIKELY, STAY_SURE };
 
 struct verify_run {
     struct verification places[LOOKUPS_AT_ONCE];
-    uint32_t out;             /* so many of them are taken */
-    struct taker *takers;     /* by request */
-    uint16_t home;            /* the node on which alone callers depend, or NODE_NONE */
-    uint16_t likely_home;     /* the same, or what too few writes suggest */
-    bool *is_deaf;            /* by node: it gave no answer to the last question */
-    bool keeps_faults;        /* those without an end are still in force */
-    bool was_answered;        /* by what callers depend on */
-    uint32_t pauses;          /* since that was busy */
-    struct world_event *zero; /* the answer for write 0 if it was "0", or NULL */
-    bool is_second_look;      /* these were found once, so only their absence is news */
-    bool echoes;              /* the answer for another write was its number */
+    uint32_t out;                  /* so many of them are taken */
+    struct taker *takers;          /* by request */
+    uint16_t home;                 /* the node on which alone callers depend, or NODE_NONE */
+    uint16_t likely_home;          /* the same, or what too few writes suggest */
+    bool *is_deaf;                 /* by node: it gave no answer to the last question */
+    bool keeps_faults;             /* those without an end are still in force */
+    bool was_answered;             /* by what callers depend on */
+    uint32_t pauses;               /* since that was busy */
+    struct world_event *zero;      /* the answer for write 0 if it was "0", or NULL */
+    struct world_event last_trial; /* the last that was answered at all, without its value */
+    bool is_second_look;           /* these were found once, so only their absence is news */
+    bool echoes;                   /* the answer for another write was its number */
 };
 
 bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request);

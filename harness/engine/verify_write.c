@@ -229,6 +229,10 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
     }
     if (verification->is_trial) {
         engine->verify->was_answered = takes_questions(engine, seen);
+        if (seen->looked_up.status != 0) {
+            engine->verify->last_trial = (struct world_event){
+                .at = seen->at, .node = seen->node, .looked_up.status = seen->looked_up.status};
+        }
         verification->request = REQUEST_NONE;
         engine->verify->out--;
         return;

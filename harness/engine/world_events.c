@@ -142,16 +142,17 @@ static void request_arrived(struct engine *engine, const struct world_event *see
     } else if (seen->arrived.request != REQUEST_NONE) {
         engine->serving = seen->node;
     }
+    const struct event event = {.at = seen->at,
+                                .node = seen->node,
+                                .kind = (uint8_t)kind,
+                                .arrived = {.request = seen->arrived.request,
+                                            .form = seen->arrived.form,
+                                            .is_get = seen->arrived.is_get,
+                                            .status = seen->arrived.status,
+                                            .body = seen->arrived.body}};
     engine_verify_note_taker(engine, seen->arrived.request, seen->node,
-                             seen->arrived.status >= 200 && seen->arrived.status <= 303);
-    engine_record(engine, (struct event){.at = seen->at,
-                                         .node = seen->node,
-                                         .kind = (uint8_t)kind,
-                                         .arrived = {.request = seen->arrived.request,
-                                                     .form = seen->arrived.form,
-                                                     .is_get = seen->arrived.is_get,
-                                                     .status = seen->arrived.status,
-                                                     .body = seen->arrived.body}});
+                             event_accepts_write(&event));
+    engine_record(engine, event);
 }
 
 static void handshake_failed(struct engine *engine, const struct world_event *seen)

@@ -454,6 +454,12 @@ struct event {
     };
 };
 
+/* Of what was overheard at a node: is it an answer by which a write counts as accepted? */
+static inline bool event_accepts_write(const struct event *event)
+{
+    return event->arrived.status >= 200 && event->arrived.status <= 303 && !event->arrived.is_get;
+}
+
 #define JOURNAL_CHUNK_EVENTS 4096
 
 /* Grows by chunks from the arena, up to count_max; past it events are dropped and `full` is set

@@ -106,6 +106,21 @@ bool measure_has_single_writes(const struct traffic *traffic)
     return false;
 }
 
+/* By request: was a node seen to accept it? */
+static const bool *find_accepted(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    bool *accepted = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        if (event->arrived.request < m->request_ids) {
+            accepted[event->arrived.request] |= event_accepts_write(event);
+        }
+    }
+    return accepted;
+}
+
 /* Counts acknowledged writes that were not found after the run. If one write cannot be checked, the
    result as a whole is unknown. One question is about a write that never was: if that is found as
    well, finding the others proves nothing. */
@@ -113,6 +128,7 @@ static struct figure count_unverified(const struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_VERIFIED];
     bool *is_lost = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    const bool *was_accepted = find_accepted(m);
     int64_t lost = 0;
     size_t asked = 0;
 
@@ -125,6 +141,8 @@ static struct figure count_unverified(const struct measure_state *m)
         /* The load balancer had found it, so it may know where to look. */
         if (m->scenario->client.profile == PROFILE_DIRECT && event->node != NODE_NONE) {
             m->ret->verify_found_elsewhere = true;
+            m->ret->verify_found_before_nodes |=
+                m->events[EVENT_REPLIED].count > 0 && !was_accepted[event->verified.request];
             continue;
         }
         if (event->verified.status == 0) {

@@ -456,7 +456,8 @@ struct measurement {
     bool verify_is_unanswered;   /* of some write no node could tell */
     bool verify_finds_anything;  /* `verify` found even a write that never was */
     bool verify_found_elsewhere; /* ... or one that the node of the callers lacks */
-    bool overload_before_fault;  /* a request could not be sent before the first fault */
+    bool verify_found_before_nodes; /* ... and that none was seen to accept */
+    bool overload_before_fault;     /* a request could not be sent before the first fault */
     nanos settled;       /* a second after a fault last came or went; NANOS_NEVER: there was none */
     nanos settled_early; /* the same, but no `settle` and no postscript puts it off */
     nanos first_stake;   /* when the first write was acknowledged whose loss would show */

@@ -67,6 +67,11 @@ const char *verdict_why_finds_prove_nothing(const struct review *review)
                "'$(request)' from another, and the store must hold none of an earlier run (or use "
                "'register')";
     }
+    if (measurement->verify_found_before_nodes) {
+        return "the callers' URL shows a write that no node was seen to accept, and that a node "
+               "lacks when it is asked itself; if a queue has yet to deliver it, give it time by "
+               "'verify: {settle: 10s}', else only a cache may have it";
+    }
     if (measurement->verify_found_elsewhere && review->scenario->leader.enabled) {
         return "the node that leads in the end, or one that served a client last, lacks a write "
                "that another one has, or makes an error of it; an old leader may drop it yet, "

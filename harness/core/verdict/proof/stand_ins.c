@@ -182,7 +182,11 @@ const char *verdict_left_to_right(const struct review *review)
     unsigned long long unreached = 0;
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
-        unreached += is_of_no_node(review->measurement, &review->measurement->requests[i]);
+        const struct request_record *record = &review->measurement->requests[i];
+        bool is_looked_for =
+            review->scenario->verify.enabled &&
+            scenario_request_is_numbered_write(&review->scenario->traffic.requests[record->mix]);
+        unreached += is_of_no_node(review->measurement, record) && !is_looked_for;
     }
     if (altered + unreached == 0) {
         return NULL;
