@@ -88,7 +88,10 @@ static const char *way_of(const struct inquest *q, const struct trip *trip)
         }
         last = visit->to;
     }
-    text_add(&way, trip->visits == NULL ? "; no node logs it" : "");
+    /* Servers of the user's keep no log, so they may well have had it. */
+    text_add(&way, trip->visits == NULL && scenario_has_only_stubs(q->scenario)
+                       ? "; no node logs it"
+                       : "");
     add_end(&way, q, record);
     if (visit != NULL) {
         text_printf(&way, "; %s gets to it at %s", cause_node(q, visit->node),

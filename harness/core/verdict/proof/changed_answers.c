@@ -82,6 +82,10 @@ static const char *remedy_for(const struct review *review, const struct answer_c
             "'right: {status: [%u, %u]}'",
             change->usual_status, change->status, change->usual_status, change->status);
     }
+    if (review->scenario->traffic.requests[change->mix].method == METHOD_HEAD) {
+        return "nothing else tells of the answer to a HEAD, so make it a GET with 'right: {has: "
+               "TEXT}'";
+    }
     return review->scenario->traffic.requests[change->mix].right.given
                ? "add 'has: TEXT' to its 'right', with a text that every right answer holds"
                : "add 'right: {has: TEXT}' to that request, with a text that every right answer "
