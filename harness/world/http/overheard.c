@@ -62,3 +62,18 @@ struct overheard_body overheard_read_body(const char *bytes, size_t size)
                ? body_of(body, length, false)
                : (struct overheard_body){.length = length < UINT32_MAX ? (uint32_t)length : 0};
 }
+
+bool overheard_is_bare_head(const char *bytes, size_t size)
+{
+    const char *blank = memmem(bytes, size, "\r\n\r\n", 4);
+
+    if (blank == NULL || blank + 4 != bytes + size || size > ANSWER_START_MAX) {
+        return false;
+    }
+    char head[ANSWER_START_MAX + 1];
+    memcpy(head, bytes, size);
+    head[size] = '\0';
+
+    return strcasestr(head, "\nTransfer-Encoding:") != NULL ||
+           overheard_read_body(bytes, size).length > 1;
+}

@@ -94,14 +94,13 @@ static void add_is_answer(struct filter *filter)
     demand(filter, 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P');
 }
 
-int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, bool with_ends,
-                       struct arena *arena)
+int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena *arena)
 {
     struct filter filter = {
         .steps = ARENA_ARRAY(arena, struct sock_filter, OTHER_STEPS + PORT_STEPS * count)};
 
     add_kind_of_packet(&filter);
-    add_has_data_or_flags(&filter, with_ends ? TH_FIN | TH_RST : 0);
+    add_has_data_or_flags(&filter, TH_FIN | TH_RST);
     /* On loopback each packet comes twice. Where a node has a network of its own, requests only
        go out and answers only come in. */
     add(&filter, (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,

@@ -11,10 +11,9 @@
 
 #define PACKET_BYTES_MAX 65536
 
-/* Lets the socket get each such packet once, and with_ends those by which a client hangs up.
+/* Lets the socket get each such packet once, and those by which a client hangs up.
    Port 0 stands for any. Returns as setsockopt does. */
-int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, bool with_ends,
-                       struct arena *arena);
+int tcp_packets_filter(int fd, const uint16_t *ports, size_t count, struct arena *arena);
 
 /* What matters of the header of IP. Of IPv6 only ::1 is known, as in base/socket_place.h. */
 struct ip_head {

@@ -46,3 +46,20 @@ TEST(a_head_alone_tells_that_its_body_is_open_ended)
     assert_true(overheard_read_body(HEAD "\r\n", strlen(HEAD "\r\n")).is_open_ended);
     assert_false(overheard_read_body(CHUNKED, strlen(CHUNKED)).is_open_ended);
 }
+
+static bool is_bare(const char *bytes)
+{
+    return overheard_is_bare_head(bytes, strlen(bytes));
+}
+
+TEST(a_head_is_bare_only_if_a_body_is_owed)
+{
+    assert_true(is_bare(CHUNKED));
+    assert_true(is_bare(HEAD "Content-Length: 2\r\n\r\n"));
+    assert_false(is_bare(HEAD "Content-Length: 1\r\n\r\n"));
+    assert_false(is_bare(HEAD "Content-Length: 0\r\n\r\n"));
+    assert_false(is_bare(HEAD "Content-Length: 2\r\n\r\na"));
+    assert_false(is_bare(HEAD "Content-Length: 2\r\n"));
+    assert_false(is_bare(HEAD "\r\n"));
+    assert_false(is_bare(CHUNKED "0\r\n\r\n"));
+}

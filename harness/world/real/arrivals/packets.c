@@ -48,7 +48,6 @@ struct packet_tap {
     struct loop_watch watch; /* first */
     struct arrivals_settings settings;
     struct arrival_reader *reader;
-    bool tells_abandoned;
     uint32_t *hidden;    /* by node: so many faults hide it */
     bool *is_everywhere; /* by node: it was seen to listen on all addresses */
     bool *is_unplaced;   /* by node: it is being started, and its address is not known yet */
@@ -150,6 +149,7 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
     uint16_t status = size > head ? status_line_read((const char *)packet + head, size - head) : 0;
     if (status != 0) {
         const struct packet_flow back = {.port = tcp.dest,
+                                         .sequence = ntohl(tcp.seq),
                                          .node = node_at(tap, ip.source, ntohs(tcp.source))};
         if (back.node != NODE_NONE) {
             arrivals_read_answer(tap->reader, &back, (const char *)packet + head, size - head, at);
@@ -175,7 +175,7 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
             arrivals_note_call(tap->reader, node, at);
         }
     }
-    if (tap->tells_abandoned && tcp.ack && (tcp.fin || tcp.rst)) {
+    if (tcp.ack && (tcp.fin || tcp.rst)) {
         arrivals_read_hangup(tap->reader, &flow, at);
     }
 }
@@ -239,7 +239,7 @@ static int set_filter(const struct packet_tap *tap, int fd)
             ports[count++] = place->inner_addresses != NULL ? place->inner_port : place->port;
         }
     }
-    return tcp_packets_filter(fd, ports, count, tap->tells_abandoned, settings->arena);
+    return tcp_packets_filter(fd, ports, count, settings->arena);
 }
 
 /* The filter first, then the packets: before it is bound it gets none. */
@@ -291,10 +291,6 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
     struct packet_tap *tap = ARENA_NEW(settings->arena, struct packet_tap);
     tap->settings = *settings;
     tap->reader = reader;
-    /* Only where packets are lost may an answer be seen that never reaches the client. */
-    tap->tells_abandoned = !arrivals_may_be_held(settings->scenario) &&
-                           (scenario_may_suffer(settings->scenario, FAULT_LOSS) ||
-                            scenario_may_suffer(settings->scenario, FAULT_BLACKHOLE));
     tap->hidden = ARENA_ARRAY(settings->arena, uint32_t, settings->scenario->node_count);
     tap->is_everywhere = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
     tap->is_unplaced = ARENA_ARRAY(settings->arena, bool, settings->scenario->process_count);

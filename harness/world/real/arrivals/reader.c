@@ -24,7 +24,10 @@ enum {
     RECENT_MAX = 4096,  /* requests of which it is known over which connection they came */
 };
 
-#define CALLS_APART (100 * NANOS_PER_MS)
+#define CALLS_APART  (100 * NANOS_PER_MS)
+/* A client that wants only the status hangs up sooner after a head than one that waits for the
+ * body. */
+#define BODY_AWAITED (100 * NANOS_PER_MS)
 
 /* A line that the next packet of the connection goes on with. */
 struct cut_line {
@@ -41,8 +44,11 @@ struct recent_arrival {
 
 /* The request that is still to be answered over a connection. */
 struct open_request {
+    nanos head_at;
     uint32_t request;
     uint32_t acknowledged; /* when it was sent */
+    uint32_t head_end;     /* the byte behind a head that came alone */
+    bool has_bare_head;
     bool is_open;
     bool is_get;
     bool is_awaited; /* by the client, whom an answer that we have seen may not have reached */
@@ -56,13 +62,15 @@ struct arrival_reader {
     struct open_request **open; /* by node, once it was called, and by the client's port */
     bool *watched;              /* by node */
     nanos began;
-    uint64_t packets;    /* to all nodes ... */
-    bool any_number;     /* ... and did any of them bring the number of a request? */
-    uint64_t *nameless;  /* by node: so many are like requests of the traffic */
-    uint64_t unnumbered; /* writes */
-    bool *called;        /* by node: bytes came that were no question of ours */
-    bool tells_calls;    /* it matters whether anybody comes to a node that is back */
-    nanos *next_call;    /* by node: when one is told again */
+    uint64_t packets;      /* to all nodes ... */
+    bool any_number;       /* ... and did any of them bring the number of a request? */
+    uint64_t *nameless;    /* by node: so many are like requests of the traffic */
+    uint64_t unnumbered;   /* writes */
+    bool *called;          /* by node: bytes came that were no question of ours */
+    bool may_lose_answers; /* so that one may be seen that never reaches the client */
+    bool tells_abandoned;
+    bool tells_calls; /* it matters whether anybody comes to a node that is back */
+    nanos *next_call; /* by node: when one is told again */
 };
 
 void arrivals_watch(struct arrival_reader *arrivals, uint16_t node)
@@ -225,6 +233,7 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
 {
     struct open_request *open = open_request_of(arrivals, flow);
     uint16_t status = status_line_read(bytes, size);
+    uint32_t packet_end = flow->sequence + (uint32_t)size;
     const char *blank;
 
     /* An interim answer, such as 100 Continue, may share its packet with the final one. */
@@ -235,6 +244,9 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
     }
     if (open->is_open && status >= 200) {
         open->is_open = false;
+        open->has_bare_head = open->is_get && status == 200 && overheard_is_bare_head(bytes, size);
+        open->head_end = packet_end;
+        open->head_at = at;
         arrivals->settings.report(
             arrivals->settings.context,
             &(struct world_event){.at = at,
@@ -247,11 +259,22 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
     }
 }
 
+/* Has the client waited for a body in vain, or got the node's FIN in its place? */
+static bool has_only_head(const struct open_request *open, const struct packet_flow *flow, nanos at)
+{
+    uint32_t beyond = flow->acknowledged - open->head_end;
+
+    return open->has_bare_head &&
+           (beyond == 1 || (beyond == 0 && at - open->head_at >= BODY_AWAITED));
+}
+
 void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_flow *flow, nanos at)
 {
     struct open_request *open = open_request_of(arrivals, flow);
+    bool has_nothing = arrivals->may_lose_answers && open->acknowledged == flow->acknowledged;
 
-    if (open->is_awaited && open->acknowledged == flow->acknowledged) {
+    if (arrivals->tells_abandoned && open->is_awaited &&
+        (has_nothing || has_only_head(open, flow, at))) {
         open->is_awaited = false;
         arrivals->settings.report(
             arrivals->settings.context,
@@ -295,6 +318,9 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
     arrivals->tells_calls = scenario_has_fault(settings->scenario, FAULT_NAME) ||
                             scenario_has_fault(settings->scenario, FAULT_UPGRADE) ||
                             scenario_has_fault(settings->scenario, FAULT_RESTART);
+    arrivals->may_lose_answers = scenario_may_suffer(settings->scenario, FAULT_LOSS) ||
+                                 scenario_may_suffer(settings->scenario, FAULT_BLACKHOLE);
+    arrivals->tells_abandoned = !arrivals_may_be_held(settings->scenario);
     arrivals->began = loop_clock();
     return arrivals;
 }

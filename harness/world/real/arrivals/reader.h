@@ -46,7 +46,8 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
                          const char *bytes, size_t size, nanos at);
 void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_flow *flow,
                           const char *bytes, size_t size, nanos at);
-/* A client that hangs up, and has received no byte since its request, has abandoned that. */
+/* A client that hangs up, and has received no byte since its request or only a head, has abandoned
+ * that. */
 void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_flow *flow,
                           nanos at);
 /* May relays hold answers back? Then it is they who tell of abandoned requests. */
