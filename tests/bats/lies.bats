@@ -480,6 +480,21 @@ YAML
     has_note "out/$cached.json" 'of the successes were not the answer of a node'
 }
 
+@test "lies: a pass tells that no caller went through the load balancer, and says nothing so of a database" {
+    scenario past <<YAML
+duration: 1s
+nodes: [$(server_at a 8080), $(server_at b 8081)]
+services: [{name: front, port: 8090, command: [$situations/balancer, \$(address), \$(port), '127.0.0.1:\$(port.a)']}]
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items}]}
+expect: {failed_requests: 0}
+YAML
+    run bascule run -o out past.yaml
+    has_note out/past.json "no caller went through 'front'"
+    has_note out/past.json 'http://127.0.0.1:8090'
+    run bascule run -o out --set "services.0.command=[$situations/database, \$(address), \$(port)]" past.yaml
+    report out/past.json 'is_busy or .verdict == "pass" and .notes == null'
+}
+
 @test "lies: a pass names the entry of streams that no fault met" {
     scenario two <<'YAML'
 duration: 5s

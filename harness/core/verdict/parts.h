@@ -244,6 +244,7 @@ const struct fault_record *verdict_first_besides_backdrop(const struct measureme
 void verdict_note_entries(const struct review *review, struct run_result *run);
 void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run);
+void verdict_note_services(struct arena *arena, struct run_result *run);
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
 /* Returns how a note on that fault goes on behind its name, or NULL if streams felt it. */

@@ -180,6 +180,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
         add(arena, run, run->false_successes);
     }
     verdict_note_entries(&review, run);
+    verdict_note_services(arena, run);
     note_unasked_writes(arena, run);
     note_writes_found_anywhere(arena, run);
     if (run->scenario->verify.enabled) {

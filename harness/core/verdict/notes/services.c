@@ -1,0 +1,61 @@
+/* A load balancer that the scenario starts is tested only if the client asks it. Without that line
+   a built-in client goes to the nodes itself, and it is that client's failover which passes. */
+#include "core/verdict/parts.h"
+
+#include <string.h>
+
+static bool is_mentioned(const struct scenario_node *process, const char *text)
+{
+    bool is_found = false;
+
+    for (size_t i = 0; i < process->command.count; i++) {
+        is_found |= strstr(process->command.words[i], text) != NULL;
+    }
+    for (size_t i = 0; i < process->env_count; i++) {
+        is_found |= process->env[i].value != NULL && strstr(process->env[i].value, text) != NULL;
+    }
+    return is_found;
+}
+
+/* Do its command or its environment name the port of the other one? */
+static bool is_told_of(struct arena *arena, const struct scenario_node *process,
+                       const struct scenario_node *other)
+{
+    return is_mentioned(process, arena_printf(arena, "$(port.%s)", other->name)) ||
+           is_mentioned(process, arena_printf(arena, ":%u", other->port));
+}
+
+/* Stubs ask no service, so beside them it need not be seen to know of a node. */
+static bool stands_before_nodes(struct arena *arena, const struct scenario *scenario,
+                                const struct scenario_node *service)
+{
+    bool knows_a_node = scenario_has_only_stubs(scenario);
+
+    for (size_t node = 0; node < scenario->node_count; node++) {
+        if (is_told_of(arena, &scenario->nodes[node], service)) {
+            return false;
+        }
+        knows_a_node |= is_told_of(arena, service, &scenario->nodes[node]);
+    }
+    return knows_a_node && service->port != 0 && service->kind != NODE_EXTERNAL;
+}
+
+void verdict_note_services(struct arena *arena, struct run_result *run)
+{
+    const struct scenario *scenario = run->scenario;
+
+    for (size_t i = scenario->node_count;
+         scenario_client_is_seen(&scenario->client) && i < scenario->process_count; i++) {
+        const struct scenario_node *service = &scenario->nodes[i];
+        if (stands_before_nodes(arena, scenario, service)) {
+            reason_list_add(&run->notes, arena, REASONS, "client",
+                            arena_printf(arena,
+                                         "the built-in client asked the nodes itself, so no caller "
+                                         "went through '%s'; if that is to be tested, write "
+                                         "'client: {direct: \"%s%s:%u\"}'",
+                                         service->name, scenario_scheme(service->url.is_tls),
+                                         service->url.host, service->port));
+            return;
+        }
+    }
+}
