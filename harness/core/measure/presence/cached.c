@@ -140,7 +140,8 @@ static int64_t pair_of(uint64_t body_hash, size_t key)
 }
 
 /* Whatever `right` allows, no cache gives the answer for one path to the callers of another. One
-   that did so before the fault takes the two for the same. */
+   that did so before the fault takes the two for the same. Among the usual hits of a cache a few
+   may be alike by chance. */
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
 {
     const size_t *keys = find_keys(m);
@@ -148,6 +149,7 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
     bool *is_usual = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
     size_t count = 0;
     uint64_t crossed = 0;
+    bool is_any_made_up = false;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
@@ -166,7 +168,8 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
             stats_contains(given, count, pair_of(reply->body_hash, SIZE_MAX)) &&
             !stats_contains(given, count, pair_of(reply->body_hash, keys[record->mix]));
         is_usual[record->mix] |= is_crossed && record->ended < m->ret->first_fault;
-        crossed += is_crossed && record->made_up && !is_usual[record->mix];
+        crossed += is_crossed && !is_usual[record->mix];
+        is_any_made_up |= is_crossed && !is_usual[record->mix] && record->made_up;
     }
-    return crossed;
+    return is_any_made_up || crossed >= MADE_UP_MIN ? crossed : 0;
 }
