@@ -99,10 +99,11 @@ struct api_wish request_wish(const struct request *request)
     };
 }
 
-/* Two parts of a form (base/request_form.h), while the query is read. */
+/* Parts of a form (base/request_form.h), while the query is read. */
 struct form_parts {
     uint64_t wording;
     uint64_t digits;
+    size_t parameters;
 };
 
 static enum MHD_Result add_argument(void *context, enum MHD_ValueKind kind, const char *key,
@@ -112,6 +113,7 @@ static enum MHD_Result add_argument(void *context, enum MHD_ValueKind kind, cons
     size_t length = value != NULL ? strlen(value) : 0;
 
     (void)kind;
+    parts->parameters += value != NULL;
     parts->wording = request_wording_add(parts->wording, key, strlen(key) + 1);
     parts->wording = request_wording_add(parts->wording, value, length);
     parts->digits = request_digits_add(parts->digits, key, strlen(key));
@@ -138,6 +140,7 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
                      .path = url,
                      .query_wording = parts.wording,
                      .digits = parts.digits,
+                     .parameters = parts.parameters,
                      .has_query = arguments > 0,
                      .id = twin != NULL ? twin : header_of(request, REQUEST_ID_HEADER),
                      .key = strcmp(method, "POST") == 0

@@ -156,7 +156,7 @@ static void log_exchange(struct node *node, struct node_request request, struct 
                                         (exchange->decision.cut != CUT_NONE ? EXECUTION_CUT : 0) |
                                         (is_unnumbered ? EXECUTION_UNNUMBERED : 0));
     exchange->record->form =
-        request.digits |
+        request.digits | request_parameters_part(request.parameters) |
         request_form(request.method, request.path, request.has_query, request.body_length > 0,
                      request_wording_add(request.query_wording, request.body, request.body_length));
     exchange->record->start = start;

@@ -43,6 +43,7 @@ struct node_request {
     bool body_too_large;
     uint64_t query_wording; /* see base/request_form.h */
     uint64_t digits;        /* likewise */
+    size_t parameters;      /* of the query, with a value */
     bool has_query;
     bool is_preflight;
     struct api_wish wish;

@@ -34,6 +34,26 @@ uint64_t request_digits_add(uint64_t digits, const char *bytes, size_t size)
     return sum << 32;
 }
 
+uint64_t request_parameters_part(size_t count)
+{
+    const uint64_t one = REQUEST_FORM_PARAMETERS & -REQUEST_FORM_PARAMETERS;
+
+    return count < REQUEST_FORM_PARAMETERS / one ? count * one : REQUEST_FORM_PARAMETERS;
+}
+
+/* The query begins with its question mark, and ends at a blank. */
+static size_t count_parameters(const char *query)
+{
+    size_t count = 0;
+
+    while (*query == '?' || *query == '&') {
+        size_t length = strcspn(++query, "& ");
+        count += memchr(query, '=', length) != NULL;
+        query += length;
+    }
+    return count;
+}
+
 static uint32_t fold_to_part(uint64_t hash)
 {
     return (uint16_t)(hash ^ hash >> 16 ^ hash >> 32 ^ hash >> 48);
@@ -88,7 +108,8 @@ uint64_t request_form_of_head(const char *bytes, size_t size, const char *prefix
     bool has_query = rest[0] == '?' && rest[1] != ' ';
     uint64_t wording = has_query ? request_wording_add(0, rest, strcspn(rest, " ")) : 0;
     uint64_t digits = request_digits_add(0, path, strcspn(path, " "));
+    uint64_t parameters = request_parameters_part(count_parameters(rest));
     bool has_body = announces_body(rest);
     *rest = '\0';
-    return request_form(head, path, has_query, has_body, wording) | digits;
+    return request_form(head, path, has_query, has_body, wording) | digits | parameters;
 }

@@ -36,6 +36,20 @@ TEST(form_ignores_numbers_and_how_a_body_is_announced)
                      form);
 }
 
+static uint64_t parameters_of(const char *head)
+{
+    return request_form_of_head(head, strlen(head), "") & REQUEST_FORM_PARAMETERS;
+}
+
+TEST(form_counts_the_parameters_that_have_a_value)
+{
+    assert_int_equal(parameters_of("GET /a=b HTTP/1.1\r\nA: b=c\r\n\r\n"), 0);
+    assert_int_equal(parameters_of("GET /?&a&b=&c=d=e&f HTTP/1.1\r\nA: &b=c\r\n\r\n"),
+                     request_parameters_part(2));
+    assert_true(request_parameters_part(30) < request_parameters_part(31));
+    assert_int_equal(request_parameters_part(32), REQUEST_FORM_PARAMETERS);
+}
+
 TEST(form_leaves_out_the_prefix_of_the_node)
 {
     static const char head[] = "GET /blue/seats HTTP/1.1\r\n\r\n";

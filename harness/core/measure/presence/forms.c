@@ -16,7 +16,8 @@
 enum { OUTLINES_MAX = 8 };
 
 struct usual_form {
-    uint64_t form; /* the first */
+    uint64_t form;              /* the first */
+    uint64_t fewest_parameters; /* which still tell where the wording varies, as with a signature */
     uint32_t count;
     uint32_t varying; /* the parts that differed even then, and in which nothing is unusual */
     uint8_t seen_as;  /* the kind of event: a log shows more of the wording than a packet does */
@@ -27,6 +28,11 @@ struct usual_form {
 static uint16_t mix_of(const struct measure_state *m, const struct event *arrival)
 {
     return m->replies[measure_arrived_request(arrival)].mix;
+}
+
+static uint64_t parameters_of(const struct event *arrival)
+{
+    return measure_arrived_form(arrival) & REQUEST_FORM_PARAMETERS;
 }
 
 static uint32_t differing_parts(const struct usual_form *usual, const struct event *arrival)
@@ -46,6 +52,9 @@ static void learn(struct usual_form *usual, const struct event *arrival)
     if (usual->count++ == 0) {
         usual->form = measure_arrived_form(arrival);
         usual->seen_as = arrival->kind;
+    }
+    if (usual->count == 1 || parameters_of(arrival) < usual->fewest_parameters) {
+        usual->fewest_parameters = parameters_of(arrival);
     }
     uint32_t parts = differing_parts(usual, arrival);
     if ((parts & REQUEST_FORM_OUTLINE) != 0 && usual->outline_count < OUTLINES_MAX) {
@@ -115,7 +124,8 @@ static bool has_lost_a_part(const struct measure_state *m, const struct usual_fo
 
 static bool is_unusual(const struct usual_form *usual, const struct event *arrival)
 {
-    return usual->count > 1 && (differing_parts(usual, arrival) & ~usual->varying) != 0;
+    return usual->count > 1 && ((differing_parts(usual, arrival) & ~usual->varying) != 0 ||
+                                parameters_of(arrival) < usual->fewest_parameters);
 }
 
 /* The last arrival of a request is the one that was answered. If the rate rose before anything was
