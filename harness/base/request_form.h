@@ -16,11 +16,12 @@
 /* Of the writes that come without the number of a request only so many are noted. */
 #define UNNUMBERED_MAX 100
 
-#define REQUEST_FORM_OUTLINE    UINT32_C(0xffff) /* the bits of each part */
-#define REQUEST_FORM_WORDING    UINT32_C(0xffff0000)
-#define REQUEST_FORM_DIGITS     UINT64_C(0xffff00000000)
-#define REQUEST_FORM_PARAMETERS UINT64_C(0x1f000000000000) /* the last bits that JSON keeps exact  \
-                                                            */
+#define REQUEST_FORM_OUTLINE UINT32_C(0xffff) /* the bits of each part */
+#define REQUEST_FORM_WORDING UINT32_C(0xffff0000)
+#define REQUEST_FORM_DIGITS  UINT64_C(0xffff00000000)
+#define REQUEST_FORM_PARAMETERS                                                                    \
+    UINT64_C(0x1f000000000000) /* the last bits that JSON keeps exact                              \
+                                */
 
 /* Adds a part of the query or the body to a wording, which begins as 0. */
 uint64_t request_wording_add(uint64_t wording, const char *bytes, size_t size);

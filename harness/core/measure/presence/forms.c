@@ -8,7 +8,7 @@
    that of the scenario but the one in which it arrived before the first fault. docs/metrics.md,
    "Clients that the harness cannot look into". */
 #include "base/request_form.h"
-#include "core/measure/parts.h"
+#include "core/measure/presence/presence.h"
 
 #include <string.h>
 
@@ -188,6 +188,7 @@ void measure_forms_fill(struct measure_state *m)
     if (!scenario_client_is_seen(&m->scenario->client)) {
         mark_altered(m);
         measure_mixups_mark(m);
+        measure_presence_mark_substitutes(m);
         m->ret->unnumbered_writes = count_unnumbered(m);
     }
 }

@@ -4,9 +4,6 @@
    and nobody seems to notice. */
 #include "core/measure/presence/presence.h"
 
-/* One sound run in so many is suspected. */
-#define SUSPECTED_RUNS 0.0001
-
 /* Fewer resets may all have met health checks. */
 enum { RESETS_MIN = 3 };
 

@@ -9,12 +9,16 @@
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
      mixups.c    whether they arrive with the numbers of another
+     substitutes.c whether another page is fetched in their place
      shunned.c   whether they come to a new version, or follow an order
      moves.c     whether they follow a name */
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 #define BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 
 #include "core/measure/parts.h"
+
+/* One sound run in so many is suspected. */
+#define SUSPECTED_RUNS 0.0001
 
 /* So many successes that reach no node are no accident. */
 enum { MADE_UP_MIN = 5 };
@@ -73,6 +77,11 @@ bool measure_presence_was_withheld(const struct measure_state *m, const struct e
 void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached);
 /* side_questions.c: a request of which only something else came has not `reached` a node. */
 void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached);
+/* By request: did a node give it a status of at `least` that? */
+const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least);
+/* Marks as altered the requests that end in a form which used to follow refusals, if these became
+ * more. */
+void measure_presence_mark_substitutes(struct measure_state *m);
 /* By outline: did it use to follow requests that had come as they are written, as an audit does? */
 const bool *measure_presence_find_sequels(const struct measure_state *m);
 /* By request: since when it has come in its last form. Earlier answers are not to that. */

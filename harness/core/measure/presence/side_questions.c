@@ -15,8 +15,7 @@ enum {
     CAME_BEHIND = 4, /* the request as it is written, so that it was certainly something else */
 };
 
-/* By request: what follows an error or a redirect is the same question once more. */
-static const bool *find_turned_away(const struct measure_state *m)
+const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least)
 {
     const struct event_list *replied = &m->events[EVENT_REPLIED];
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
@@ -25,13 +24,13 @@ static const bool *find_turned_away(const struct measure_state *m)
     for (size_t i = 0; i < replied->count; i++) {
         if (replied->events[i]->arrived.request < m->request_ids) {
             turned_away[replied->events[i]->arrived.request] |=
-                replied->events[i]->arrived.status >= 300;
+                replied->events[i]->arrived.status >= least;
         }
     }
     for (size_t i = 0; i < executed->count; i++) {
         if (executed->events[i]->executed.request < m->request_ids) {
             turned_away[executed->events[i]->executed.request] |=
-                executed->events[i]->executed.status >= 300;
+                executed->events[i]->executed.status >= least;
         }
     }
     return turned_away;
@@ -59,7 +58,8 @@ static const nanos *find_first_answers(const struct measure_state *m)
    hedge. */
 static const uint8_t *learn_places(const struct measure_state *m)
 {
-    const bool *turned_away = find_turned_away(m);
+    /* What follows an error or a redirect is the same question once more. */
+    const bool *turned_away = measure_presence_find_turned_away(m, 300);
     const nanos *answered = find_first_answers(m);
     uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
     uint16_t *nodes = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
