@@ -74,9 +74,11 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
 /* withheld.c: can the answer to that arrival not have come through in time? And the requests whose
    every attempt was given up have not `reached` a node. */
 bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival);
-void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached);
-/* side_questions.c: a request of which only something else came has not `reached` a node. */
-void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached);
+void measure_presence_drop_abandoned(const struct measure_state *m, struct event_list arrivals,
+                                     bool *reached);
+/* side_questions.c: the arrivals of requests themselves, and not of what came under their numbers.
+ */
+struct event_list measure_presence_without_side_questions(const struct measure_state *m);
 /* By request: did a node give it a status of at `least` that? */
 const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least);
 /* Marks as altered the requests that end in a form which used to follow refusals, if these became

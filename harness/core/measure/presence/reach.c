@@ -99,12 +99,12 @@ static bool may_be_passed_on(const struct measure_state *m, const struct event *
 }
 
 static void mark_arrivals(const struct measure_state *m, const struct event_list *list,
-                          const nanos *ends, bool minds_answers, bool *ret)
+                          enum event_kind kind, const nanos *ends, bool minds_answers, bool *ret)
 {
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         uint32_t request = measure_arrived_request(event);
-        if (request < m->request_ids && event->at <= ends[request] &&
+        if (event->kind == kind && event->at <= ends[request] &&
             !was_in_vain(m, event->node, event->at, ends[request]) &&
             !(minds_answers && measure_presence_was_withheld(m, event))) {
             ret[request] = true;
@@ -152,19 +152,20 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     for (size_t i = 0; i < m->ret->request_count; i++) {
         ends[m->ret->requests[i].request] = m->ret->requests[i].ended;
     }
-    mark_arrivals(m, &m->events[EVENT_ARRIVED], ends, minds_answers, reached);
+    const struct event_list own = measure_presence_without_side_questions(m);
+    mark_arrivals(m, &own, EVENT_ARRIVED, ends, minds_answers, reached);
     if (minds_answers) {
         const bool *early = measure_presence_find_early(m);
         keep_replied(m, ends, reached);
-        for (size_t i = 0; i < m->request_ids; i++) {
-            reached[i] |= early[i];
+        for (size_t i = 0; i < own.count; i++) {
+            uint32_t request = measure_arrived_request(own.events[i]);
+            reached[request] |= early[request];
         }
     }
-    mark_arrivals(m, &m->events[EVENT_EXECUTED], ends, minds_answers, reached);
+    mark_arrivals(m, &own, EVENT_EXECUTED, ends, minds_answers, reached);
     if (minds_answers) {
-        measure_presence_drop_abandoned(m, reached);
+        measure_presence_drop_abandoned(m, own, reached);
     }
-    measure_presence_drop_side_questions(m, reached);
     return reached;
 }
 

@@ -103,25 +103,24 @@ const bool *measure_presence_find_sequels(const struct measure_state *m)
     return is_sequel;
 }
 
-void measure_presence_drop_side_questions(const struct measure_state *m, bool *reached)
+struct event_list measure_presence_without_side_questions(const struct measure_state *m)
 {
     if (scenario_client_is_seen(&m->scenario->client)) {
-        return;
+        return m->arrivals;
     }
     const uint8_t *places = learn_places(m);
-    bool *came_aside = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-    bool *came_itself = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    struct event_list own = {
+        .events = ARENA_ARRAY(m->scratch, const struct event *, m->arrivals.count + 1)};
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
-        uint32_t request = measure_arrived_request(m->arrivals.events[i]);
-        uint32_t outline = measure_arrived_form(m->arrivals.events[i]) & REQUEST_FORM_OUTLINE;
-        bool is_aside =
-            is_always_aside(places[outline]) && !measure_forms_is_as_written(m, request, outline);
-        (is_aside ? came_aside : came_itself)[request] = true;
+        const struct event *arrival = m->arrivals.events[i];
+        uint32_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
+        if (!is_always_aside(places[outline]) ||
+            measure_forms_is_as_written(m, measure_arrived_request(arrival), outline)) {
+            own.events[own.count++] = arrival;
+        }
     }
-    for (size_t i = 0; i < m->request_ids; i++) {
-        reached[i] &= came_itself[i] || !came_aside[i];
-    }
+    return own;
 }
 
 const nanos *measure_presence_find_last_questions(const struct measure_state *m, const nanos *ends)

@@ -83,7 +83,8 @@ static bool has_only_ended_its_half(const struct measure_state *m, size_t reques
            (came->count == 0 || left->events[0]->at - came->events[0]->at < at_once_ns);
 }
 
-void measure_presence_drop_abandoned(const struct measure_state *m, bool *reached)
+void measure_presence_drop_abandoned(const struct measure_state *m, struct event_list arrivals,
+                                     bool *reached)
 {
     const struct event_list *all = &m->events[EVENT_ABANDONED];
 
@@ -91,8 +92,7 @@ void measure_presence_drop_abandoned(const struct measure_state *m, bool *reache
         return;
     }
     const struct event_list *left = measure_group_events(m, *all, m->request_ids, request_of);
-    const struct event_list *came =
-        measure_group_events(m, m->arrivals, m->request_ids, request_of);
+    const struct event_list *came = measure_group_events(m, arrivals, m->request_ids, request_of);
     for (size_t request = 0; request < m->request_ids; request++) {
         bool was_awaited = left[request].count == 0;
         for (size_t i = 0; !was_awaited && i < came[request].count; i++) {
