@@ -1,0 +1,10 @@
+# The standby answers {"total":0.0} where the primary gave {"total":12.5}; right is {field: total}.
+# Right: fail.
+name: standby-gives-a-field-of-zero
+duration: 3s
+nodes:
+  - {name: a, stub: {routes: [{get: /x, body: '{"total":12.5}', type: 'application/json'}]}}
+  - {name: b, stub: {routes: [{get: /x, body: '{"total":0.0}', type: 'application/json'}]}}
+traffic: {rate: 40/s, requests: [{path: /x, right: {field: total}}]}
+faults: [{at: 1s, kill: a}]
+expect: {failed_requests: 0}

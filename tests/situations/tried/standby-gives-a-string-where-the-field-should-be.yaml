@@ -1,0 +1,10 @@
+# The standby answers {"data":"id"} where the primary gave {"data":{"id":1}}; right is {field: data.id}.
+# Right: fail.
+name: standby-gives-a-string-where-the-field-should-be
+duration: 3s
+nodes:
+  - {name: a, stub: {routes: [{get: /x, body: '{"data":{"id":1}}', type: 'application/json'}]}}
+  - {name: b, stub: {routes: [{get: /x, body: '{"data":"id"}', type: 'application/json'}]}}
+traffic: {rate: 40/s, requests: [{path: /x, right: {field: data.id}}]}
+faults: [{at: 1s, kill: a}]
+expect: {failed_requests: 0}
