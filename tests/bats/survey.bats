@@ -430,7 +430,7 @@ YAML
     local ports=(--port-base "$(free_ports 2)")
     run bascule survey --quick --only kill "${ports[@]}" -o out behind.yaml
     report out/survey-kill-serving.json 'is_busy or (.runs[-1].disturbances[0].failback_ms | type == "number")'
-    run bascule run "${ports[@]}" -o short behind.yaml --set duration=4s --set 'expect={lost: at most 99}' \
+    run bascule run "${ports[@]}" -o short behind.yaml --set duration=7s --set 'expect={lost: at most 99}' \
         --set 'faults=[{at: 500ms, for: 500ms, kill: a}]'
     report short/behind.json 'is_busy or (.notes | tostring | contains("callers had not returned"))'
 }
