@@ -85,8 +85,7 @@ static void note_arrival(const struct measure_state *m, const struct event *even
     }
 }
 
-/* Once a side question has come, nobody knows to which of the two an answer of that node belongs.
- */
+/* Once a node has got a side question, nobody knows to which of the two its answer belongs. */
 static void note_answer(const struct measure_state *m, const struct event *event,
                         struct deliveries *all)
 {

@@ -26,7 +26,7 @@ enum {
 
 #define CALLS_APART  (100 * NANOS_PER_MS)
 /* A client that wants only the status hangs up sooner after a head than one that waits for the
- * body. */
+   body. */
 #define BODY_AWAITED (100 * NANOS_PER_MS)
 
 /* A line that the next packet of the connection goes on with. */
