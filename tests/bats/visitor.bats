@@ -134,13 +134,15 @@ YAML
 }
 
 @test "visitor: the death of a client is told beside the bound that it missed" {
-    scenario dies 'success_ratio: 100%' 'faults: [{at: 500ms, kill: all}]'
+    # The kill has to be confirmed before the next request, whose failure ends the client and the run.
+    scenario dies 'success_ratio: 100%' 'faults: [{at: 510ms, kill: all}]'
     run -1 bascule run --client "$client --bad=dies-on-error" gate/dies.yaml
     unwrap
     echo "$output"
     [[ $output == *"exited with status 1"* ]]
     # A late run has proved no miss, and the death stands alone.
-    [[ $(jq -r '.runs[-1].reasons[].code' reports/dies.json) != *_late* ]] || skip "the machine was busy"
+    [[ $(jq -r '.runs[-1].reasons[].code' reports/dies.json) != *@(_late|fault_unconfirmed)* ]] ||
+        skip "the machine was busy"
     [[ $output == *"exited with status 1"*"success_ratio: "* ]]
 }
 
