@@ -12,7 +12,7 @@
 enum {
     CAME_ASIDE = 1,
     CAME_ITSELF = 2,
-    CAME_BEHIND = 4, /* the request as it is written, so that it was certainly something else */
+    CAME_BEHIND = 4, /* It followed the request as that is written, so it is certainly another. */
 };
 
 const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least)

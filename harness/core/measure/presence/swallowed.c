@@ -23,13 +23,12 @@ struct attempt_seen {
 /* What the nodes did with one write, without the questions that came beside it. */
 struct delivery {
     struct attempt_seen last;
+    uint64_t asked_aside; /* the nodes that got another question last, by bit_of() */
     uint32_t arrivals;
     uint32_t refusals;
-    uint16_t latest_node; /* of all that came under its number */
-    bool was_read;        /* a GET came under its number */
+    bool was_read; /* a GET came under its number */
     bool was_taken;
     bool may_be_done; /* a node said that it is there already */
-    bool is_aside;    /* what came last under its number was another question */
 };
 
 struct deliveries {
@@ -57,6 +56,12 @@ static bool may_be_done_already(const struct measure_state *m, const struct even
             m->scenario->traffic.requests[mix].method == METHOD_DELETE);
 }
 
+/* Beyond 64 nodes several share one. */
+static uint64_t bit_of(uint16_t node)
+{
+    return UINT64_C(1) << node % 64;
+}
+
 /* Where a node gets the write as it is written, or has just failed it, other forms are side
    questions. At another node such a form may be the write itself, unless it is a known sequel. */
 static void note_arrival(const struct measure_state *m, const struct event *event,
@@ -72,11 +77,11 @@ static void note_arrival(const struct measure_state *m, const struct event *even
     if (is_another_form && is_as_written) {
         *delivery = (struct delivery){.arrivals = 0};
     }
-    delivery->is_aside =
-        (is_another_form && (delivery->last.is_as_written || delivery->last.status >= 500)) ||
-        (all->is_sequel[outline] && !is_as_written);
-    delivery->latest_node = event->node;
-    if (!delivery->is_aside) {
+    if ((is_another_form && (delivery->last.is_as_written || delivery->last.status >= 500)) ||
+        (all->is_sequel[outline] && !is_as_written)) {
+        delivery->asked_aside |= bit_of(event->node);
+    } else {
+        delivery->asked_aside &= ~bit_of(event->node);
         delivery->arrivals++;
         delivery->last = (struct attempt_seen){.at = event->at,
                                                .outline = outline,
@@ -93,7 +98,7 @@ static void note_answer(const struct measure_state *m, const struct event *event
     uint16_t status = event->arrived.status;
     bool is_refusal = status >= 400 || status_asks_to_resend(status);
 
-    if ((delivery->is_aside && event->node == delivery->latest_node) || delivery->arrivals == 0) {
+    if ((delivery->asked_aside & bit_of(event->node)) != 0 || delivery->arrivals == 0) {
         return;
     }
     delivery->last.status = status;
