@@ -398,15 +398,15 @@ bool scenario_has_node(const struct scenario *scenario, enum node_kind kind)
     return false;
 }
 
-bool scenario_node_is_told(const struct scenario_node *node, const char *substitution)
+bool scenario_node_is_told(const struct scenario_node *node, const char *text)
 {
     bool is_told = false;
 
     for (size_t i = 0; i < node->command.count; i++) {
-        is_told |= strstr(node->command.words[i], substitution) != NULL;
+        is_told |= strstr(node->command.words[i], text) != NULL;
     }
     for (size_t i = 0; i < node->env_count; i++) {
-        is_told |= node->env[i].value != NULL && strstr(node->env[i].value, substitution) != NULL;
+        is_told |= node->env[i].value != NULL && strstr(node->env[i].value, text) != NULL;
     }
     return is_told;
 }

@@ -407,7 +407,7 @@ bool scenario_url_is_local(const struct scenario_url *url);
 bool scenario_has_node(const struct scenario *scenario, enum node_kind kind);
 
 /* Has its command or its environment that, such as "$(port)"? */
-bool scenario_node_is_told(const struct scenario_node *node, const char *substitution);
+bool scenario_node_is_told(const struct scenario_node *node, const char *text);
 
 /* Has a stub a capacity? It may then be unwell without any fault. */
 bool scenario_may_drown(const struct scenario *scenario);

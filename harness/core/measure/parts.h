@@ -113,6 +113,12 @@ struct reply {
     bool has_body_hash;
 };
 
+/* One number that stands for a body together with an entry of the mix. */
+static inline int64_t measure_body_key(const struct reply *reply, size_t mix)
+{
+    return (int64_t)(reply->body_hash ^ (mix + 1) * UINT64_C(0x9e3779b97f4a7c15));
+}
+
 /* A request that a node served. */
 struct serving {
     nanos started;
@@ -351,7 +357,6 @@ void measure_answers_find_lax(struct measure_state *m);
 /* Returns the name of a node or service that right redirects led to while it answered badly, or
    NULL. */
 const char *measure_answers_find_ailing(const struct measure_state *m);
-void measure_answers_judge_cut(struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);
 /* Compares answers with those before the first fault, where the scenario does not say what is

@@ -2,7 +2,7 @@
    other than 2xx, and what the body has to hold; a redirect may lead nowhere (redirects.c), and
    what looks like a whole answer may be half of one (cut.c, unclosed.c). docs/metrics.md, "Right
    answers". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/lengths.h"
 
 static const struct traffic_request *entry_of(const struct measure_state *m, uint16_t mix)
 {
@@ -78,7 +78,9 @@ void measure_answers_judge(struct measure_state *m)
     }
     measure_answers_judge_redirects(m);
     measure_answers_judge_unclosed(m);
-    measure_answers_judge_cut(m);
+    const struct length_signs *lengths = measure_answers_weigh_lengths(m);
+    measure_answers_judge_cut(m, lengths);
+    m->ret->spliced_answers = measure_answers_count_spliced(m, lengths);
     measure_answers_find_lax(m);
     fill_records(m);
     measure_answers_count_unproven(m);

@@ -29,9 +29,7 @@ static bool is_open_ended(const struct event *end)
 /* One number that stands for an entry and a body. */
 static int64_t key_of(const struct measure_state *m, uint32_t request)
 {
-    const uint64_t odd = UINT64_C(0x9e3779b97f4a7c15);
-
-    return (int64_t)(m->replies[request].body_hash ^ (m->replies[request].mix + 1) * odd);
+    return measure_body_key(&m->replies[request], m->replies[request].mix);
 }
 
 /* The keys of all answers that cannot have been cut, sorted. */
@@ -206,10 +204,9 @@ static enum service judge_open_ended(struct breaks *breaks, const struct event *
     return ending == SERVICE_UNJUDGED && signs->is_whole ? SERVICE_RIGHT : ending;
 }
 
-void measure_answers_judge_cut(struct measure_state *m)
+void measure_answers_judge_cut(struct measure_state *m, const struct length_signs *all)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const struct length_signs *all = measure_answers_weigh_lengths(m);
     struct breaks *breaks = NULL;
     uint8_t *judged = NULL; /* by request, once one is in doubt */
 
@@ -245,5 +242,4 @@ void measure_answers_judge_cut(struct measure_state *m)
         fail_cut_answers(m, judged);
     }
     doubt_shrunk_answers(m, all);
-    m->ret->spliced_answers = measure_answers_count_spliced(m, all);
 }

@@ -28,6 +28,9 @@ static inline uint32_t measure_answers_slack(uint32_t length)
 /* Returns them by request. */
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m);
 
+/* cut.c: fails or doubts the answers that looked right and were cut off. */
+void measure_answers_judge_cut(struct measure_state *m, const struct length_signs *all);
+
 /* spliced.c: how many callers got a part of one answer before another? */
 uint64_t measure_answers_count_spliced(const struct measure_state *m,
                                        const struct length_signs *signs);

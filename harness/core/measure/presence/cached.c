@@ -133,17 +133,12 @@ const bool *measure_presence_find_repeated(const struct measure_state *m, const 
     return is_known;
 }
 
-/* One number that stands for a body, and for a path unless that is SIZE_MAX. */
-static int64_t pair_of(uint64_t body_hash, size_t key)
-{
-    return (int64_t)(body_hash ^ (key + 1) * UINT64_C(0x9e3779b97f4a7c15));
-}
-
 /* Whatever `right` allows, no cache gives the answer for one path to the callers of another. One
    that did so before the fault takes the two for the same. Among the usual hits of a cache a few
    may be alike by chance. */
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
 {
+    const size_t any_path = SIZE_MAX;
     const size_t *keys = find_keys(m);
     int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * m->ret->request_count + 1);
     bool *is_usual = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
@@ -155,18 +150,17 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
         const struct request_record *record = &m->ret->requests[i];
         const struct reply *reply = &m->replies[record->request];
         if (record->success && reply->has_body_hash && reached[record->request]) {
-            given[count++] = pair_of(reply->body_hash, SIZE_MAX);
-            given[count++] = pair_of(reply->body_hash, keys[record->mix]);
+            given[count++] = measure_body_key(reply, any_path);
+            given[count++] = measure_body_key(reply, keys[record->mix]);
         }
     }
     stats_sort(given, count);
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         const struct reply *reply = &m->replies[record->request];
-        bool is_crossed =
-            record->success && reply->has_body_hash &&
-            stats_contains(given, count, pair_of(reply->body_hash, SIZE_MAX)) &&
-            !stats_contains(given, count, pair_of(reply->body_hash, keys[record->mix]));
+        bool is_crossed = record->success && reply->has_body_hash &&
+                          stats_contains(given, count, measure_body_key(reply, any_path)) &&
+                          !stats_contains(given, count, measure_body_key(reply, keys[record->mix]));
         is_usual[record->mix] |= is_crossed && record->ended < m->ret->first_fault;
         crossed += is_crossed && !is_usual[record->mix];
         is_any_made_up |= is_crossed && !is_usual[record->mix] && record->made_up;

@@ -162,7 +162,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     const struct review review = {
         .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
     const char *answers = verdict_suspected_answers(&review);
-    const char *vouched = verdict_left_to_right(&review);
+    const char *vouched = verdict_vouched_for_by_right(&review);
 
     if (answers != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);

@@ -2,27 +2,12 @@
    a built-in client goes to the nodes itself, and it is that client's failover which passes. */
 #include "core/verdict/parts.h"
 
-#include <string.h>
-
-static bool is_mentioned(const struct scenario_node *process, const char *text)
-{
-    bool is_found = false;
-
-    for (size_t i = 0; i < process->command.count; i++) {
-        is_found |= strstr(process->command.words[i], text) != NULL;
-    }
-    for (size_t i = 0; i < process->env_count; i++) {
-        is_found |= process->env[i].value != NULL && strstr(process->env[i].value, text) != NULL;
-    }
-    return is_found;
-}
-
 /* Do its command or its environment name the port of the other one? */
 static bool is_told_of(struct arena *arena, const struct scenario_node *process,
                        const struct scenario_node *other)
 {
-    return is_mentioned(process, arena_printf(arena, "$(port.%s)", other->name)) ||
-           is_mentioned(process, arena_printf(arena, ":%u", other->port));
+    return scenario_node_is_told(process, arena_printf(arena, "$(port.%s)", other->name)) ||
+           scenario_node_is_told(process, arena_printf(arena, ":%u", other->port));
 }
 
 /* Stubs ask no service, so beside them it need not be seen to know of a node. */

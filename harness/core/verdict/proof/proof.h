@@ -151,7 +151,7 @@ uint64_t verdict_gave_up_in_a_burst(const struct review *review);
 const char *verdict_made_up_answers(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
 /* Of a pass: counts those of either kind that `right` has let through. */
-const char *verdict_left_to_right(const struct review *review);
+const char *verdict_vouched_for_by_right(const struct review *review);
 /* These name a group that went unserved for longer than `downtime` or `outage` allow. */
 const char *verdict_diluted_downtime(const struct review *review);
 const char *verdict_hidden_outage(const struct review *review);

@@ -176,7 +176,7 @@ const char *verdict_altered_requests(const struct review *review)
                      count, count == 1 ? "request reached its" : "requests reached their");
 }
 
-const char *verdict_left_to_right(const struct review *review)
+const char *verdict_vouched_for_by_right(const struct review *review)
 {
     unsigned long long altered = count_altered(review, true);
     unsigned long long unreached = 0;
