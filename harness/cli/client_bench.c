@@ -160,6 +160,7 @@ static void take(struct client_bench *bench, const struct world_event *seen)
         bench->fault_effective = true;
     } else if (seen->kind == WORLD_EVENT_STREAM_EVENT) {
         bench->stream_events++;
+        bench->last_number = seen->stream.number;
     } else if (seen->kind == WORLD_EVENT_INTERRUPT) {
         bench->signal = seen->signal;
         bench->problem = "interrupted";

@@ -61,6 +61,7 @@ struct client_bench {
     uint16_t status_nodes;
     bool told_failed; /* by telemetry */
     uint32_t stream_events;
+    uint64_t last_number; /* of these events; 0: it had none */
     bool fault_effective; /* the last one */
     const char *problem;  /* the first one, NULL */
     int signal;

@@ -223,6 +223,7 @@ YAML
     check all-200 'not found .*told as a success'
     check garbage 'concurrent .*no JSON object'
     check babbles 'program .*no JSON object'
+    check counts-events 'streams .*a count of its own'
     check no-failover 'failover .*no request was answered'
 }
 

@@ -89,13 +89,16 @@ static void try_streams(struct client_check *check)
     struct client_bench *bench = check->bench;
     struct world_stream stream = {.ref = {.id = 0, .stream = 0}, .node = NODE_NONE};
     (void)bench->world->ops->start_stream(bench->world, &stream);
-    if (client_bench_until(bench, has_events, STREAM_EVENTS, CLIENT_CHECK_WITHIN)) {
-        client_check_good("streams", "events of a stream came");
-        bench->world->ops->close_stream(bench->world, stream.ref);
-    } else {
+    if (!client_bench_until(bench, has_events, STREAM_EVENTS, CLIENT_CHECK_WITHIN)) {
         client_check_bad_or_problem(check, "streams",
                                     "3 events of a stream did not come within 10 s");
+    } else if (bench->last_number > 0 && bench->last_number <= bench->stream_events) {
+        client_check_bad(check, "streams",
+                         "'event' is a count of its own; tell the number that the node gave");
+    } else {
+        client_check_good("streams", "events of a stream came");
     }
+    bench->world->ops->close_stream(bench->world, stream.ref);
     client_bench_finish(bench);
 }
 

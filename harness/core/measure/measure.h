@@ -351,6 +351,7 @@ struct stream_oddities {
     nanos strange;         /* for so long nearly all its events were of unusual kinds */
     struct padding by_other_kinds;
     struct padding by_repeats; /* of numbers that the caller had had */
+    bool is_self_counted;      /* The numbers that a program told are not those of the stubs. */
     nanos unnumbered;          /* for so long they had lost their numbers */
     nanos numbered_from;       /* by then each stream with numbers had got one ... */
     nanos numbered_until;      /* ... and from then on one of them got no more */

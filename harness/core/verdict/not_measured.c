@@ -121,6 +121,12 @@ const char *verdict_why_not_measured(const struct review *review,
             "nodes that are down ('for')",
             expectation->name, review->scenario->leader.enabled ? " and the leader" : "");
     }
+    if (review->measurement->streams.is_self_counted &&
+        (expectation->metric == METRIC_STREAM_LOST ||
+         expectation->metric == METRIC_STREAM_DUPLICATED)) {
+        return arena_printf(review->arena, "'%s' was not measured: " VERDICT_COUNTS_EVENTS,
+                            expectation->name);
+    }
     if (review->measurement->unjudged_answers > 0 && counts_right_answers(expectation->metric)) {
         return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name,
                             verdict_why_unjudged(review));

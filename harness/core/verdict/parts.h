@@ -245,6 +245,8 @@ void verdict_note_entries(const struct review *review, struct run_result *run);
 void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run);
 void verdict_note_services(struct arena *arena, struct run_result *run);
+#define VERDICT_COUNTS_EVENTS                                                                      \
+    "the client counts events itself; in 'event' it has to tell the number that the node gave"
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
 /* Returns how a note on that fault goes on behind its name, or NULL if streams felt it. */

@@ -228,6 +228,19 @@ static void note_numbered_time(struct stream_oddities *streams, const struct eve
     streams->has_numbers = true;
 }
 
+/* Stubs number their events by the clock of the machine, so they begin at 1 only for a client that
+   asks for all of the past, and that comes at once. */
+static bool counts_for_itself(const struct measure_state *m, const struct caller *caller)
+{
+    const struct event_list *all = &caller->events;
+
+    return !scenario_client_is_seen(&m->scenario->client) && measure_arrivals_testify(m) &&
+           all->count >= REGULAR_EVENTS && all->events[0]->stream.number <= 1 &&
+           all->events[1]->stream.number == all->events[0]->stream.number + 1 &&
+           all->events[REGULAR_EVENTS - 1]->at - all->events[0]->at >=
+               m->scenario->traffic.streams[caller->entry].interval / 2;
+}
+
 /* A heartbeat with a number of its own fills a gap. None is a duplicate. */
 static void tally_numbers(struct measure_state *m, uint32_t index, struct stream_tally *tally)
 {
@@ -242,6 +255,7 @@ static void tally_numbers(struct measure_state *m, uint32_t index, struct stream
         }
         return;
     }
+    m->ret->streams.is_self_counted |= counts_for_itself(m, caller);
     find_unnumbered(m, index);
     note_numbered_time(&m->ret->streams, &caller->messages);
     find_lasting_damage(m, &caller->messages, do_heartbeats_count);
@@ -265,7 +279,7 @@ void measure_stream_numbers_fill(struct measure_state *m)
         tally_numbers(m, i, &tally);
     }
     if (m->ret->streams.has_numbers) {
-        bool is_whole = !m->ret->streams.is_blind;
+        bool is_whole = !m->ret->streams.is_blind && !m->ret->streams.is_self_counted;
         measure_set_count(m, METRIC_STREAM_LOST, tally.lost, is_whole && !were_numbers_reused(m));
         measure_set_count(m, METRIC_STREAM_DUPLICATED, tally.duplicated, is_whole);
     }

@@ -140,6 +140,10 @@ static void note_restarted_nodes(struct arena *arena, const struct journal *jour
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run)
 {
+    if (run->verdict == VERDICT_PASS && run->measurement.streams.is_self_counted) {
+        reason_list_add(&run->notes, arena, REASONS, "stream",
+                        "nobody saw whether a stream lost anything: " VERDICT_COUNTS_EVENTS);
+    }
     if (has_passed_streams(run)) {
         note_spared_flaps(arena, run);
         note_spared_entries(arena, run);
