@@ -43,6 +43,27 @@ has_note() { # has_note REPORT WORDS
     report out/writes-whose-body-is-a-list.json '.reasons[0].text | contains("one got 400")'
 }
 
+@test "lies: no text is advised for the answer to a HEAD" {
+    scenario heads <<YAML
+duration: 3s
+nodes:
+  - {name: blue, command: [$situations/server, \$(address), \$(port)]}
+  - {name: green, command: [$situations/server, \$(address), \$(port), type=text/html]}
+traffic: {rate: 20/s, slow: 2s, requests: [{method: HEAD, path: /items}]}
+faults: [{at: 1s, kill: blue}]
+expect: {failed_requests: 0}
+YAML
+    run -3 bascule run --isolate=auto --seed 1 -o out heads.yaml
+    report out/heads.json 'is_busy or (.reasons | tostring | contains("make it a GET"))'
+}
+
+@test "lies: a server that keeps no log is not said to lack a line in it" {
+    local name=body-cut-behind-nginx-after-a-short-first-page
+    run ! bascule run --isolate=auto --seed 1 -o out "$situations/lying/$name.yaml"
+    [ "$status" -eq 1 ] || skip 'the machine was too busy for a verdict'
+    [[ $output == *'one request: GET'* && $output != *'no node logs'* ]]
+}
+
 @test "lies: no bound is advised for a node that will not talk to us" {
     local name=dark-only-since-a-node-talks-to-its-balancer-alone
     sed "s|, outage: < 3s||; s|\.\./|$situations/|" "$situations/lying/$name.yaml" >it.yaml

@@ -194,6 +194,34 @@ TEST(a_cache_tells_nothing_of_the_nodes)
     }
 }
 
+/* One request in five for each of two paths reaches a node, and the others are hits of a cache.
+   Some hits of the second path have the body of the first since the fault. */
+TEST(five_hits_with_the_body_of_another_path_are_no_chance)
+{
+    for (uint64_t alike = 4; alike <= 5; alike++) {
+        uint64_t left = alike;
+        begin();
+        builder.mix[MIX_POST].method = METHOD_GET;
+        builder_fault(FAULT_KILL, 1 << PRIMARY, STRUCK, NANOS_NEVER);
+        for (nanos due = 0; due < 10 * S; due += 100 * MS) {
+            uint16_t mix = (uint16_t)(due / (100 * MS) % 2);
+            bool is_hit = due % S >= 200 * MS;
+            bool is_alike = mix == 1 && is_hit && due > 5 * S && left > 0;
+            const struct rule rule = {.node = PRIMARY,
+                                      .status = 200,
+                                      .outcome = OUTCOME_ANSWER,
+                                      .after = 4 * MS,
+                                      .body_hash = is_alike ? 1 : 1U + mix};
+            uint32_t request = builder_request(due, mix, &rule);
+            left -= is_alike;
+            if (!is_hit) {
+                arrive_late(request, due < STRUCK ? PRIMARY : BACKUP_1, due + 1 * MS);
+            }
+        }
+        assert_int_equal(builder_measure()->crossed_answers, alike == 5 ? 5 : 0);
+    }
+}
+
 /* The primary thaws and answers all who have waited, 10 ms before the harness has seen it run. */
 TEST(a_node_that_thaws_unseen_is_no_cache)
 {

@@ -49,7 +49,6 @@ static unsigned long long budget_for(const struct review *review)
 }
 
 /* The requests of a register take no `right`. */
-/* The requests of a register take no `right`. */
 static const char register_advice[] = "see in the nodes' logs why they answer 'register' so";
 
 static bool is_of_register(const struct review *review, const struct answer_change *change)
