@@ -174,14 +174,14 @@ export class Person {
     }
 
     /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is
-     * well. Playwright closes it at once, where a person would need a moment. */
+     * well. Playwright closes it at once, where a person would need a moment from when they first look. */
     #findErrorDialog() {
         const { not } = this.options;
-        const dialogs = this.tab.dialogs.filter(({ at }) => at > now() - DIALOG_STAYS);
+        const dialogs = this.tab.dialogs.filter((dialog) => (dialog.closedAt ??= now() + DIALOG_STAYS) > now());
         this.#alertsWhenWell ||= this.tab.network.isRehearsing && dialogs.some(({ isAlert }) => isAlert);
         const found = dialogs.reverse().find(({ text, isAlert }) =>
             (isAlert && !this.#alertsWhenWell) || (not && saysError(text, not)));
-        this.#sight.dialogUntil = found ? found.at + DIALOG_STAYS : this.#sight.dialogUntil;
+        this.#sight.dialogUntil = found?.closedAt ?? this.#sight.dialogUntil;
         return found?.text;
     }
 

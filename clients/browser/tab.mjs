@@ -20,7 +20,7 @@ export class Tab {
     /** @type {import('playwright-core').Page} */ page = /** @type {any} */ (undefined);
     /** @type {import('playwright-core').CDPSession} */ #session = /** @type {any} */ (undefined);
     /** @type {Promise<unknown>} */ #picture = Promise.resolve();
-    /** @type {{ text: string, isAlert: boolean, at: number }[]} */ dialogs = [];
+    /** @type {{ text: string, isAlert: boolean, closedAt?: number }[]} */ dialogs = [];
     /** @type {Map<string, number>} of this second, by kind */ #notes = new Map();
     #second = 0;
     /** The calls of a tab that shares its number would seem to make up for those that the other one misses. */
@@ -80,7 +80,7 @@ export class Tab {
         });
         this.#session = await this.context.newCDPSession(this.page);
         this.#session.on('Page.javascriptDialogOpening', ({ type, message }) =>
-            this.dialogs.push({ text: message, isAlert: type === 'alert', at: now() }));
+            this.dialogs.push({ text: message, isAlert: type === 'alert' }));
         await this.#session.send('Page.enable');
         await this.network.listen(this.#session);
     }

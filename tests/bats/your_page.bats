@@ -406,6 +406,13 @@ ticks_with() { # ticks_with EVENT: of the second node, where the first one had a
     report "$result" '.runs[-1].metrics.page_well < 0.9'
 }
 
+@test "page: an alert() of the page that lay open is still there when somebody comes to click" {
+    page "open: '/sly.html?sly=parted', click: Load, see: Loaded, every: 3s" < <(fed event=tick | sed s/7s/9s/)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Connection lost"))'
+}
+
 @test "page: a task lasts until its last data, also if nothing changes then" {
     page "task: $root/tests/page/unseen.mjs, every: 200ms" <<'YAML'
 duration: 4s
