@@ -151,3 +151,22 @@ const char *text_query_value(const char *target, const char *name)
     }
     return NULL;
 }
+
+bool text_is_hollow(const char *bytes, size_t length)
+{
+    char signs[sizeof "null"];
+    size_t count = 0;
+
+    for (size_t i = 0; i < length; i++) {
+        if (bytes[i] == ' ' || bytes[i] == '\t' || bytes[i] == '\n' || bytes[i] == '\r') {
+            continue;
+        }
+        if (bytes[i] == '\0' || count + 1 == sizeof signs) {
+            return false;
+        }
+        signs[count++] = bytes[i];
+    }
+    signs[count] = '\0';
+    return count == 0 || text_equal(signs, "[]") || text_equal(signs, "{}") ||
+           text_equal(signs, "null");
+}

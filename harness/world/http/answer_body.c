@@ -1,6 +1,7 @@
 #include "world/http/answer_body.h"
 
 #include "base/check.h"
+#include "base/text.h"
 #include "world/http/json_field.h"
 
 #include <stdbool.h>
@@ -82,15 +83,9 @@ void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
     body->length += length;
 }
 
-static bool signs_are(const struct answer_body *body, const char *text)
-{
-    return body->sign_count == strlen(text) && memcmp(body->signs, text, body->sign_count) == 0;
-}
-
 bool answer_body_is_hollow(const struct answer_body *body)
 {
-    return body->sign_count == 0 || signs_are(body, "[]") || signs_are(body, "{}") ||
-           signs_are(body, "null");
+    return text_is_hollow(body->signs, body->sign_count);
 }
 
 bool answer_body_is_unclosed(const struct answer_body *body, uint16_t status,

@@ -2,12 +2,14 @@
    kept. */
 #include "world/sim/parts.h"
 
+#include "base/text.h"
 #include "ipc/shared_values.h"
 
 #include <string.h>
 
 #define WALL_MS_AT_START INT64_C(1767225600000) /* any date with as many digits as today's */
 #define READING_HOLDS    (100 * NANOS_PER_MS)
+#define HOLLOW_BYTES_MAX 32 /* with the blanks that somebody may have written */
 
 struct sim_said {
     const char *type;
@@ -82,15 +84,15 @@ struct api *sim_api_of(struct sim *sim, struct sim_node *node)
 static struct sim_said said_by(struct sim *sim, const struct world_attempt *what,
                                struct api_call *call)
 {
-    char start[sizeof "null"];
+    char start[HOLLOW_BYTES_MAX];
     uint32_t bytes = (uint32_t)api_call_body(call, start, sizeof start);
-    const struct piece body = {.bytes = bytes <= sizeof start ? start : NULL, .length = bytes};
+
     return (struct sim_said){
         .type = bytes > 0 ? call->type : NULL,
         .told = what->filled.path != NULL ? sim_register_field(sim, call, what->what->field) : NULL,
         .bytes = bytes,
         .status = (uint16_t)call->status,
-        .is_hollow = piece_is(body, "[]") || piece_is(body, "{}") || piece_is(body, "null"),
+        .is_hollow = bytes <= sizeof start && text_is_hollow(start, bytes),
     };
 }
 

@@ -3,8 +3,8 @@
 name: standby-gives-a-field-of-zero
 duration: 3s
 nodes:
-  - {name: a, stub: {routes: [{get: /x, body: '{"total":12.5}', type: 'application/json'}]}}
-  - {name: b, stub: {routes: [{get: /x, body: '{"total":0.0}', type: 'application/json'}]}}
-traffic: {rate: 40/s, requests: [{path: /x, right: {field: total}}]}
+  - {name: a, command: [../server, $(address), $(port), 'body={"total":12.5}']}
+  - {name: b, command: [../server, $(address), $(port), 'body={"total":0.0}']}
+traffic: {rate: 20/s, requests: [{path: /x, right: {field: total}}]}
 faults: [{at: 1s, kill: a}]
 expect: {failed_requests: 0}

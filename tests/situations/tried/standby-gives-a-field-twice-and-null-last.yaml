@@ -3,8 +3,8 @@
 name: standby-gives-a-field-twice-and-null-last
 duration: 3s
 nodes:
-  - {name: a, stub: {routes: [{get: /x, body: '{"id":1}', type: 'application/json'}]}}
-  - {name: b, stub: {routes: [{get: /x, body: '{"id":1,"id":null}', type: 'application/json'}]}}
-traffic: {rate: 40/s, requests: [{path: /x, right: {field: id}}]}
+  - {name: a, command: [../server, $(address), $(port), 'body={"id":1}']}
+  - {name: b, command: [../server, $(address), $(port), 'body={"id":1,"id":null}']}
+traffic: {rate: 20/s, requests: [{path: /x, right: {field: id}}]}
 faults: [{at: 1s, kill: a}]
 expect: {failed_requests: 0}

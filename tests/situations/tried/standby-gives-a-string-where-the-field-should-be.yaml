@@ -3,8 +3,8 @@
 name: standby-gives-a-string-where-the-field-should-be
 duration: 3s
 nodes:
-  - {name: a, stub: {routes: [{get: /x, body: '{"data":{"id":1}}', type: 'application/json'}]}}
-  - {name: b, stub: {routes: [{get: /x, body: '{"data":"id"}', type: 'application/json'}]}}
-traffic: {rate: 40/s, requests: [{path: /x, right: {field: data.id}}]}
+  - {name: a, command: [../server, $(address), $(port), 'body={"data":{"id":1}}']}
+  - {name: b, command: [../server, $(address), $(port), 'body={"data":"id"}']}
+traffic: {rate: 20/s, requests: [{path: /x, right: {field: data.id}}]}
 faults: [{at: 1s, kill: a}]
 expect: {failed_requests: 0}

@@ -3,8 +3,8 @@
 name: standby-gives-an-empty-field-with-blanks
 duration: 3s
 nodes:
-  - {name: a, stub: {routes: [{get: /x, body: '{"items":[1]}', type: 'application/json'}]}}
-  - {name: b, stub: {routes: [{get: /x, body: '{"items" : [ ]}', type: 'application/json'}]}}
-traffic: {rate: 40/s, requests: [{path: /x, right: {field: items}}]}
+  - {name: a, command: [../server, $(address), $(port), 'body={"items":[1]}']}
+  - {name: b, command: [../server, $(address), $(port), 'body={"items" : [ ]}']}
+traffic: {rate: 20/s, requests: [{path: /x, right: {field: items}}]}
 faults: [{at: 1s, kill: a}]
 expect: {failed_requests: 0}

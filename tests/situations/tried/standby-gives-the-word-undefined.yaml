@@ -3,8 +3,8 @@
 name: standby-gives-the-word-undefined
 duration: 3s
 nodes:
-  - {name: a, stub: {routes: [{get: /x, body: '{"id":1}', type: 'application/json'}]}}
-  - {name: b, stub: {routes: [{get: /x, body: 'undefined', type: 'application/json'}]}}
-traffic: {rate: 40/s, requests: [{path: /x, right: 200}]}
+  - {name: a, command: [../server, $(address), $(port), 'body={"id":1}']}
+  - {name: b, command: [../server, $(address), $(port), 'body=undefined']}
+traffic: {rate: 20/s, requests: [{path: /x, right: 200}]}
 faults: [{at: 1s, kill: a}]
 expect: {failed_requests: 0}
