@@ -122,8 +122,7 @@ for await (const line of createInterface({ input: process.stdin })) {
         visitor?.hearOfFault();
     } else if (order.op === 'stop' && people.length > 0) {
         tellStarving();
-        visitor?.stop();
-        await within(2000, Promise.all(people.map((person) => person.stop())));
+        await within(2000, Promise.all([visitor?.stop(), ...people.map((person) => person.stop())]));
         await people[0].tab.photograph('after');
     }
 }

@@ -4,6 +4,9 @@
 //
 // A click uses a page up, and the next fault may come while it loads anew, or may have turned new callers away already.
 // So from the second fault on the visitor also clicks a spare page, the one that has lain open for longest.
+//
+// A page may also give up on its node long after that click. So one more is only looked at, after each repetition,
+// and is clicked when it begins to show an error.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mayKeepToItsNode } from './choices.mjs';
 import { canLieOpen } from './person.mjs';
@@ -15,18 +18,21 @@ const PAGES_MAX = 4; // Each takes the browser's time, even while it only lies o
 const GLANCE = 100; // between two looks at the calls of a page that has just loaded
 
 /** @param {import('./tell.mjs').Options} options */
-export const countEarlyPages = (options) => (canLieOpen(options) ? Math.min(options.faults, PAGES_MAX) : 0);
+export const countEarlyPages = (options) =>
+    (canLieOpen(options) && options.faults > 0 ? Math.min(options.faults, PAGES_MAX) + 1 : 0);
 
 export class EarlyVisitor {
     #faultAt = Infinity; // of the first fault since the last click
     #lastFaultAt = Infinity;
     #visits = 0;
+    #sawError = false; // at the last look
     /** @type {Person[]} */ #due = []; // the pages that this visit has still to click
     /** @type {Set<Person>} */ #clicked = new Set();
     /** @type {Map<Person, Promise<boolean>>} */ #loads = new Map();
     /** @type {{ clickedAt: number, node: string }[]} */ #stays = [];
 
-    /** @param {Person[]} pages Each has been rehearsed, and all but the first are spares. */
+    /** @param {Person[]} pages Each has been rehearsed. The first is the one to look at, the second the one to
+     * click, and the others are spares. */
     constructor(pages) {
         this.pages = pages;
     }
@@ -62,19 +68,29 @@ export class EarlyVisitor {
 
     /** The pages that the next visit clicks. */
     get #next() {
-        const [first, ...spares] = this.pages;
+        const [, first, ...spares] = this.pages;
         return this.#visits > 0 && spares.length > 0 ? [first, spares[this.#visits % spares.length]] : [first];
+    }
+
+    /** Has an error come since the last look, and after a fault? */
+    async #isErrorNew() {
+        const hadError = this.#sawError;
+        this.#sawError = await this.pages[0].seesError();
+        return this.#sawError && !hadError && this.#lastFaultAt !== Infinity;
     }
 
     /** The first repetition after a fault times the switchover, and a quick click here must not take its place.
      * @param {number} began when the repetition began that the first tab has just done */
     async clickIfDue(began) {
-        if (began <= this.#faultAt) {
-            return;
+        const isErrorNew = await this.#isErrorNew();
+        // While a visit is owed, its pages will show the same error.
+        if (began > this.#faultAt) {
+            this.#due = this.#next;
+            this.#faultAt = Infinity;
+            this.#visits++;
+        } else if (isErrorNew && this.#faultAt === Infinity) {
+            this.#due = [this.pages[0]];
         }
-        this.#due = this.#next;
-        this.#faultAt = Infinity;
-        this.#visits++;
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
             const [page] = this.#due;
             const clickedAt = now();
@@ -90,14 +106,14 @@ export class EarlyVisitor {
     }
 
     /** A flap may go on to the end, so only a page that was never clicked is missed. */
-    stop() {
+    async stop() {
         const owed = [...this.#due, ...(this.#faultAt === Infinity ? [] : this.#next)];
-        if (owed.some((page) => !this.#clicked.has(page))) {
+        this.pages.forEach((page) => void page.stop());
+        if (owed.some((page) => !this.#clicked.has(page)) || (owed.length === 0 && await this.#isErrorNew())) {
             tell(0, 'unclicked', { span: now() - this.#lastFaultAt });
         }
         for (const { clickedAt, node } of mayKeepToItsNode() ? this.#stays : []) {
             tell(0, 'stayed', { node, span: now() - clickedAt });
         }
-        this.pages.forEach((page) => void page.stop());
     }
 }

@@ -143,7 +143,7 @@ export class Person {
     /** Returns when the person had what they came for, and from whom, if they have. @param {boolean} isOverdue */
     async #look(isOverdue) {
         const { page, network, loads } = this.tab;
-        const { not, see, changes } = this.options;
+        const { see, changes } = this.options;
         const [sight, before] = [this.#sight, this.#lookedAt];
         const hadError = sight.error !== undefined;
         if (sight.step === undefined) {
@@ -159,8 +159,7 @@ export class Person {
             }
             sight.content = content;
         }
-        sight.error = not === undefined ? undefined : await readError(page, not);
-        sight.error ??= this.#findErrorDialog() ?? loads.error;
+        sight.error = await this.#findError() ?? loads.error;
         sight.whole = isOverdue ? await overview(page) : undefined;
         await network.caughtUp;
         const data = network.data.filter(({ at }) => at > sight.since);
@@ -171,6 +170,16 @@ export class Person {
         const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
         const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloads.endedAt);
         return { at, node: data.at(-1)?.node };
+    }
+
+    async #findError() {
+        const { not } = this.options;
+        return (not === undefined ? undefined : await readError(this.tab.page, not)) ?? this.#findErrorDialog();
+    }
+
+    /** A page that is just being replaced, or is too busy to be looked at, shows none. */
+    async seesError() {
+        return await within(RETRY, this.#findError().catch(() => undefined)) !== undefined;
     }
 
     /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is

@@ -413,6 +413,14 @@ ticks_with() { # ticks_with EVENT: of the second node, where the first one had a
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Connection lost"))'
 }
 
+@test "page: an error counts that an open page shows long after the fault" {
+    page "open: '/sly.html?sly=resigning', click: Load, see: Loaded, not: role=alert, every: 500ms,
+        from: /api/providers, patience: 3s" < <(fed event=tick | sed s/7s/11s/)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Gave up"))'
+}
+
 @test "page: a task lasts until its last data, also if nothing changes then" {
     page "task: $root/tests/page/unseen.mjs, every: 200ms" <<'YAML'
 duration: 4s

@@ -3,15 +3,17 @@
 import { EarlyVisitor } from '../../clients/browser/early-visitor.mjs';
 
 const isCut = process.argv[2] === 'during';
-const visitor = new EarlyVisitor([{
+const page = {
     isStopped: false,
     doTask: async () => void (isCut && visitor.stop()),
     openPage: async () => ({ loaded: Promise.resolve(true) }),
+    seesError: async () => false,
     stop() {},
-}]);
+};
+const visitor = new EarlyVisitor([{ ...page }, page]);
 
 visitor.hearOfFault();
 await visitor.clickIfDue(Infinity);
 if (!isCut) {
-    visitor.stop();
+    await visitor.stop();
 }
