@@ -27,6 +27,23 @@ TEST(nor_does_one_that_a_page_misses_which_takes_turns_with_its_nodes)
     assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
 }
 
+/* It asks both nodes for their role, and logs in at the backup, or at the primary while it can. */
+TEST(nor_does_one_that_only_a_status_bar_feels)
+{
+    for (int node = PRIMARY; node <= BACKUP_1; node++) {
+        begin();
+        builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+        answer(900 * MS, 910 * MS, PRIMARY, "GET /role", 20);
+        answer(910 * MS, 920 * MS, BACKUP_1, "GET /role", 20);
+        repetition(1 * S, 1100 * MS, (uint16_t)node);
+        tell(3 * S, PRIMARY, (struct page_facts){.sign = PAGE_FAILED, .text = "GET /role"});
+        answer(3 * S, 3010 * MS, BACKUP_1, "GET /role", 20);
+        repetition(4 * S, 4100 * MS, BACKUP_1);
+        assert_verdict(METRIC_PAGE_WAIT, S, node == PRIMARY ? VERDICT_PASS : VERDICT_INCONCLUSIVE,
+                       node == PRIMARY ? REASONS : REASON_FAULT_UNCONFIRMED);
+    }
+}
+
 TEST(a_new_version_that_the_page_never_asks_proves_nothing)
 {
     begin();

@@ -60,6 +60,9 @@ struct page_measurement {
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
     const char *queued;     /* one, or "the page", that took ever longer up to the end; NULL */
     const char *missed_open_page; /* a fault that spared the page which lay open for it; NULL */
+    const char *spared; /* a call that only one node ever answered, which no fault hit; NULL */
+    uint16_t spared_node;
+    bool has_only_polled_targets; /* no call that depended on them got an answer since */
     struct page_shares since_settled;
     nanos starved_max;  /* of a repetition: the error of all waits */
     nanos open_wait;    /* the longest that the end of the run cut before it was overdue */

@@ -59,4 +59,7 @@ void measure_page_find_missed(struct measure_state *m);
 /* queues.c */
 void measure_page_find_queue(struct measure_state *m);
 
+/* spared.c */
+void measure_page_find_spared(struct measure_state *m);
+
 #endif

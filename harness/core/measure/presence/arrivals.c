@@ -116,7 +116,7 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
     return false;
 }
 
-static bool is_ever_hit(const struct measure_state *m, uint16_t node)
+bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         if (measure_presence_targets(&m->ret->faults[i], node)) {
@@ -157,7 +157,7 @@ static uint16_t other_place(const struct arrival_presence *arrivals, size_t inde
     for (size_t i = index > window ? index - window : 0;
          i < arrivals->arrivals.count && i <= index + window; i++) {
         if (measure_arrived_request(events[i]) == measure_arrived_request(events[index]) &&
-            !is_ever_hit(arrivals->m, events[i]->node) &&
+            !measure_presence_is_ever_hit(arrivals->m, events[i]->node) &&
             !was_side_question(arrivals, events[index], events[i])) {
             return events[i]->node;
         }

@@ -24,6 +24,7 @@
 enum { MADE_UP_MIN = 5 };
 
 bool measure_presence_targets(const struct fault_record *fault, uint16_t node);
+bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node);
 
 /* Before disturbances are looked for: fills was_active and was_met of each fault. */
 void measure_presence_of_faults(struct measure_state *m);

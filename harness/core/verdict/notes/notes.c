@@ -192,6 +192,14 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
             "late in the run a stream had other kinds of messages than before, or lacked "
             "one; see whether that is meant");
     }
+    if (run->measurement.page.spared != NULL) {
+        add(arena, run,
+            arena_printf(arena,
+                         "%s only ever went to '%s', which no fault hit, so nobody knows whether "
+                         "that call fails over",
+                         run->measurement.page.spared,
+                         run->scenario->nodes[run->measurement.page.spared_node].name));
+    }
     if (run->measurement.page.abandoned != NULL) {
         add(arena, run,
             arena_printf(
