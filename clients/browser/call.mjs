@@ -49,6 +49,9 @@ const VALUES_KEPT = 50;
 /** @param {URL} url */
 const placeOf = (url) => url.host.replace(/^(127\.0\.0\.1|\[::1\])/, 'localhost');
 
+/** Did it fail on the way or at its node, and not by the will of the page? @param {Call} call */
+export const hasBroken = ({ status = 0, failure }) => status >= 500 || Boolean(failure?.startsWith('net::'));
+
 /** @param {string} path */
 export const withoutIds = (path) => path.replace(ID, '/*');
 

@@ -23,5 +23,8 @@ export function noteChoice({ calls, data }) {
     const hasLeft = (/** @type {Call} */ call) => call.isData && call.failure && call.node !== last.node &&
         answered.some(({ node, begunAt }) => node === call.node && begunAt < call.begunAt);
     hasAnyChosenAnew ||= earlier.some(hasLeft) || earlier.every(({ node }) => node !== last.node);
-    return last.node;
+    // A page from before the fault that has asked a dead node, and then another one the same, did not keep away from it.
+    const wasRetried = (/** @type {Call} */ call) => call.isData && call.failure &&
+        data.some((later) => later.call.wording === call.wording && later.node !== call.node);
+    return calls.some(wasRetried) ? undefined : last.node;
 }

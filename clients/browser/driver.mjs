@@ -10,6 +10,7 @@
 //   contents.mjs   knows useless data       errors.mjs    finds what `not` names
 //   loops.mjs      finds requests in a loop choices.mjs   sees whether a page keeps to one node
 //   early-visitor.mjs  has the page open before each fault
+//   batches.mjs        misses one of several calls with new ids
 //   downloads.mjs      waits for files, and weighs them
 //   storage.mjs        puts cookies and storage back
 import { createRequire } from 'node:module';

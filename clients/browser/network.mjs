@@ -1,5 +1,6 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
+import { Batches } from './batches.mjs';
 import { describeCall, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
 import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
@@ -43,6 +44,7 @@ export class Network {
     #eventful = new Map();
     #standIns;
     #dropped;
+    #batches;
     #jsonAnswers = new JsonAnswers();
     /** @type {Map<string, Feed>} */ #feeds = new Map();
     #pagesLeft = 0;
@@ -57,6 +59,7 @@ export class Network {
         this.note = note;
         this.owed = new Owed(options.allowed, note);
         this.#dropped = new Dropped(note);
+        this.#batches = new Batches(note);
         this.#standIns = new StandIns(options.named);
     }
 
@@ -82,6 +85,7 @@ export class Network {
     forget() {
         this.tellHanging(LEFT_WITHIN);
         this.#dropped.tell(this.calls, now() - LEFT_WITHIN);
+        this.#batches.tell(this.calls);
         this.open.clear();
         this.#pagesLeft++;
         this.#feeds.forEach((feed) => feed.forget());

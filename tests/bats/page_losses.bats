@@ -50,6 +50,20 @@ YAML
     is_doubted_for 'GET /api/providers has failed or hung'
 }
 
+@test "page: a row that is skipped at each load is missed, although its id is always new" {
+    page "open: '/sly.html?sly=skipping', click: Load, see: Loaded, every: 100ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /api/providers has failed or hung'
+}
+
+@test "page: one that is asked for again under another id is not" {
+    page "open: '/sly.html?sly=stamping', click: Load, see: Loaded, every: 100ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 # beside WIDGETS [HABITS of the backup] [FAULT]: the page has these widgets beside its list, each with its own path.
 beside() {
     page "open: '/beside.html?beside=$1', changes: '#figure', every: 300ms" \

@@ -220,6 +220,13 @@ YAML
     is_valid journal "$journal"
 }
 
+@test "page: one that spreads its calls and retries each has drawn no node" {
+    page "open: '/sly.html?sly=spreading', click: Load, see: Loaded, every: 100ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: one that is clicked once and then watched passes" {
     page "open: '/chooser.html?polls', click: Show, changes: '#result', every: 300ms" <<'YAML'
 duration: 5s
