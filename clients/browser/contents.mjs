@@ -57,6 +57,7 @@ export class Feed {
     #last = '';
     #differing = 0;
     #alwaysRepeats = false;
+    wasError = false; // the latest message
 
     /** A page that is loaded anew may get the latest event once more. */
     forget() {
@@ -76,6 +77,7 @@ export class Feed {
      * @param {import('./tell.mjs').Options} options @param {{ text: string, type?: string, id?: string }} message */
     bringsData(options, { text, type, id }) {
         const { isHeartbeat, isError, filled } = readMessage(options, text, type);
+        this.wasError = isError;
         if (isHeartbeat || (id && this.#isStuck(`${id}\n${text}`))) {
             return false;
         }

@@ -275,6 +275,8 @@ export class Network {
             this.#receive(call, timestamp, true);
         } else if (!this.#eventful.has(call.name)) {
             this.#receive(call, timestamp, true);
+        } else if (feed.wasError && call.toldAt === undefined) {
+            this.owed.miss(call, call.missedSince ?? call.begunAt); // Its head was trusted too soon.
         }
     }
 

@@ -231,7 +231,7 @@ export class Owed {
      * use. @param {Call} call that is settled */
     #makeGood(call) {
         const { status = Infinity, pattern } = call;
-        if (call.failure || call.isStream || (status >= 300 && status !== 304)) {
+        if (call.failure || (status >= 300 && status !== 304)) {
             return;
         }
         for (const [key, { since, isExact, call: missed }] of this.#told) {
@@ -264,10 +264,10 @@ export class Owed {
             const usual = hasFailed ? 0 : habit?.quickest.get(isExact ? question : pattern) ?? 0;
             if (now() > since + usual + this.allowed) {
                 const bytes = hasFailed ? 0 : undefined;
-                // The journal has no answers of parts, so a number marks those of which one absence is enough.
-                // Pictures get none, since a page may load one again under any address.
-                const { isPart, isBeacon, isPicture } = debt.call;
-                const number = isPart && !isBeacon && !isPicture ? questionNumber(debt.call) : undefined;
+                // The journal has no heads of parts and streams, so a number marks those of which one absence is
+                // enough. Pictures get none, since a page may load one again under any address.
+                const { isPart, isStream, isBeacon, isPicture } = debt.call;
+                const number = (isPart || isStream) && !isBeacon && !isPicture ? questionNumber(debt.call) : undefined;
                 this.note('unanswered', { span: now() - since, text: oneLine(pattern), bytes, question: number });
                 this.#told.set(isExact ? this.#keyOf(debt.call) : pattern, { ...debt });
                 debt.since = now();

@@ -116,6 +116,19 @@ misses() {
     misses /events/brief /font
 }
 
+@test "page: so is a stream that is opened again once, and brings only errors" {
+    beside 'stream&follows' recovers=1000
+    misses /events/stream
+}
+
+@test "page: a stream that is dead to the end is missed, although the run ends before it is overdue twice" {
+    beside stream
+    sed -i 's/slow: 1500ms/slow: 3500ms/' it.yaml
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /events/stream (stream) has failed or hung'
+}
+
 @test "page: so are a stream of a task that ends before its first event, and a script or style of the wrong type" {
     page 'open: /parts.html, see: Welcome, every: 100ms' \
         < <(fed 'streams=mute scripts=text/html styles=text/plain' | sed 's/7s/10s/; s/at: 2s/at: 3s/' &&

@@ -11,7 +11,8 @@ enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 struct call_account {
     size_t made_before, made_since; /* after the warm-up, whatever they brought */
     size_t heads_before;
-    bool is_part; /* a font or the like, of whose answers only those after an absence are told */
+    bool is_part; /* a stream, a font or the like, of whose answers only those after an absence are
+                     told */
     nanos last_head, longest_pause; /* between two of those */
     struct absences {
         bool is_usual; /* there was one before the first fault */
