@@ -404,7 +404,7 @@ struct measurement {
     uint64_t cut_answers; /* looked like successes, and have failed as they were cut off */
     uint64_t
         spliced_answers; /* successes that seem to be a part of one answer and all of another */
-    uint64_t crossed_answers;   /* successes with the body that a node gave for another path */
+    uint64_t crossed_answers;   /* successes with the body that a node gave to another entry */
     uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
     uint64_t unhashed;          /* successes since the first fault that newly lack a hash */
     uint64_t damaged_at_stubs;  /* writes lost or doubled there, where no figure tells */

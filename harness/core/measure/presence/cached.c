@@ -63,14 +63,30 @@ const bool *measure_presence_without_hiccups(const struct measure_state *m, cons
     return is_no_hit;
 }
 
-/* By entry: the first one with its path. A HEAD fills the cache for a GET. */
-static const size_t *find_keys(const struct measure_state *m)
+/* Do they name the same user and site, and send the same? A cache may keep the answer to a write
+   for those who read. */
+static bool ask_alike(const struct traffic_request *one, const struct traffic_request *other)
 {
-    const struct traffic *traffic = &m->scenario->traffic;
-    size_t *keys = ARENA_ARRAY(m->scratch, size_t, traffic->request_count + 1);
+    static const char *const headers[] = {"Authorization", "Cookie", "Host"};
+    bool are_alike = one->method != other->method || text_equal(one->body, other->body);
 
-    for (size_t i = 0; i < traffic->request_count; i++) {
-        while (!text_equal(traffic->requests[keys[i]].path, traffic->requests[i].path)) {
+    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
+        are_alike &=
+            text_equal(scenario_header(one, headers[i]), scenario_header(other, headers[i]));
+    }
+    return are_alike;
+}
+
+/* By entry: the first one with its path, which is all that most caches mind, or the first that also
+   asks alike. A HEAD fills the cache for a GET. */
+static const size_t *find_keys(const struct measure_state *m, bool by_path_alone)
+{
+    const struct traffic_request *entries = m->scenario->traffic.requests;
+    size_t *keys = ARENA_ARRAY(m->scratch, size_t, m->scenario->traffic.request_count + 1);
+
+    for (size_t i = 0; i < m->scenario->traffic.request_count; i++) {
+        while (!text_equal(entries[keys[i]].path, entries[i].path) ||
+               !(by_path_alone || ask_alike(&entries[keys[i]], &entries[i]))) {
             keys[i]++;
         }
     }
@@ -85,7 +101,7 @@ static void mark_refreshed(const struct measure_state *m, const struct event_lis
     size_t mixes = m->scenario->traffic.request_count;
     nanos *stored = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
     nanos *asked = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
-    const size_t *keys = find_keys(m);
+    const size_t *keys = find_keys(m, true);
     size_t next = 0;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -133,13 +149,13 @@ const bool *measure_presence_find_repeated(const struct measure_state *m, const 
     return is_known;
 }
 
-/* Whatever `right` allows, no cache gives the answer for one path to the callers of another. One
+/* Whatever `right` allows, no cache gives the answer for one path or user to another. One
    that did so before the fault takes the two for the same. Among the usual hits of a cache a few
    may be alike by chance. */
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
 {
     const size_t any_path = SIZE_MAX;
-    const size_t *keys = find_keys(m);
+    const size_t *keys = find_keys(m, false);
     int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * m->ret->request_count + 1);
     bool *is_usual = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
     size_t count = 0;

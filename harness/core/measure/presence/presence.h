@@ -96,7 +96,8 @@ const bool *measure_presence_find_errorless(const struct measure_state *m, const
 const bool *measure_presence_without_hiccups(const struct measure_state *m, const bool *reached);
 /* By request: may its body be one that a node has given, to whomever? */
 const bool *measure_presence_find_repeated(const struct measure_state *m, const bool *reached);
-/* How many callers got, since the first fault, a body that nodes gave only for another path? */
+/* How many callers got, since the first fault, a body that nodes gave only for another path or
+ * user? */
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached);
 /* By event `replied`: did the caller get another body? */
 const bool *measure_presence_find_replaced(const struct measure_state *m);

@@ -125,11 +125,12 @@ static const char *garbled_text(const struct review *review)
     }
     return crossed == 0
                ? NULL
-               : arena_printf(review->arena,
-                              "%llu %s the answer that a node gave for another path; look for a "
-                              "connection that is used again after a timeout, or at the keys of a "
-                              "cache",
-                              crossed, crossed == 1 ? "caller got" : "callers got");
+               : arena_printf(
+                     review->arena,
+                     "%llu %s the answer that a node gave for another path or user; look for a "
+                     "connection that is used again after a timeout, or at the keys of a "
+                     "cache",
+                     crossed, crossed == 1 ? "caller got" : "callers got");
 }
 
 const char *verdict_made_up_answers(const struct review *review)
