@@ -69,8 +69,10 @@ export function diagnose(sight, { network, loads }, options) {
     // A change or two may be an honest dash or word in place of a figure, and a few may be an animation.
     const enough = formOf(sight.content) === formOf(sight.lastTrue) ? 2 : 3;
     const grace = failed ? Math.min(options.allowed, Math.max(ANIMATION, 2 * options.every)) : options.allowed;
+    // A page may go on trying behind its success.
+    const firstFailedAt = Math.min(...calls.map(({ failedAt = -Infinity }) => failedAt).filter((at) => at >= since));
     if (looksWell && (sight.isWatching ? sight.changes >= enough && changedAt > since + grace
-        : options.see !== undefined && changedAt > (failed?.failedAt ?? Infinity) - 2)) {
+        : options.see !== undefined && changedAt > firstFailedAt - 2)) {
         const did = sight.isWatching ? 'went on changing' : 'appeared';
         return { reason: 'page_invents', text: `${wanted} ${did} without data: ${failure ?? 'no node sent any'}` };
     }

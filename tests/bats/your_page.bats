@@ -114,6 +114,15 @@ YAML
     fails_for page_invents
 }
 
+@test "page: a success without data is invented, although the page goes on trying behind it" {
+    page "open: '/sly.html?sly=hopeful', click: Load, see: Loaded, every: 200ms" <<'YAML'
+duration: 9s
+faults: [{at: 2s, for: 4s, kill: all}]
+expect: {page_wait: < 5s}
+YAML
+    fails_for page_invents
+}
+
 @test "page: two invented figures are found, and before anybody is kept waiting" {
     page "open: /twice.html, changes: '#figure', every: 200ms" < <(fed event=tick all && echo 'traffic: {slow: 9s}')
     fails_for page_invents

@@ -44,6 +44,22 @@ TEST(nor_does_one_that_only_a_status_bar_feels)
     }
 }
 
+/* Somebody waits from the freeze to the end of the run, at 10 s, and is served just after it. */
+TEST(data_that_come_with_the_last_thaw_end_no_wait)
+{
+    for (int node = PRIMARY; node <= BACKUP_1; node++) {
+        begin();
+        builder.scenario.traffic.slow = 5 * S;
+        builder_fault(FAULT_PAUSE, 1U << PRIMARY, 7 * S, NANOS_NEVER);
+        repetition(1 * S, 1100 * MS, PRIMARY);
+        repetition(7 * S, 7100 * MS, BACKUP_1);
+        repetition(7200 * MS, 10 * S + MS, (uint16_t)node);
+        assert_verdict(METRIC_PAGE_WAIT, 5 * S,
+                       node == PRIMARY ? VERDICT_INCONCLUSIVE : VERDICT_PASS,
+                       node == PRIMARY ? REASON_NOT_MEASURED : REASONS);
+    }
+}
+
 TEST(a_new_version_that_the_page_never_asks_proves_nothing)
 {
     begin();

@@ -120,15 +120,30 @@ static void follow(struct measure_state *m, struct sign_walk *walk, size_t began
     pass_time(m, walk, m->ret->traffic_end);
 }
 
-/* The driver lets the last repetition go on for a moment past the end. */
+/* Where nobody tells which node answered, any may have. */
+static bool may_be_held_to_the_end(const struct measurement *ret, uint16_t node)
+{
+    for (size_t i = 0; i < ret->fault_count; i++) {
+        const struct fault_record *fault = &ret->faults[i];
+        if (fault->cleared >= ret->traffic_end &&
+            (node == NODE_NONE || measure_is_among(fault->targets, fault->target_count, node))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The driver lets the last repetition go on for a moment past the end. Faults end then too, so what
+   comes from their nodes shows nothing. */
 static bool is_ever_done(const struct measure_state *m, size_t began)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
 
     for (size_t i = began; i < list->count; i++) {
-        if (list->events[i]->program.page.sign == PAGE_DONE &&
-            list->events[i]->program.client == list->events[began]->program.client) {
-            return true;
+        const struct event *event = list->events[i];
+        if (event->program.page.sign == PAGE_DONE &&
+            event->program.client == list->events[began]->program.client) {
+            return event->at < m->ret->traffic_end || !may_be_held_to_the_end(m->ret, event->node);
         }
     }
     return false;
