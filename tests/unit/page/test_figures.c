@@ -69,7 +69,8 @@ TEST(nor_is_one_that_is_beyond_its_bound_and_not_yet_overdue)
     repetition(3 * S, 3100 * MS, BACKUP_1);
     sign(builder.scenario.duration - 400 * MS, PAGE_BEGAN);
     assert_verdict(METRIC_PAGE_WAIT, 450 * MS, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
-    sign(builder.scenario.duration + 10 * MS, PAGE_DONE); /* Else it might hang for ever. */
+    /* Else it might hang for ever. */
+    tell(builder.scenario.duration + 10 * MS, BACKUP_1, (struct page_facts){.sign = PAGE_DONE});
     assert_verdict(METRIC_PAGE_WAIT, 450 * MS, VERDICT_PASS, REASONS);
     assert_verdict(METRIC_PAGE_WAIT, 300 * MS, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }

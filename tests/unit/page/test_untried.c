@@ -2,6 +2,8 @@
 #include "unit/page/page_builder.h"
 #include "unit/test.h"
 
+#include <string.h>
+
 TEST(a_fault_between_two_calls_proves_nothing)
 {
     begin_with_a_short_fault(3100 * MS, 3300 * MS);
@@ -58,6 +60,19 @@ TEST(data_that_come_with_the_last_thaw_end_no_wait)
                        node == PRIMARY ? VERDICT_INCONCLUSIVE : VERDICT_PASS,
                        node == PRIMARY ? REASON_NOT_MEASURED : REASONS);
     }
+}
+
+TEST(nobody_is_told_to_hold_a_restart_longer)
+{
+    begin();
+    builder_fault(FAULT_RESTART, 1U << PRIMARY, 2 * S, 2100 * MS);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(5 * S, 5100 * MS, PRIMARY);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_FAULT_UNCONFIRMED);
+    struct run_result run = {.measurement = *builder_measure()};
+
+    verdict_run(&builder.arena, &builder.scenario, &builder.journal, &run);
+    assert_non_null(strstr(run.reasons.items[0].text, "start more slowly"));
 }
 
 TEST(a_new_version_that_the_page_never_asks_proves_nothing)

@@ -120,12 +120,12 @@ static void follow(struct measure_state *m, struct sign_walk *walk, size_t began
     pass_time(m, walk, m->ret->traffic_end);
 }
 
-/* Where nobody tells which node answered, any may have. */
+/* Where nobody tells which node answered, any may have that was alive. */
 static bool may_be_held_to_the_end(const struct measurement *ret, uint16_t node)
 {
     for (size_t i = 0; i < ret->fault_count; i++) {
         const struct fault_record *fault = &ret->faults[i];
-        if (fault->cleared >= ret->traffic_end &&
+        if (fault->cleared >= ret->traffic_end && fault->confirmed_by != CONFIRMED_BY_EXIT &&
             (node == NODE_NONE || measure_is_among(fault->targets, fault->target_count, node))) {
             return true;
         }

@@ -52,6 +52,13 @@ static bool was_target_dead(const struct measurement *measurement,
 
 static const char *nobody_came_text(const struct review *review, const struct fault *fault)
 {
+    if (review->scenario->client.page.given && scenario_fault_acts_as(fault) == FAULT_RESTART) {
+        return arena_printf(
+            review->arena,
+            "the page was not seen to do its task while the node of fault '%s' was away: let that "
+            "start more slowly, as by 'sleep 2' before its command, and let the run last beyond it",
+            fault->id);
+    }
     if (review->scenario->client.page.given) {
         return arena_printf(review->arena,
                             "the page was not seen to do its task while fault '%s' held: hold it "
