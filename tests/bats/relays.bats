@@ -58,3 +58,7 @@ is_doubted() { # is_doubted NAME WORDS
         --set "nodes.0.command=[./server, \$(address), \$(port), closes=2]" --set expect.failed_requests=3
     report "$name.reports/$name.json" 'is_busy or (.reasons | tostring | contains("in the try with relays"))'
 }
+
+@test "relays: nor are requests that they saw to arrive in another form" {
+    is_doubted writes-sent-to-another-path-after-a-server-ends "otherwise than before"
+}

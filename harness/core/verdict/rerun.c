@@ -126,8 +126,10 @@ void verdict_replace_run(struct arena *arena, struct run_result *run)
                          "for a node that listened no more; as root none is needed",
                          (unsigned)run->index));
     }
-    if (run->harm_beside_noise != NULL) {
-        note_finding(arena, run, run->harm_beside_noise);
+    const char *harm =
+        run->harm_beside_noise != NULL ? run->harm_beside_noise : run->false_successes;
+    if (harm != NULL) {
+        note_finding(arena, run, harm);
     }
     for (size_t i = 0; i < run->reasons.count; i++) {
         if (run->reasons.items[i].reason == REASON_FAULT_UNCONFIRMED) {

@@ -362,16 +362,23 @@ const char *verdict_hidden_damage(const struct review *review)
     return text;
 }
 
-/* The few callers whom a relay has reset may have been given an excuse for that. */
+/* The few callers whom a relay has reset may have been given an excuse for that, or sent on in
+   another form. */
 const char *verdict_seen_by_relays(const struct review *review)
 {
     const char *text = sent_twice_text(review);
-    size_t made_up = 0;
+    size_t misled = review->measurement->crossed_answers + review->measurement->spliced_answers;
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
-        made_up += review->measurement->requests[i].made_up;
+        const struct request_record *record = &review->measurement->requests[i];
+        misled += record->made_up || record->altered || record->write_fate == WRITE_REFUSED ||
+                  record->write_fate == WRITE_ONLY_READ;
     }
-    return text == NULL && made_up >= QUIET_REQUESTS ? verdict_made_up_answers(review) : text;
+    if (text != NULL || misled < QUIET_REQUESTS) {
+        return text;
+    }
+    text = verdict_made_up_answers(review);
+    return text != NULL ? text : verdict_altered_requests(review);
 }
 
 static const char *events_text(const struct review *review)
