@@ -100,8 +100,7 @@ static int run_once(struct runner *runner, struct run_result *run, struct error 
         measure(runner->arena, &scratch, run->scenario, &journal, &run->measurement);
         verdict_run(runner->arena, run->scenario, &journal, run);
         if (run->rerun_of != UINT32_MAX) {
-            verdict_recall_harm(runner->arena, run,
-                                runner->result->runs[run->rerun_of].seen_by_relays);
+            verdict_recall_doubt(runner->arena, run, &runner->result->runs[run->rerun_of]);
         }
         verdict_take_notes(runner->arena, &journal, run);
         verdict_note_disks(runner->arena, &journal, run);

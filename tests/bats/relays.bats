@@ -62,3 +62,7 @@ is_doubted() { # is_doubted NAME WORDS
 @test "relays: nor are requests that they saw to arrive in another form" {
     is_doubted writes-sent-to-another-path-after-a-server-ends "otherwise than before"
 }
+
+@test "relays: nor is a new version to which they saw nobody come" {
+    is_doubted upgrade-of-a-draining-server-that-is-shunned "served no caller"
+}

@@ -53,13 +53,18 @@ bool verdict_may_be_due_to_relay(const struct run_result *run)
     return run->was_changed_by_relay && !is_doubted_unhurt && !has_damage;
 }
 
-void verdict_recall_harm(struct arena *arena, struct run_result *run, const char *seen_by_relays)
+void verdict_recall_doubt(struct arena *arena, struct run_result *run,
+                          const struct run_result *replaced)
 {
-    if (seen_by_relays == NULL || run->scenario->expectation_count == 0) {
+    const char *harm = replaced->seen_by_relays;
+    const char *text = harm != NULL ? harm : replaced->unfelt_at_relays;
+    const enum reason reason = harm != NULL ? REASON_UNBOUNDED_HARM : REASON_FAULT_UNCONFIRMED;
+
+    if (text == NULL || run->scenario->expectation_count == 0) {
         return;
     }
-    reason_list_add(&run->reasons, arena, REASON_UNBOUNDED_HARM, reason_code(REASON_UNBOUNDED_HARM),
-                    arena_printf(arena, "in the try with relays %s", seen_by_relays));
+    reason_list_add(&run->reasons, arena, reason, reason_code(reason),
+                    arena_printf(arena, "in the try with relays %s", text));
     run->verdict = run->verdict == VERDICT_FAIL ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
     run->hollow = true;
     run->idle = false;
@@ -93,7 +98,10 @@ static const char *unbounded_harm_of(const struct review *review, const struct r
 
 void verdict_keep_damage(const struct review *review, struct run_result *run)
 {
-    run->seen_by_relays = run->was_changed_by_relay ? verdict_seen_by_relays(review) : NULL;
+    if (run->was_changed_by_relay) {
+        run->seen_by_relays = verdict_seen_by_relays(review);
+        run->unfelt_at_relays = verdict_unfelt_fault(review);
+    }
     if (review->scenario->expectation_count == 0 || !verdict_wants_rerun(run)) {
         return;
     }

@@ -78,6 +78,7 @@ struct run_result {
     const char *const *unearned;           /* by pooled bound: why it is not proved here; NULL */
     const char *harm_beside_noise;         /* that no expectation bounds; NULL */
     const char *seen_by_relays;            /* such harm in a run that they changed; NULL */
+    const char *unfelt_at_relays;          /* why a fault of that run showed nothing; NULL */
     const char *false_successes;           /* what its figures hide, whatever the verdict; NULL */
     struct reason_list notes;              /* they change no verdict */
     struct measurement measurement;
@@ -128,8 +129,9 @@ int64_t verdict_shortfall(struct figure actual, enum comparison comparison, int6
 bool verdict_wants_rerun(const struct run_result *run);
 /* True if only a run without relays can tell whether its verdict is right. */
 bool verdict_may_be_due_to_relay(const struct run_result *run);
-/* Keeps a run without relays from passing where they had seen that harm; accepts NULL. */
-void verdict_recall_harm(struct arena *arena, struct run_result *run, const char *seen_by_relays);
+/* A run without relays sees less, so it cannot refute what they had seen in the one before. */
+void verdict_recall_doubt(struct arena *arena, struct run_result *run,
+                          const struct run_result *replaced);
 /* Lets the run count no more, and notes the harm that it had shown. */
 void verdict_replace_run(struct arena *arena, struct run_result *run);
 
