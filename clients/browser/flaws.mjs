@@ -39,7 +39,7 @@ export function wrongAddress(place, { nodes }) {
 }
 
 /** @param {Sight} sight @param {Tab} tab @param {Options} options @returns {Flaw} */
-export function diagnose(sight, { network, loads }, options) {
+export function diagnose(sight, { network, loads, dialogs }, options) {
     const { since, error, whole, changedAt = -Infinity } = sight;
     const calls = network.calls.filter((call) => call.isData);
     const lastOfEach = [...new Map(calls.map((call) => [call.name, call])).values()];
@@ -76,7 +76,8 @@ export function diagnose(sight, { network, loads }, options) {
         const did = sight.isWatching ? 'went on changing' : 'appeared';
         return { reason: 'page_invents', text: `${wanted} ${did} without data: ${failure ?? 'no node sent any'}` };
     }
-    if (error !== undefined && hasData && sight.changedAt !== undefined && !failed && !isLoadError) {
+    const isDialog = dialogs.some(({ text }) => text === error);
+    if (error !== undefined && hasData && sight.changedAt !== undefined && !failed && !isLoadError && !isDialog) {
         return { reason: 'page_error_stays', text: `${wanted} has its data again, and still ${shown}` };
     }
     if (failed?.isStream && failed.status !== undefined) {

@@ -419,7 +419,7 @@ ticks_with() { # ticks_with EVENT: of the second node, where the first one had a
 
 @test "page: an alert() is an error" {
     sly alert kill
-    report "$result" '.runs[-1].metrics.page_well < 0.9'
+    report "$result" '.runs[-1].metrics.page_well < 0.9 and all(.reasons[]; .code != "page_error_stays")'
 }
 
 @test "page: an alert() of the page that lay open is still there when somebody comes to click" {

@@ -262,7 +262,7 @@
 /* ---- Operations, and `bascule watch` ---- */
 
 #define TEXT_OPERATION_UNREACHED                                                                   \
-    "No kept connection ended, callers got the same answers and nobody was disturbed: it may "     \
+    "No kept connection ended, no answer was seen to change and nobody was disturbed: it may "     \
     "not have reached the callers at all. "
 #define TEXT_OPERATION_TRUE_BEFORE "Its 'until' was true before the start, which proves nothing. "
 #define TEXT_OPERATION_LATER                                                                       \
