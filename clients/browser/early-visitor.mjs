@@ -75,7 +75,7 @@ export class EarlyVisitor {
     /** Has an error come since the last look, and after a fault? */
     async #isErrorNew() {
         const hadError = this.#sawError;
-        this.#sawError = await this.pages[0].seesError();
+        this.#sawError = await this.pages[0].glanceAtError() !== undefined;
         return this.#sawError && !hadError && this.#lastFaultAt !== Infinity;
     }
 

@@ -94,7 +94,9 @@ export class Person {
     async #doSteps(sight, opening) {
         const { page } = this.tab;
         const { open, fill, click } = this.options;
-        if (!await opening && (open !== undefined || !this.task)) {
+        const hasLainOpen = await opening;
+        const firstLook = hasLainOpen && this.#lookBeforeActing(sight);
+        if (!hasLainOpen && (open !== undefined || !this.task)) {
             await page.goto(open ?? '/', { waitUntil: 'domcontentloaded' });
         }
         sight.step = 'the task to end';
@@ -103,6 +105,7 @@ export class Person {
         for (const [name, text] of fill) {
             sight.step = `a field '${name}'`;
             const field = await findField(page, name);
+            await firstLook;
             if (click === undefined) {
                 await this.#beginLastStep(sight);
             }
@@ -111,6 +114,7 @@ export class Person {
         if (click !== undefined) {
             sight.step = `a button or link '${click}'`;
             const button = await findButton(page, click);
+            await firstLook;
             await this.#beginLastStep(sight);
             await button.click();
         }
@@ -178,8 +182,17 @@ export class Person {
     }
 
     /** A page that is just being replaced, or is too busy to be looked at, shows none. */
-    async seesError() {
-        return await within(RETRY, this.#findError().catch(() => undefined)) !== undefined;
+    glanceAtError() {
+        return within(RETRY, this.#findError().catch(() => undefined));
+    }
+
+    /** Most pages clear their error at the next click or key. @param {Sight} sight */
+    async #lookBeforeActing(sight) {
+        const error = await this.glanceAtError();
+        if (error !== undefined && sight === this.#sight) {
+            sight.error = error;
+            this.#tellUnwell(0);
+        }
     }
 
     /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is

@@ -437,6 +437,14 @@ ticks_with() { # ticks_with EVENT: of the second node, where the first one had a
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Gave up"))'
 }
 
+@test "page: an error counts that is there until the click" {
+    page "open: '/sly.html?sly=forgetful', click: Load, see: Loaded, not: role=alert, from: /api/providers" \
+        < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Cut off"))'
+}
+
 @test "page: a task lasts until its last data, also if nothing changes then" {
     page "task: $root/tests/page/unseen.mjs, every: 200ms" <<'YAML'
 duration: 4s

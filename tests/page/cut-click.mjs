@@ -7,7 +7,7 @@ const page = {
     isStopped: false,
     doTask: async () => void (isCut && visitor.stop()),
     openPage: async () => ({ loaded: Promise.resolve(true) }),
-    seesError: async () => false,
+    glanceAtError: async () => undefined,
     stop() {},
 };
 const visitor = new EarlyVisitor([{ ...page }, page]);
