@@ -57,7 +57,7 @@ export class Network {
     constructor(options, note) {
         this.options = options;
         this.note = note;
-        this.owed = new Owed(options.allowed, note);
+        this.owed = new Owed(options, note);
         this.#dropped = new Dropped(note);
         this.#batches = new Batches(note);
         this.#standIns = new StandIns(options.named);

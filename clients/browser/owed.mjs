@@ -7,6 +7,7 @@ const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on ...
 const LEFT_IN_A_ROW = 2; // ... unless it does so more often than that, without any answer in between
 const HANDED_OVER_WITHIN = 2000; // a page that closes a stream so soon after it opened another has changed over
 const REFUSED_FROM = 3; // so many 4xx in a row are no chance
+const PAUSED_FROM = 100; // calls that follow each other sooner belong together, and show no pace
 const POLLED_FROM = 3; // so many answers in quick succession
 
 /**
@@ -18,6 +19,7 @@ const POLLED_FROM = 3; // so many answers in quick succession
  * @property {Set<string>} sideBySide the wordings of its streams, else the places, that served before any was lost
  * @property {Set<string>} topics the keys of the query by whose words streams differed that were open together
  * @property {boolean} hasLost
+ * @property {number} pause the longest between two answers in one load, before any was lost
  * @property {Map<string, number>} left how often each question was given up since the last answer
  * @property {Map<string, Slot[]>} slots of each question
  *
@@ -54,9 +56,10 @@ export class Owed {
     /** @type {Map<string, Debt>} What was told as missing, and has had no good answer in any load since. */
     #told = new Map();
 
-    /** @param {number} allowed @param {(sign: string, facts: object) => void} note */
-    constructor(allowed, note) {
+    /** @param {import('./tell.mjs').Options} options @param {(sign: string, facts: object) => void} note */
+    constructor({ allowed, changes, every }, note) {
         this.allowed = allowed;
+        this.slow = changes === undefined ? allowed : allowed - every;
         this.note = note;
     }
 
@@ -78,6 +81,7 @@ export class Owed {
             sideBySide: new Set(),
             topics: new Set(),
             hasLost: false,
+            pause: 0,
             left: new Map(),
             slots: new Map(),
         };
@@ -98,6 +102,7 @@ export class Owed {
             habit.sideBySide.add(variantOf(habit, call));
         }
         const row = this.#rows.get(pattern);
+        habit.pause = row && !habit.hasLost ? Math.max(habit.pause, now() - row.at) : habit.pause;
         this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
     }
 
@@ -254,6 +259,12 @@ export class Owed {
         }
     }
 
+    /** A call that comes more often than the figure changes has its next turn sooner. @param {Habit} [habit] */
+    #patienceWith(habit) {
+        return habit && !habit.isStream && habit.pause >= PAUSED_FROM
+            ? Math.min(this.allowed, this.slow + habit.pause) : this.allowed;
+    }
+
     /** Tells of what the page has done without for too long; a stream, or what it polls, is missed until it is
      * back. Returns whether something that was missing before that time may still come. @param {number} before */
     tell(before) {
@@ -262,7 +273,7 @@ export class Owed {
             const habit = this.#habits.get(pattern);
             // A long poll takes its time.
             const usual = hasFailed ? 0 : habit?.quickest.get(isExact ? question : pattern) ?? 0;
-            if (now() > since + usual + this.allowed) {
+            if (now() > since + usual + this.#patienceWith(habit)) {
                 const bytes = hasFailed ? 0 : undefined;
                 // The journal has no heads of parts and streams, so a number marks those of which one absence is
                 // enough. Pictures get none, since a page may load one again under any address.

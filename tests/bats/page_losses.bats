@@ -129,6 +129,14 @@ misses() {
     is_doubted_for 'GET /events/stream (stream) has failed or hung'
 }
 
+@test "page: so is a quick poll beside a figure that may be slow" {
+    beside poll
+    sed -i 's/every: 300ms/every: 5s/' it.yaml
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /price has failed or hung'
+}
+
 @test "page: so are a stream of a task that ends before its first event, and a script or style of the wrong type" {
     page 'open: /parts.html, see: Welcome, every: 100ms' \
         < <(fed 'streams=mute scripts=text/html styles=text/plain' | sed 's/7s/10s/; s/at: 2s/at: 3s/' &&

@@ -156,6 +156,26 @@ static void note_unverified_writes(struct arena *arena, struct run_result *run)
     }
 }
 
+static void note_calls_of_page(struct arena *arena, struct run_result *run)
+{
+    if (run->measurement.page.spared != NULL) {
+        add(arena, run,
+            arena_printf(arena,
+                         "%s only ever went to '%s', which no fault hit, so nobody knows whether "
+                         "that call fails over",
+                         run->measurement.page.spared,
+                         run->scenario->nodes[run->measurement.page.spared_node].name));
+    }
+    if (run->measurement.page.abandoned != NULL) {
+        add(arena, run,
+            arena_printf(
+                arena,
+                "the page has had no answer to %s since just after the first fault, and often "
+                "before; if people need that, let 'see' name it",
+                run->measurement.page.abandoned));
+    }
+}
+
 /* What a pass leaves open. */
 static void note_unjudged(struct arena *arena, struct run_result *run)
 {
@@ -192,22 +212,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
             "late in the run a stream had other kinds of messages than before, or lacked "
             "one; see whether that is meant");
     }
-    if (run->measurement.page.spared != NULL) {
-        add(arena, run,
-            arena_printf(arena,
-                         "%s only ever went to '%s', which no fault hit, so nobody knows whether "
-                         "that call fails over",
-                         run->measurement.page.spared,
-                         run->scenario->nodes[run->measurement.page.spared_node].name));
-    }
-    if (run->measurement.page.abandoned != NULL) {
-        add(arena, run,
-            arena_printf(
-                arena,
-                "the page has had no answer to %s since just after the first fault, and often "
-                "before; if people need that, let 'see' name it",
-                run->measurement.page.abandoned));
-    }
+    note_calls_of_page(arena, run);
     if (run->scenario->process_count > 0 && scenario_gets_newcomers(run->scenario, 0) &&
         scenario_common_get(run->scenario) == NULL) {
         add(arena, run,
