@@ -23,8 +23,8 @@ export function noteChoice({ calls, data }) {
     const hasLeft = (/** @type {Call} */ call) => call.isData && call.failure && call.node !== last.node &&
         answered.some(({ node, begunAt }) => node === call.node && begunAt < call.begunAt);
     hasAnyChosenAnew ||= earlier.some(hasLeft) || earlier.every(({ node }) => node !== last.node);
-    // A page from before the fault that has asked a dead node, and then another one the same, did not keep away from it.
-    const wasRetried = (/** @type {Call} */ call) => call.isData && call.failure &&
-        data.some((later) => later.call.wording === call.wording && later.node !== call.node);
+    // One that has asked a dead node, and then another one the same, was seen to fail over.
+    const wasRetried = (/** @type {Call} */ call) => call.isData && call.failure && data.some(({ call: retry }) =>
+        retry.wording === call.wording && retry.node !== call.node && retry.begunAt > call.begunAt);
     return calls.some(wasRetried) ? undefined : last.node;
 }

@@ -109,11 +109,11 @@ export class EarlyVisitor {
     async stop() {
         const owed = [...this.#due, ...(this.#faultAt === Infinity ? [] : this.#next)];
         this.pages.forEach((page) => void page.stop());
-        if (owed.some((page) => !this.#clicked.has(page)) || (owed.length === 0 && await this.#isErrorNew())) {
-            tell(0, 'unclicked', { span: now() - this.#lastFaultAt });
-        }
         for (const { clickedAt, node } of mayKeepToItsNode() ? this.#stays : []) {
             tell(0, 'stayed', { node, span: now() - clickedAt });
+        }
+        if (owed.some((page) => !this.#clicked.has(page)) || (owed.length === 0 && await this.#isErrorNew())) {
+            tell(0, 'unclicked', { span: now() - this.#lastFaultAt });
         }
     }
 }
