@@ -6,6 +6,7 @@ import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Loops } from './loops.mjs';
 import { Owed } from './owed.mjs';
+import { noteRound } from './rounds.mjs';
 import { StandIns } from './stand-ins.mjs';
 import { now, oneLine, within } from './tell.mjs';
 
@@ -304,6 +305,7 @@ export class Network {
         call.toldAt = at;
         const { node, pattern, begunAt, isRelayed } = call;
         this.owed.settle(call);
+        noteRound(call, this.calls);
         if (bytes !== undefined) {
             this.#whole.add(pattern);
             this.owed.learn(call);

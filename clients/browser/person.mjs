@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { noteChoice } from './choices.mjs';
 import { readError, saysError } from './errors.mjs';
 import { diagnose, wrongAddress } from './flaws.mjs';
+import { isAskedOfAll } from './rounds.mjs';
 import { findButton, findField, findText, overview, read } from './screen.mjs';
 import { now, tell, within } from './tell.mjs';
 
@@ -173,7 +174,7 @@ export class Person {
         }
         const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
         const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloads.endedAt);
-        return { at, node: data.at(-1)?.node };
+        return { at, node: (data.filter(({ call }) => !isAskedOfAll(call)).at(-1) ?? data.at(-1))?.node };
     }
 
     async #findError() {

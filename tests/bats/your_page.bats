@@ -229,6 +229,17 @@ YAML
     is_valid journal "$journal"
 }
 
+@test "page: nor if its status bar has felt the kill, and asked the next node" {
+    page "open: '/chooser.html?turns&bar', click: Show, see: Found, patience: 3s" <<'YAML'
+duration: 10s
+faults: [{at: 3s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "inconclusive" and any(.reasons[]; .text | contains("had drawn another"))'
+}
+
 @test "page: one that spreads its calls and retries each has drawn no node" {
     page "open: '/sly.html?sly=spreading', click: Load, see: Loaded, every: 100ms" < <(fed event=tick)
     judge it.yaml
