@@ -77,6 +77,18 @@ static bool ask_alike(const struct traffic_request *one, const struct traffic_re
     return are_alike;
 }
 
+/* A read is like two writes that are not like each other, so all that have the key are asked. */
+static bool may_share_key(const struct traffic_request *entries, const size_t *keys, size_t entry)
+{
+    for (size_t i = keys[entry]; i < entry; i++) {
+        if ((i == keys[entry] || keys[i] == keys[entry]) &&
+            !ask_alike(&entries[i], &entries[entry])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* By entry: the first one with its path, which is all that most caches mind, or the first that also
    asks alike. A HEAD fills the cache for a GET. */
 static const size_t *find_keys(const struct measure_state *m, bool by_path_alone)
@@ -86,7 +98,7 @@ static const size_t *find_keys(const struct measure_state *m, bool by_path_alone
 
     for (size_t i = 0; i < m->scenario->traffic.request_count; i++) {
         while (!text_equal(entries[keys[i]].path, entries[i].path) ||
-               !(by_path_alone || ask_alike(&entries[keys[i]], &entries[i]))) {
+               !(by_path_alone || may_share_key(entries, keys, i))) {
             keys[i]++;
         }
     }
