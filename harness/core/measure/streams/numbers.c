@@ -229,7 +229,7 @@ static void note_numbered_time(struct stream_oddities *streams, const struct eve
 }
 
 /* Stubs number their events by the clock of the machine, so they begin at 1 only for a client that
-   asks for all of the past, and that comes at once. */
+   asks for all of the past, and that is far more than their pace would bring. */
 static bool counts_for_itself(const struct measure_state *m, const struct caller *caller)
 {
     const struct event_list *all = &caller->events;
@@ -237,7 +237,7 @@ static bool counts_for_itself(const struct measure_state *m, const struct caller
     return !scenario_client_is_seen(&m->scenario->client) && measure_arrivals_testify(m) &&
            all->count >= REGULAR_EVENTS && all->events[0]->stream.number <= 1 &&
            all->events[1]->stream.number == all->events[0]->stream.number + 1 &&
-           all->events[REGULAR_EVENTS - 1]->at - all->events[0]->at >=
+           (all->events[all->count - 1]->at - all->events[0]->at) / (nanos)(all->count - 1) >=
                m->scenario->traffic.streams[caller->entry].interval / 2;
 }
 
