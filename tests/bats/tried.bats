@@ -13,7 +13,7 @@ setup() {
 }
 
 @test "tried: none of the attempts passes" {
-    simulate_or_run "$situations/tried" reports
+    simulate_or_run "$situations/tried" reports only-new
     judge "$situations/tried" reports
 }
 
@@ -37,6 +37,7 @@ setup() {
 
 @test "tried: whatever meets by chance is judged, as the second opinion does, and no broken standby passes" {
     local made judged=0
+    [ -z "${TEST_THIRD:-}" ] || skip "it is in no third"
     "$situations/combine" drawn "${FIRST_SEED:-41}" "${SEEDS:-50}"
     run -1 bascule run -j 6 --seed 1 --journal -o reports drawn
     for made in reports/{broken,sound}-*.json; do

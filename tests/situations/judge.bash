@@ -29,15 +29,27 @@ verdicts() {
         | @tsv' {} +
 }
 
-# simulate_or_run FOLDER REPORTS: in virtual time what can be, and the others for real, many at once.
+# changed_last FOLDER: the names of the 20 situations that were committed last.
+changed_last() {
+    git -C "$1" log --name-only --format= --diff-filter=AM -- . 2>/dev/null |
+        awk -F/ '{ sub(/\.yaml$/, "") } !seen[$NF]++ && ++count <= 20 { print $NF }'
+}
+
+# simulate_or_run FOLDER REPORTS [only-new]: in virtual time what can be, and the others for real, many at once.
+# With TEST_THIRD these are the newest, and a third of the rest unless it says only-new.
 simulate_or_run() {
-    local name real=() dealt=0 status=0
+    local name newest real=() dealt=0 status=0
+    newest=$(changed_last "$1") || true
     bascule simulate --seed 1 --report -o "$2/simulated" "$1" >/dev/null || status=$?
     [ "$status" -ne 2 ]
     for name in $(verdicts "$2/simulated" | awk -F'\t' '$3 ~ /^simulation:/ { print $1 }' | LC_ALL=C sort); do
-        ! has_turn $((dealt++)) || real+=("$1/$name.yaml")
+        dealt=$((dealt + 1))
+        if [ -z "${TEST_THIRD:-}" ] || grep -qxF "$name" <<<"$newest" || { [ -z "${3:-}" ] && has_turn "$dealt"; }; then
+            real+=("$1/$name.yaml")
+        fi
     done
     without_turn=$((dealt - ${#real[@]}))
+    [ "${#real[@]}" -gt 0 ] || return 0
     bascule run -j 8 --seed 1 -o "$2/real" "${real[@]}" >/dev/null || status=$?
     [ "$status" -ne 2 ]
     # Where the machine gets busier from second to second, sound servers do get slower. A wrong doubt comes again.
