@@ -152,13 +152,19 @@ const char *text_query_value(const char *target, const char *name)
     return NULL;
 }
 
+bool text_is_json_blank(char byte)
+{
+    return byte == ' ' || byte == '\n' || byte == '\t' || byte == '\r' || byte == '\xef' ||
+           byte == '\xbb' || byte == '\xbf';
+}
+
 bool text_is_hollow(const char *bytes, size_t length)
 {
     char signs[sizeof "null"];
     size_t count = 0;
 
     for (size_t i = 0; i < length; i++) {
-        if (bytes[i] == ' ' || bytes[i] == '\t' || bytes[i] == '\n' || bytes[i] == '\r') {
+        if (text_is_json_blank(bytes[i])) {
             continue;
         }
         if (bytes[i] == '\0' || count + 1 == sizeof signs) {

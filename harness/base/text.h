@@ -22,6 +22,8 @@ bool text_equal(const char *a, const char *b); /* NULL equals only NULL */
 /* Neither NULL; upper and lower case of ASCII letters are the same. */
 bool text_equal_caseless(const char *a, const char *b);
 bool text_has_prefix(const char *string, const char *prefix);
+/* A space, a tab, the end of a line, or a part of a byte-order mark. */
+bool text_is_json_blank(char byte);
 /* Is that nothing, or JSON that holds nothing: [], {} or null? Blanks do not count. */
 bool text_is_hollow(const char *bytes, size_t length);
 /* Returns where the first value of that name begins in the query of a target, or NULL. */

@@ -54,7 +54,7 @@ static void read_syntax(struct answer_body *body, const char *bytes, size_t leng
         json_syntax_add(&body->syntax, bytes + i, 1);
         if (json_syntax_is_behind_guard(&body->syntax)) {
             body->sign_count = 0;
-        } else if (body->sign_count < ANSWER_BODY_SIGNS && !json_is_blank(bytes[i])) {
+        } else if (body->sign_count < ANSWER_BODY_SIGNS && !text_is_json_blank(bytes[i])) {
             body->signs[body->sign_count++] = bytes[i];
         }
     }
@@ -129,7 +129,7 @@ static bool find_text(struct answer_body *body, const char *text)
     const char *found = memmem(body->kept, (size_t)body->length, text, strlen(text));
     const char *end = body->kept + body->length;
 
-    while (end > body->kept && json_is_blank(end[-1])) {
+    while (end > body->kept && text_is_json_blank(end[-1])) {
         end--;
     }
     body->ends_as_asked = found != NULL && found + strlen(text) >= end;

@@ -1,5 +1,6 @@
 #include "world/http/json_syntax.h"
 
+#include "base/text.h"
 #include "core/journal/journal.h"
 
 #include <ctype.h>
@@ -49,15 +50,10 @@ static bool is_space(uint8_t byte)
     return byte == ' ' || byte == '\n' || byte == '\t' || byte == '\r';
 }
 
-bool json_is_blank(char byte)
-{
-    return is_space((uint8_t)byte) || byte == '\xef' || byte == '\xbb' || byte == '\xbf';
-}
-
 /* Some servers put )]}', before JSON, so that no page can run it as a script. */
 static bool may_precede(uint8_t byte)
 {
-    return json_is_blank((char)byte) || (byte != 0 && strchr(")]}',", byte) != NULL);
+    return text_is_json_blank((char)byte) || (byte != 0 && strchr(")]}',", byte) != NULL);
 }
 
 static enum syntax_state begin_number(uint8_t byte)
@@ -124,8 +120,8 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
                                       uint8_t byte)
 {
     if (is_space(byte) || (state == START && may_precede(byte))) {
-        syntax->is_guarded |= !json_is_blank((char)byte);
-        syntax->has_bom |= json_is_blank((char)byte) && !is_space(byte);
+        syntax->is_guarded |= !text_is_json_blank((char)byte);
+        syntax->has_bom |= text_is_json_blank((char)byte) && !is_space(byte);
         return state;
     }
     if (state == START && (byte == 'w' || byte == 'f')) {

@@ -27,8 +27,6 @@ struct json_syntax {
 bool json_is_claimed(uint16_t status, const char *media_type);
 /* Returns whether the type, which may be NULL, is one like application/x-ndjson. */
 bool json_allows_several(const char *media_type);
-/* Returns whether the byte is a blank of JSON, or part of a byte-order mark. */
-bool json_is_blank(char byte);
 void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t length);
 /* Returns a bit for each json_flaw so far. To break off is none. */
 unsigned json_syntax_flaws(const struct json_syntax *syntax, bool allows_several);
