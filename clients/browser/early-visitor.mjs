@@ -53,7 +53,7 @@ export class EarlyVisitor {
             return false;
         }
         // One call may follow another, so one look is too little. A long poll is never answered, so this has an end.
-        const until = Math.min(limit, now() + this.pages[0].options.allowed);
+        const until = Math.min(limit, now() + this.#watched.options.allowed);
         for (let quietLooks = 0; quietLooks < 2 && now() < until;) {
             await sleep(GLANCE);
             quietLooks = this.pages.some(({ tab }) => tab.network.isAsking) ? 0 : quietLooks + 1;
@@ -66,6 +66,10 @@ export class EarlyVisitor {
         this.#faultAt = Math.min(this.#faultAt, this.#lastFaultAt);
     }
 
+    get #watched() {
+        return this.pages[0];
+    }
+
     /** The pages that the next visit clicks. */
     get #next() {
         const [, first, ...spares] = this.pages;
@@ -75,7 +79,7 @@ export class EarlyVisitor {
     /** Has an error come since the last look, and after a fault? */
     async #isErrorNew() {
         const hadError = this.#sawError;
-        this.#sawError = await this.pages[0].glanceAtError() !== undefined;
+        this.#sawError = await this.#watched.glanceAtError() !== undefined;
         return this.#sawError && !hadError && this.#lastFaultAt !== Infinity;
     }
 
@@ -89,7 +93,7 @@ export class EarlyVisitor {
             this.#faultAt = Infinity;
             this.#visits++;
         } else if (isErrorNew && this.#faultAt === Infinity) {
-            this.#due = [this.pages[0]];
+            this.#due = [this.#watched];
         }
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
             const [page] = this.#due;

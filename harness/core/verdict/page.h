@@ -18,6 +18,8 @@ bool verdict_page_misbehaved(const struct review *review, bool is_in_doubt);
 bool verdict_page_find_hollow(const struct review *review, bool has_failed);
 /* Adds the reason if a fault met no call, or no write, or if no call needed a node. */
 void verdict_page_doubt_calls(const struct review *review, bool has_failed);
+/* Adds the reason if only a status bar felt the faults. */
+void verdict_page_doubt_spared(const struct review *review);
 /* Adds the reason if the page looked well, and its calls say otherwise. */
 void verdict_page_doubt_answers(const struct review *review);
 /* Adds why people were disturbed. */

@@ -69,8 +69,13 @@ void builder_event(struct event event)
 
 static void fault_event(enum event_kind kind, nanos at, uint16_t node, uint32_t fault)
 {
-    builder_event((struct event){
-        .at = at, .node = node, .kind = (uint8_t)kind, .fault = {.fault = fault, .was_up = true}});
+    struct event event = {
+        .at = at, .node = node, .kind = (uint8_t)kind, .fault = {.fault = fault, .was_up = true}};
+
+    if (kind == EVENT_FAULT_EFFECTIVE && builder.faults[fault].kind == FAULT_KILL) {
+        event.fault.confirmed_by = CONFIRMED_BY_EXIT;
+    }
+    builder_event(event);
 }
 
 uint32_t builder_fault(enum fault_kind kind, unsigned mask, nanos at, nanos cleared)

@@ -46,6 +46,19 @@ TEST(nor_does_one_that_only_a_status_bar_feels)
     }
 }
 
+TEST(a_fault_that_takes_the_leader_away_spares_no_call)
+{
+    for (int is_leader = 0; is_leader <= 1; is_leader++) {
+        begin();
+        builder.nodes[PRIMARY].kind = NODE_COMMAND;
+        uint32_t fault = builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, NANOS_NEVER);
+        builder.faults[fault].target = is_leader ? TARGET_LEADER : builder.faults[fault].target;
+        repetition(1 * S, 1100 * MS, BACKUP_1);
+        repetition(4 * S, 4100 * MS, BACKUP_1);
+        assert_int_equal(builder_measure()->page.spared == NULL, is_leader);
+    }
+}
+
 /* Somebody waits from the freeze to the end of the run, at 10 s, and is served just after it. */
 TEST(data_that_come_with_the_last_thaw_end_no_wait)
 {
@@ -59,6 +72,18 @@ TEST(data_that_come_with_the_last_thaw_end_no_wait)
         assert_verdict(METRIC_PAGE_WAIT, 5 * S,
                        node == PRIMARY ? VERDICT_INCONCLUSIVE : VERDICT_PASS,
                        node == PRIMARY ? REASON_NOT_MEASURED : REASONS);
+    }
+}
+
+TEST(data_through_a_proxy_do_if_the_target_is_dead)
+{
+    for (int is_dead = 0; is_dead <= 1; is_dead++) {
+        begin();
+        builder.scenario.traffic.slow = 5 * S;
+        builder_fault(is_dead ? FAULT_KILL : FAULT_PAUSE, 1U << PRIMARY, 7 * S, NANOS_NEVER);
+        repetition(1 * S, 1100 * MS, NODE_NONE);
+        repetition(7200 * MS, 10 * S + MS, NODE_NONE);
+        assert_int_equal(builder_measure()->page.unended_wait, is_dead ? 0 : 2800 * MS);
     }
 }
 

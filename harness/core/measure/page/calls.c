@@ -7,8 +7,7 @@
 
 #include <string.h>
 
-/* Where nobody tells which node answered, any may have. */
-static bool may_be_at_target(const struct fault_record *fault, const struct event *event)
+bool measure_page_may_be_at_target(const struct fault_record *fault, const struct event *event)
 {
     return event->node == NODE_NONE ||
            measure_is_among(fault->targets, fault->target_count, event->node);
@@ -88,14 +87,15 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
         bool is_theirs = measure_page_find_call(&theirs, told->text) < theirs.count;
         if (event->at >= fault->applied && event->at - told->span < fault->cleared &&
             !has_passed_by(m, fault, event, last_data) &&
-            (may_be_at_target(fault, event) ||
+            (measure_page_may_be_at_target(fault, event) ||
              (!is_spread && (is_theirs || theirs.count == 0) && turns_of_others-- == 0))) {
             return true;
         }
-        last_data =
-            told->sign == PAGE_DATA && may_be_at_target(fault, event) ? event->at : last_data;
+        last_data = told->sign == PAGE_DATA && measure_page_may_be_at_target(fault, event)
+                        ? event->at
+                        : last_data;
         if (told->sign == PAGE_DATA && !is_theirs && theirs.count < PAGE_CALLS_MAX &&
-            may_be_at_target(fault, event)) {
+            measure_page_may_be_at_target(fault, event)) {
             theirs.items[theirs.count++] = told->text;
         }
     }
@@ -142,7 +142,8 @@ bool measure_page_has_spared_writes(const struct measure_state *m, const struct 
         if (event->at >= fault->onset && event->at - told->span < fault->cleared) {
             return false;
         }
-        writes += may_be_at_target(fault, event) && (page->changes == NULL || event->at > 0);
+        writes +=
+            measure_page_may_be_at_target(fault, event) && (page->changes == NULL || event->at > 0);
     }
     return writes > (page->changes != NULL ? page->tabs : 0);
 }
@@ -163,7 +164,7 @@ bool measure_page_has_shunned(const struct measure_state *m, struct fault_record
         const struct page_facts *told = &event->program.page;
         nanos begun = event->at - told->span;
         bool tries_node = told->sign == PAGE_DATA && event->at >= fault->cleared && begun < until &&
-                          may_be_at_target(fault, event);
+                          measure_page_may_be_at_target(fault, event);
         bool tries_disk = (told->sign == PAGE_DATA || told->sign == PAGE_FAILED) &&
                           event->at >= fault->applied && begun < fault->cleared &&
                           is_write(told->text);
@@ -220,7 +221,7 @@ static bool may_be_damaged(const struct measure_state *m, const struct event *ev
         const struct fault_record *fault = &m->ret->faults[i];
         if (m->scenario->faults[fault->fault].kind == FAULT_CORRUPT &&
             event->at >= fault->applied && event->at - event->program.page.span < fault->cleared &&
-            may_be_at_target(fault, event)) {
+            measure_page_may_be_at_target(fault, event)) {
             return true;
         }
     }

@@ -11,8 +11,8 @@ enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 struct call_account {
     size_t made_before, made_since; /* after the warm-up, whatever they brought */
     size_t heads_before;
-    bool is_part; /* a stream, a font or the like, of whose answers only those after an absence are
-                     told */
+    bool has_no_heads; /* a stream, a font or the like, of whose answers only those after an absence
+                     are told */
     nanos last_head, longest_pause; /* between two of those */
     struct absences {
         bool is_usual; /* there was one before the first fault */
@@ -83,7 +83,7 @@ static bool are_new(const struct measure_state *m, const struct call_account *ca
 {
     bool has_ended = call->heads_before >= HABIT_FROM && absences->last > call->last_head &&
                      m->ret->traffic_end - absences->last_began > 2 * call->longest_pause;
-    bool has_lasted = (call->heads_before > 0 || call->is_part) && absences->lasts_until != 0;
+    bool has_lasted = (call->heads_before > 0 || call->has_no_heads) && absences->lasts_until != 0;
 
     if (absences->is_usual) {
         return absences->hiccup > 0 &&
@@ -120,7 +120,7 @@ void measure_page_find_missed(struct measure_state *m)
         calls[k].made_before += begun >= 0 && begun < m->ret->first_fault;
         calls[k].made_since += begun >= noticed;
         if (told->sign == PAGE_UNANSWERED) {
-            calls[k].is_part |= told->question != 0;
+            calls[k].has_no_heads |= told->question != 0;
             add_absence(m, &calls[k].unanswered, list->events[i]);
             if (told->bytes == 0) {
                 add_absence(m, &calls[k].failed, list->events[i]);

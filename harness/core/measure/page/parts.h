@@ -35,6 +35,8 @@ struct call_names {
 void measure_page_find_bystander(struct measure_state *m);
 
 /* calls.c */
+/* Where nobody tells which node answered, any may have. */
+bool measure_page_may_be_at_target(const struct fault_record *fault, const struct event *event);
 /* Returns their count if it is not among them. */
 size_t measure_page_find_call(const struct call_names *names, const char *call);
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);

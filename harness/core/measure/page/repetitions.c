@@ -120,13 +120,13 @@ static void follow(struct measure_state *m, struct sign_walk *walk, size_t began
     pass_time(m, walk, m->ret->traffic_end);
 }
 
-/* Where nobody tells which node answered, any may have that was alive. */
-static bool may_be_held_to_the_end(const struct measurement *ret, uint16_t node)
+/* A node that is dead has answered nobody. */
+static bool may_be_held_to_the_end(const struct measurement *ret, const struct event *done)
 {
     for (size_t i = 0; i < ret->fault_count; i++) {
         const struct fault_record *fault = &ret->faults[i];
         if (fault->cleared >= ret->traffic_end && fault->confirmed_by != CONFIRMED_BY_EXIT &&
-            (node == NODE_NONE || measure_is_among(fault->targets, fault->target_count, node))) {
+            measure_page_may_be_at_target(fault, done)) {
             return true;
         }
     }
@@ -143,7 +143,7 @@ static bool is_ever_done(const struct measure_state *m, size_t began)
         const struct event *event = list->events[i];
         if (event->program.page.sign == PAGE_DONE &&
             event->program.client == list->events[began]->program.client) {
-            return event->at < m->ret->traffic_end || !may_be_held_to_the_end(m->ret, event->node);
+            return event->at < m->ret->traffic_end || !may_be_held_to_the_end(m->ret, event);
         }
     }
     return false;

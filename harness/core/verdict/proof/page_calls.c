@@ -77,6 +77,23 @@ void verdict_page_doubt_calls(const struct review *review, bool has_failed)
     }
 }
 
+void verdict_page_doubt_spared(const struct review *review)
+{
+    const struct page_measurement *page = &review->measurement->page;
+
+    if (page->spared != NULL && page->has_only_polled_targets &&
+        review->scenario->expectation_count > 0) {
+        verdict_page_add_once(
+            review, REASON_FAULT_UNCONFIRMED,
+            arena_printf(
+                review->arena,
+                "%s only ever went to '%s', which no fault hit, and no other call was seen "
+                "to fail over; aim at that node, or name the path of what people need: "
+                "'from: /PATH'",
+                page->spared, review->scenario->nodes[page->spared_node].name));
+    }
+}
+
 #define NAME_WHAT_IS_NEEDED                                                                        \
     "if people do not need that, name the path of what they do need: 'from: /PATH'"
 

@@ -262,21 +262,6 @@ static const char *bystander_text(const struct review *review)
                         fault);
 }
 
-static const char *spared_text(const struct review *review)
-{
-    const struct page_measurement *page = &review->measurement->page;
-
-    if (page->spared == NULL || !page->has_only_polled_targets ||
-        review->scenario->expectation_count == 0) {
-        return NULL;
-    }
-    return arena_printf(review->arena,
-                        "%s only ever went to '%s', which no fault hit, and no other call was seen "
-                        "to fail over; aim at that node, or name the path of what people need: "
-                        "'from: /PATH'",
-                        page->spared, review->scenario->nodes[page->spared_node].name);
-}
-
 /* Did the program that a fault was to take away serve on, or serve again too soon? */
 static const char *hardly_away_text(const struct review *review)
 {
@@ -366,7 +351,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED,
                           has_failed ? NULL : bystander_text(review));
     if (!has_failed && review->reasons->count == before) {
-        verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, spared_text(review));
+        verdict_page_doubt_spared(review);
     }
     verdict_page_doubt_unclicked(review, has_failed || review->reasons->count > before);
     return review->reasons->count > before;
