@@ -304,6 +304,12 @@ YAML
     [ -z "$output" ]
 }
 
+@test "page: so is one on an open page whose error comes after the last repetition" {
+    [ -z "$lacks" ] || skip "$lacks"
+    run -0 node "$root/tests/page/cut-click.mjs" error
+    [[ $output == *unclicked* ]]
+}
+
 @test "page: one whose loads stay slow has not recovered by a click on a page from before the fault" {
     page "open: '/sly.html?sly=hesitant', click: Load, see: '#result', every: 4s" <<'YAML'
 duration: 10s
