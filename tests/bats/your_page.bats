@@ -159,7 +159,7 @@ YAML
     fails_for page_request_loop
 }
 
-@test "page: so is one whose query has the time and a random number" {
+@test "page: so is one whose query has the time, a random number and that of the attempt" {
     page "open: '/sly.html?sly=busting', click: Load, see: '#result', every: 200ms" <<'YAML'
 duration: 7s
 traffic: {slow: 9s}
