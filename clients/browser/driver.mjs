@@ -11,6 +11,7 @@
 //   loops.mjs      finds requests in a loop choices.mjs   sees whether a page keeps to one node
 //   early-visitor.mjs  has the page open before each fault
 //   batches.mjs        misses one of several calls with new ids
+//   rounds.mjs         knows the calls of a status bar
 //   downloads.mjs      waits for files, and weighs them
 //   storage.mjs        puts cookies and storage back
 import { createRequire } from 'node:module';
@@ -86,7 +87,8 @@ async function start(options) {
     const starving = await watchStarving(browser);
     tellStarving = starving.tell;
     const earlyPages = [];
-    for (let number = 0; number < options.tabs + countEarlyPages(options); number++) {
+    let hasRegular = false;
+    for (let number = 0; number < options.tabs + countEarlyPages(options) + Number(hasRegular); number++) {
         const isVisitor = number >= options.tabs;
         const person = new Person(await Tab.open(browser, isVisitor ? 0 : number, options, die), options, task);
         person.tab.tellsCalls = !isVisitor;
@@ -97,6 +99,9 @@ async function start(options) {
         if (flaw) {
             return giveUp(flaw);
         }
+        if (number === options.tabs && options.onsets > 1) {
+            hasRegular = await person.rehearseReuse(starving);
+        }
         if (isVisitor) {
             earlyPages.push(person);
         } else {
@@ -104,7 +109,8 @@ async function start(options) {
         }
     }
     if (earlyPages.length > 0) {
-        visitor = new EarlyVisitor(earlyPages);
+        const regular = hasRegular ? earlyPages.pop() : undefined;
+        visitor = new EarlyVisitor(earlyPages, regular);
         if (!await visitor.arrive(limit)) {
             const reason = starving.sum() > options.patience ? 'browser_starved' : 'page_not_ready';
             return giveUp({ reason, text: 'the pages that lie open for the faults did not load within a minute' });

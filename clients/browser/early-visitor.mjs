@@ -5,6 +5,9 @@
 // A click uses a page up, and the next fault may come while it loads anew, or may have turned new callers away already.
 // So from the second fault on the visitor also clicks a spare page, the one that has lain open for longest.
 //
+// What a page has learned in one fault may harm it in the next, as a list of failed nodes does. So where the task can
+// be done again without a load, a regular's page is clicked after each fault, and is not loaded anew.
+//
 // A page may also give up on its node long after that click. So one more is only looked at, after each repetition,
 // and is clicked when it begins to show an error.
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -22,6 +25,11 @@ export const countEarlyPages = (options) =>
     (canLieOpen(options) && options.faults > 0 ? Math.min(options.faults, PAGES_MAX) + 1 : 0);
 
 export class EarlyVisitor {
+    /** @type {Person} */ #watched;
+    /** @type {Person} */ #fresh;
+    /** @type {Person[]} */ #spares = [];
+    /** @type {Person | undefined} */ #regular;
+    #isRegularUsed = false; // since its load
     #faultAt = Infinity; // of the first fault since the last click
     #lastFaultAt = Infinity;
     #visits = 0;
@@ -32,9 +40,11 @@ export class EarlyVisitor {
     /** @type {{ clickedAt: number, node: string }[]} */ #stays = [];
 
     /** @param {Person[]} pages Each has been rehearsed. The first is the one to look at, the second the one to
-     * click, and the others are spares. */
-    constructor(pages) {
-        this.pages = pages;
+     * click, and the others are spares. @param {Person} [regular] */
+    constructor(pages, regular) {
+        [this.#watched, this.#fresh, ...this.#spares] = pages;
+        this.#regular = regular;
+        this.pages = regular ? [...pages, regular] : pages;
     }
 
     /** @param {Person} page */
@@ -66,14 +76,13 @@ export class EarlyVisitor {
         this.#faultAt = Math.min(this.#faultAt, this.#lastFaultAt);
     }
 
-    get #watched() {
-        return this.pages[0];
-    }
-
     /** The pages that the next visit clicks. */
     get #next() {
-        const [, first, ...spares] = this.pages;
-        return this.#visits > 0 && spares.length > 0 ? [first, spares[this.#visits % spares.length]] : [first];
+        if (this.#visits === 0) {
+            return [this.#regular ?? this.#fresh];
+        }
+        const spare = this.#spares[this.#visits % this.#spares.length];
+        return [this.#fresh, this.#regular, spare].filter((page) => page !== undefined);
     }
 
     /** Has an error come since the last look, and after a fault? */
@@ -97,15 +106,32 @@ export class EarlyVisitor {
         }
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
             const [page] = this.#due;
+            let isReused = page === this.#regular && this.#isRegularUsed;
+            if (isReused && await within(page.options.allowed, page.showsControls()) === false) {
+                await this.#open(page);
+                isReused = false;
+            }
             const clickedAt = now();
-            const node = await page.doTask(this.#loads.get(page), { early: true });
+            const node = await page.doTask(this.#loads.get(page), { early: true, isReused });
             // A click that the end of the run cuts short may not have asked any node yet.
             this.#due.shift();
             this.#clicked.add(page);
             if (node !== undefined) {
                 this.#stays.push({ clickedAt, node });
             }
-            await this.#open(page);
+            await this.#prepareNext(page);
+        }
+    }
+
+    /** @param {Person} clicked */
+    async #prepareNext(clicked) {
+        if (clicked !== this.#regular) {
+            await this.#open(clicked);
+        } else if (!this.#isRegularUsed) {
+            // It has stood in for the fresh page, which is to be loaded between two faults.
+            this.#isRegularUsed = true;
+            this.#clicked.add(this.#fresh);
+            await this.#open(this.#fresh);
         }
     }
 

@@ -17,6 +17,7 @@ const ANIMATION = 1000; // so long a figure may go on counting towards its last 
  * @property {number} [changedAt] when that appeared or changed
  * @property {number} changes how often it did
  * @property {boolean} isWatching it has to go on changing
+ * @property {boolean} [isReused] the task was done on this load before, and what it brought may still be there
  * @property {{ text: string, isBlank: boolean }} [whole] of a page that is overdue
  *
  * @typedef {import('./tab.mjs').Tab} Tab

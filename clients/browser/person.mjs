@@ -6,7 +6,7 @@ import { noteChoice } from './choices.mjs';
 import { readError, saysError } from './errors.mjs';
 import { diagnose, wrongAddress } from './flaws.mjs';
 import { isAskedOfAll } from './rounds.mjs';
-import { findButton, findField, findText, overview, read } from './screen.mjs';
+import { buttonsNamed, fieldsNamed, findText, firstOf, isAnyUsable, overview, read } from './screen.mjs';
 import { now, tell, within } from './tell.mjs';
 
 const GLANCE = 150; // between two looks
@@ -105,7 +105,7 @@ export class Person {
         sight.returnedAt = this.task && now();
         for (const [name, text] of fill) {
             sight.step = `a field '${name}'`;
-            const field = await findField(page, name);
+            const field = await firstOf(fieldsNamed(page, name));
             await firstLook;
             if (click === undefined) {
                 await this.#beginLastStep(sight);
@@ -114,7 +114,7 @@ export class Person {
         }
         if (click !== undefined) {
             sight.step = `a button or link '${click}'`;
-            const button = await findButton(page, click);
+            const button = await firstOf(buttonsNamed(page, click));
             await firstLook;
             await this.#beginLastStep(sight);
             await button.click();
@@ -124,9 +124,9 @@ export class Person {
 
     /** The steps go on beside the looking, since an error may come during any of them.
      * @param {Promise<boolean>} [opening] */
-    #load(opening) {
+    #load(opening, isReused = false) {
         /** @type {Sight} */
-        const sight = { since: now(), changes: 0, isWatching: false, step: 'the page to load' };
+        const sight = { since: now(), changes: 0, isWatching: false, isReused, step: 'the page to load' };
         this.#sight = sight;
         this.#hasToldLoop = false;
         this.#doSteps(sight, opening).catch((error) => (sight.thrown = error ?? 'nothing'));
@@ -137,9 +137,9 @@ export class Person {
         const { page } = this.tab;
         this.#triedAt = Infinity;
         for (const [name, text] of this.options.fill) {
-            await (await findField(page, name)).fill(text);
+            await (await firstOf(fieldsNamed(page, name))).fill(text);
         }
-        await (await findButton(page, click)).click();
+        await (await firstOf(buttonsNamed(page, click))).click();
         this.#triedAt = now();
     }
 
@@ -168,6 +168,11 @@ export class Person {
         sight.whole = isOverdue ? await overview(page) : undefined;
         await network.caughtUp;
         const data = network.data.filter(({ at }) => at > sight.since);
+        // The same result once more need not change the page.
+        if (sight.isReused && !sight.step && sight.error === undefined && !network.awaited &&
+            (sight.content !== undefined || see === undefined)) {
+            sight.changedAt ??= data.at(-1)?.at;
+        }
         if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
             loads.downloads.isAwaited || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
             return undefined;
@@ -232,7 +237,8 @@ export class Person {
             this.#tell(look, now());
         }
         if (flaw && flaw.reason !== this.#told.reason) {
-            this.#tell('flaw', now(), flaw);
+            const where = sight.isReused ? 'on a page that has been in use since an earlier fault, ' : '';
+            this.#tell('flaw', now(), { ...flaw, text: where + flaw.text });
         }
         this.#told = { look, reason: flaw?.reason };
         if (flaw || sight.step === undefined) {
@@ -328,6 +334,33 @@ export class Person {
             : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }
 
+    /** Are the fields and the button of the task there now? After a login they are gone. */
+    async showsControls() {
+        const { page } = this.tab;
+        const { fill, click } = this.options;
+        const controls = [...fill.map(([name]) => fieldsNamed(page, name)),
+            ...click === undefined ? [] : [buttonsNamed(page, click)]];
+        return (await Promise.all(controls.map(isAnyUsable))).every(Boolean);
+    }
+
+    /** Can the task, which has just been rehearsed, be done once more without a new load?
+     * @param {Awaited<ReturnType<import('./starving.mjs').watchStarving>>} starving */
+    async rehearseReuse(starving) {
+        const ownTime = () => now() - starving.sum();
+        const until = ownTime() + this.options.allowed;
+        if (!await this.showsControls()) {
+            return false;
+        }
+        this.#load(Promise.resolve(true), true);
+        while (ownTime() < until && this.#sight.thrown === undefined) {
+            if (await this.#glance(now(), false)) {
+                return true;
+            }
+        }
+        await this.tab.reset(true);
+        return false;
+    }
+
     /** With `from` only that path counts. A page that is just being replaced shows no picture. */
     async #lookAtPictures() {
         if (this.options.from === undefined && !this.isStopped) {
@@ -346,13 +379,13 @@ export class Person {
     }
 
     /** Returns the node that the page kept to, if it chose one. @param {Promise<boolean>} [opening] */
-    async doTask(opening, { began = now(), early = false } = {}) {
-        this.#load(opening);
+    async doTask(opening, { began = now(), early = false, isReused = false } = {}) {
+        this.#load(opening, isReused);
         this.#tell('began', began, { early });
         if (!await this.#persist(began)) {
             return undefined;
         }
-        const chosen = noteChoice(this.tab.network);
+        const chosen = isReused ? undefined : noteChoice(this.tab.network);
         if (!this.isStopped) {
             await this.afterTask(began);
         }

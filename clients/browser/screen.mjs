@@ -24,7 +24,7 @@ export function recordChanges() {
 export const findText = (page, name) => (SELECTOR.test(name) ? page.locator(name) : page.getByText(name));
 
 /** Waits for any of the candidates, and gives the first that is there. @param {Locator[]} candidates */
-async function firstOf(candidates) {
+export async function firstOf(candidates) {
     const visible = candidates.map((candidate) => candidate.locator('visible=true').first());
     for (;;) {
         for (const candidate of visible) {
@@ -36,8 +36,14 @@ async function firstOf(candidates) {
     }
 }
 
+/** Could one of them be used now? A page that is just being replaced has none. @param {Locator[]} candidates */
+export async function isAnyUsable(candidates) {
+    const any = candidates.reduce((all, candidate) => all.or(candidate)).locator('visible=true');
+    return any.evaluateAll((found) => found.some((one) => !one.matches(':disabled'))).catch(() => false);
+}
+
 /** @param {Page} page @param {string} name */
-export const findField = (page, name) => firstOf(SELECTOR.test(name) ? [page.locator(name)] : [
+export const fieldsNamed = (page, name) => (SELECTOR.test(name) ? [page.locator(name)] : [
     page.getByLabel(name, { exact: true }),
     page.getByLabel(name).and(page.locator('input, textarea')),
     page.getByPlaceholder(name),
@@ -45,7 +51,7 @@ export const findField = (page, name) => firstOf(SELECTOR.test(name) ? [page.loc
 ]);
 
 /** @param {Page} page @param {string} name */
-export const findButton = (page, name) => firstOf(SELECTOR.test(name) ? [page.locator(name)] : [
+export const buttonsNamed = (page, name) => (SELECTOR.test(name) ? [page.locator(name)] : [
     page.getByRole('button', { name, exact: true }),
     page.getByRole('button', { name }),
     page.getByRole('link', { name }),

@@ -20,6 +20,7 @@ const TEXT_MAX = 400;
  * @property {string[]} typeMembers the members of a message that may hold such a word
  * @property {boolean} named every node tells its name in its answers
  * @property {number} faults how many the scenario has
+ * @property {number} onsets likewise, with each phase of a flap and each turn of an upgrade
  * @property {number} tabs
  * @property {number} every
  * @property {number} patience

@@ -267,6 +267,29 @@ YAML
     fails_for page_one_address
 }
 
+# in_turn SLY: both nodes are killed, one after the other. The page leaves its last result standing.
+in_turn() {
+    page "open: '/sly.html?sly=$1', click: Load, see: Loaded, not: Sorry, every: 300ms, patience: 3s" <<'YAML'
+duration: 12s
+faults: [{at: 1s, for: 3s, kill: primary}, {at: 6s, for: 5s, kill: backup-1}]
+expect: {page_well: 100%}
+YAML
+}
+
+@test "page: what one has learned in a fault meets the next" {
+    in_turn unforgiving
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
+}
+
+@test "page: one that goes back passes, although its result stays the same" {
+    in_turn forgiving
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 # settles_slowly: the same page before nodes that take a second for each answer; the rest comes on stdin.
 settles_slowly() {
     page "open: '/sly.html?sly=settled', click: Load, see: '#result', patience: 5s, every: 200ms" <<YAML

@@ -41,9 +41,14 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
     for (size_t i = 0; i < scenario->node_count; i++) {
         are_all_stubs &= scenario->nodes[i].kind == NODE_STUB;
     }
+    uint64_t onsets = 0;
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        const struct fault *fault = &scenario->faults[i];
+        onsets += scenario_fault_applications(scenario, fault, fault->at_from);
+    }
     json_t *options = json_pack(
         "{s:b, s:o, s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, "
-        "s:I, s:I, s:I, s:i}",
+        "s:I, s:I, s:I, s:i, s:I}",
         "named", are_all_stubs, "heartbeats", words_value(stream_message_heartbeats), "typeMembers",
         words_value(stream_message_type_members), "open", page->open, "fill",
         entries_value(&page->fill), "click", page->click, "task", page->task, "see", page->see,
@@ -52,7 +57,7 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
         (int)page->port, "services", services, "every", (json_int_t)(page->every / NANOS_PER_MS),
         "patience", (json_int_t)(page->patience / NANOS_PER_MS), "allowed",
         (json_int_t)(scenario_page_allowed_wait(page, scenario->traffic.slow) / NANOS_PER_MS),
-        "faults", (int)scenario->fault_count);
+        "faults", (int)scenario->fault_count, "onsets", (json_int_t)onsets);
     char *text = json_dumps(options, JSON_COMPACT);
     CHECK(text != NULL); /* every text of a scenario is UTF-8 */
     const char *kept = arena_copy(arena, text, strlen(text));
