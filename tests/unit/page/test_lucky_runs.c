@@ -189,6 +189,27 @@ TEST(a_page_that_was_loaded_before_the_fault_does_not_vouch_for_new_loads)
     assert_verdict(METRIC_SWITCHOVER, 4 * S, VERDICT_PASS, REASONS);
 }
 
+/* The primary is frozen from 2 s to 6 s. New loads take 1.5 s, and the open page is clicked at 4.1
+ * s. */
+TEST(nor_has_it_failed_over_if_it_sat_the_fault_out)
+{
+    for (int node = PRIMARY; node <= BACKUP_1; node++) {
+        begin();
+        builder.scenario.traffic.slow = 3 * S;
+        builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, 6 * S);
+        repetition(1 * S, 1100 * MS, PRIMARY);
+        repetition(2500 * MS, 4 * S, BACKUP_1);
+        tell(4100 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_BEGAN, .is_early = true});
+        answer(4100 * MS, 6004 * MS, (uint16_t)node, "POST /login", 200);
+        tell(6004 * MS, (uint16_t)node, (struct page_facts){.sign = PAGE_DONE});
+        repetition(7 * S, 7100 * MS, PRIMARY);
+        assert_verdict(METRIC_PAGE_WAIT, 3 * S,
+                       node == PRIMARY ? VERDICT_INCONCLUSIVE : VERDICT_PASS,
+                       node == PRIMARY ? REASON_NOT_MEASURED : REASONS);
+        assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+    }
+}
+
 TEST(nor_does_it_end_a_row_of_ever_slower_tasks)
 {
     begin_with_a_kill(NANOS_NEVER);

@@ -60,6 +60,11 @@ struct page_measurement {
     const char *abandoned;  /* one that it made again and again, and never since; NULL */
     const char *queued;     /* one, or "the page", that took ever longer up to the end; NULL */
     const char *missed_open_page; /* a fault that spared the page which lay open for it; NULL */
+    struct sitting_out {
+        nanos wait; /* since the onset, without dark time; 0: none */
+        uint32_t
+            disturbance; /* in which an open page waited at its node until the fault was over */
+    } sat_out;
     const char *spared; /* a call that only one node ever answered, which no fault hit; NULL */
     uint16_t spared_node;
     bool has_only_polled_targets; /* no call that depended on them got an answer since */

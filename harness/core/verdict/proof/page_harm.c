@@ -262,6 +262,35 @@ static const char *bystander_text(const struct review *review)
                         fault);
 }
 
+/* Would the wait of an open page have been too long, had it been clicked at the onset? */
+static const char *sat_out_text(const struct review *review)
+{
+    const struct scenario *scenario = review->scenario;
+    const struct sitting_out *sat_out = &review->measurement->page.sat_out;
+    static const enum metric waits[] = {METRIC_SWITCHOVER, METRIC_PAGE_WAIT, METRIC_WORST_LATENCY};
+    nanos limit = NANOS_NEVER;
+
+    if (sat_out->wait == 0 || scenario->expectation_count == 0) {
+        return NULL;
+    }
+    for (size_t i = 0; i < sizeof waits / sizeof waits[0]; i++) {
+        const struct expectation *bound =
+            verdict_tightest_bound(review, waits[i], sat_out->disturbance);
+        limit = bound != NULL ? nanos_min(limit, bound->limit) : limit;
+    }
+    if (limit == NANOS_NEVER) {
+        limit = scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
+    }
+    if (sat_out->wait <= limit) {
+        return NULL;
+    }
+    return arena_printf(review->arena,
+                        "the page that lay open was clicked late, and waited at its node until the "
+                        "fault was over, %s after its onset; hold the fault longer to see whether "
+                        "it ever fails over",
+                        verdict_nanos_text(review->arena, sat_out->wait));
+}
+
 /* Did the program that a fault was to take away serve on, or serve again too soon? */
 static const char *hardly_away_text(const struct review *review)
 {
@@ -350,6 +379,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED,
                           has_failed ? NULL : bystander_text(review));
+    verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? NULL : sat_out_text(review));
     if (!has_failed && review->reasons->count == before) {
         verdict_page_doubt_spared(review);
     }
