@@ -97,6 +97,7 @@ struct engine {
     struct alerts *alerts;
     struct cues *cues;              /* NULL: no fault waits for another */
     struct leader_answer *leaders;  /* by node; NULL: nobody asks */
+    nanos replicas_follow_by;       /* after one of several services was started again; else 0 */
     nanos leader_ask_at;            /* NANOS_NEVER: not now */
     struct verify_run *verify;      /* NULL: the scenario has none */
     struct register_run *registers; /* likewise */
@@ -217,8 +218,8 @@ void engine_do_world_events(struct engine *engine);
 void engine_wait_once(struct engine *engine, nanos until);
 /* Goes on so until that time, unless the user wants to stop. */
 void engine_wait_until(struct engine *engine, nanos until);
-/* A node that is ending or starting may yet take writes back. Waits for such nodes, and returns
-   whether there was one. */
+/* A node that is ending or starting may yet take writes back. Waits for such nodes, and for the
+ * replicas of a service that was started again. Returns whether it has waited. */
 bool engine_wait_for_returns(struct engine *engine);
 
 /* The lookup of every question for the leader; those of verification are places. */

@@ -7,7 +7,9 @@
 
 #include <string.h>
 
-#define RETURN_LIMIT (60 * NANOS_PER_S)
+/* A database that comes back empty may empty its replica too. Redis does so after 5 to 7 s. */
+#define REPLICAS_FOLLOW_WITHIN (8 * NANOS_PER_S)
+#define RETURN_LIMIT           (60 * NANOS_PER_S)
 
 static void attempt_ended(struct engine *engine, const struct world_event *seen)
 {
@@ -113,6 +115,12 @@ static void take_problem(struct engine *engine, const struct world_event *seen)
 
 static void node_changed(struct engine *engine, const struct world_event *seen)
 {
+    const struct scenario *scenario = engine->scenario;
+
+    if (seen->node_change.state == NODE_STATE_READY && seen->at > 0 &&
+        seen->node >= scenario->node_count && scenario->process_count > scenario->node_count + 1) {
+        engine->replicas_follow_by = seen->at + REPLICAS_FOLLOW_WITHIN;
+    }
     engine_record(
         engine, (struct event){.at = seen->at,
                                .node = seen->node,
@@ -282,6 +290,10 @@ bool engine_wait_for_returns(struct engine *engine)
             break;
         }
         engine_wait_once(engine, limit);
+        has_waited = true;
+    }
+    if (!engine->run_invalid && engine->now < engine->replicas_follow_by) {
+        engine_wait_until(engine, engine->replicas_follow_by);
         has_waited = true;
     }
     return has_waited;
