@@ -34,6 +34,18 @@ function presetStorage({ port, origins, entries }) {
     }
 }
 
+/** A saved session stands for somebody who has just signed in to the page's own address. The browser would drop a
+ * cookie without a word that has expired since, or was saved elsewhere, and a newcomer would be tried instead.
+ * @param {Saved['cookies']} cookies @param {Saved['origins']} origins */
+function asSavedHereAndNow(cookies, origins) {
+    const lasting = cookies.map((cookie) => ({ ...cookie, expires: -1 }));
+    const savedFor = (/** @type {string} */ host) =>
+        lasting.filter(({ domain = '' }) => `.${host}`.endsWith(domain.replace(/^\.?/, '.')));
+    const hosts = ['localhost', '127.0.0.1', '[::1]', ...origins.map(({ origin }) => new URL(origin).hostname)];
+    const own = hosts.map(savedFor).find(({ length }) => length > 0) ?? lasting.filter(({ domain }) => domain);
+    return [...lasting, ...own.map((cookie) => ({ ...cookie, domain: 'localhost' }))];
+}
+
 export class TabStorage {
     /** @type {Saved['cookies']} */ #cookies = [];
     /** @type {Set<string>} */ #origins = new Set();
@@ -47,7 +59,7 @@ export class TabStorage {
     async prepare({ port, session, storage }) {
         /** @type {Partial<Saved>} */
         const { cookies = [], origins = [] } = session ? JSON.parse(readFileSync(session, 'utf8')) : {};
-        this.#cookies = cookies;
+        this.#cookies = asSavedHereAndNow(cookies, origins);
         this.context.on('request', (request) => {
             if (request.isNavigationRequest() && request.url().startsWith('http')) {
                 this.#origins.add(new URL(request.url()).origin);

@@ -498,7 +498,8 @@ YAML
 }
 
 @test "page: waits are those that the page keeps, and each repetition has the storage of the first" {
-    echo '{"cookies": [{"name": "who", "value": "me", "domain": "localhost", "path": "/"}],
+    # The cookie was saved at another address, and has expired.
+    echo '{"cookies": [{"name": "who", "value": "me", "domain": "127.0.0.1", "path": "/", "expires": 1700000000}],
         "origins": [{"origin": "http://localhost:5173", "localStorage": [{"name": "saved", "value": "1"}]}]}' >state.json
     page "task: $root/tests/page/timed.mjs, see: Welcome, storage: {theme: dark}, session: state.json" <<'YAML'
 duration: 5s
