@@ -418,6 +418,13 @@ YAML
     report reports/loose.json 'any(.reasons[]; .code == "fault_unconfirmed")'
 }
 
+@test "lies: nor is it said to have met no request" {
+    run -3 bascule run --isolate=auto --seed 1 -o out "$situations/lying/able-behind-a-start-script.yaml" \
+        --set 'expect={switchover: < 1s}' --set 'client={attempt_timeout: 5s, request_deadline: 20s, health_check: none}' \
+        --set 'faults=[{at: 1s, pause: blue}]'
+    report out/able-behind-a-start-script.json '.reasons | tostring | contains("goes on") and (contains("met fault") | not)'
+}
+
 @test "lies: the note on which a pass rests is in a survey, in a search of seeds and in JUnit" {
     scenario noted <<'YAML'
 duration: 4s

@@ -219,9 +219,12 @@ static void find_untouched_disturbances(const struct review *review)
             !disturbance->untouched) {
             continue;
         }
-        uint32_t fault = measurement->faults[disturbance->faults[0]].fault;
-        VERDICT_ADD_REASON(review, REASON_FAULT_UNCONFIRMED, "%s",
-                           nobody_came_text(review, &review->scenario->faults[fault]));
+        const struct fault_record *record = &measurement->faults[disturbance->faults[0]];
+        /* Of a fault that did not hold, that is the reason. */
+        if (record->failure == NULL || was_target_dead(measurement, record)) {
+            VERDICT_ADD_REASON(review, REASON_FAULT_UNCONFIRMED, "%s",
+                               nobody_came_text(review, &review->scenario->faults[record->fault]));
+        }
     }
 }
 
