@@ -419,10 +419,18 @@ YAML
 }
 
 @test "lies: nor is it said to have met no request" {
-    run -3 bascule run --isolate=auto --seed 1 -o out "$situations/lying/able-behind-a-start-script.yaml" \
-        --set 'expect={switchover: < 1s}' --set 'client={attempt_timeout: 5s, request_deadline: 20s, health_check: none}' \
-        --set 'faults=[{at: 1s, pause: blue}]'
-    report out/able-behind-a-start-script.json '.reasons | tostring | contains("goes on") and (contains("met fault") | not)'
+    scenario loose <<YAML
+duration: 6s
+nodes:
+  - {name: blue, port: 8080, command: [$situations/starter, "\$(address)", "\$(port)"]}
+  - {name: green, port: 8081, command: [$situations/starter, "\$(address)", "\$(port)"]}
+client: {attempt_timeout: 5s, request_deadline: 20s, health_check: none}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+faults: [{at: 1s..3s, for: 3s, pause: current}]
+expect: {switchover: < 1s}
+YAML
+    run -3 bascule run --seed 1 -o reports loose.yaml
+    report reports/loose.json '.reasons | tostring | contains("goes on") and (contains("met fault") | not)'
 }
 
 @test "lies: the note on which a pass rests is in a survey, in a search of seeds and in JUnit" {
