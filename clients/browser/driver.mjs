@@ -10,6 +10,7 @@
 //   contents.mjs   knows useless data       errors.mjs    finds what `not` names
 //   loops.mjs      finds requests in a loop choices.mjs   sees whether a page keeps to one node
 //   early-visitor.mjs  has the page open before each fault
+//   watched-page.mjs   is the open page that may break late
 //   batches.mjs        misses one of several calls with new ids
 //   rounds.mjs         knows the calls of a status bar
 //   downloads.mjs      waits for files, and weighs them

@@ -8,12 +8,12 @@
 // What a page has learned in one fault may harm it in the next, as a list of failed nodes does. So where the task can
 // be done again without a load, a regular's page is clicked after each fault, and is not loaded anew.
 //
-// A page may also give up on its node long after that click. So one more is only looked at, after each repetition,
-// and is clicked when it begins to show an error.
+// Yet another one is mostly looked at: see watched-page.mjs.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mayKeepToItsNode } from './choices.mjs';
 import { canLieOpen } from './person.mjs';
 import { now, tell, within } from './tell.mjs';
+import { WatchedPage } from './watched-page.mjs';
 
 /** @typedef {import('./person.mjs').Person} Person */
 
@@ -25,7 +25,7 @@ export const countEarlyPages = (options) =>
     (canLieOpen(options) && options.faults > 0 ? Math.min(options.faults, PAGES_MAX) + 1 : 0);
 
 export class EarlyVisitor {
-    /** @type {Person} */ #watched;
+    #watched;
     /** @type {Person} */ #fresh;
     /** @type {Person[]} */ #spares = [];
     /** @type {Person | undefined} */ #regular;
@@ -33,7 +33,8 @@ export class EarlyVisitor {
     #faultAt = Infinity; // of the first fault since the last click
     #lastFaultAt = Infinity;
     #visits = 0;
-    #sawError = false; // at the last look
+    #onsets = 0;
+    #lastClickAt = 0;
     /** @type {Person[]} */ #due = []; // the pages that this visit has still to click
     /** @type {Set<Person>} */ #clicked = new Set();
     /** @type {Map<Person, Promise<boolean>>} */ #loads = new Map();
@@ -42,7 +43,8 @@ export class EarlyVisitor {
     /** @param {Person[]} pages Each has been rehearsed. The first is the one to look at, the second the one to
      * click, and the others are spares. @param {Person} [regular] */
     constructor(pages, regular) {
-        [this.#watched, this.#fresh, ...this.#spares] = pages;
+        this.#watched = new WatchedPage(pages[0]);
+        [, this.#fresh, ...this.#spares] = pages;
         this.#regular = regular;
         this.pages = regular ? [...pages, regular] : pages;
     }
@@ -63,15 +65,17 @@ export class EarlyVisitor {
             return false;
         }
         // One call may follow another, so one look is too little. A long poll is never answered, so this has an end.
-        const until = Math.min(limit, now() + this.#watched.options.allowed);
+        const until = Math.min(limit, now() + this.#fresh.options.allowed);
         for (let quietLooks = 0; quietLooks < 2 && now() < until;) {
             await sleep(GLANCE);
             quietLooks = this.pages.some(({ tab }) => tab.network.isAsking) ? 0 : quietLooks + 1;
         }
+        await this.#watched.begin();
         return true;
     }
 
     hearOfFault() {
+        this.#onsets++;
         this.#lastFaultAt = now();
         this.#faultAt = Math.min(this.#faultAt, this.#lastFaultAt);
     }
@@ -85,33 +89,28 @@ export class EarlyVisitor {
         return [this.#fresh, this.#regular, spare].filter((page) => page !== undefined);
     }
 
-    /** Has an error come since the last look, and after a fault? */
-    async #isErrorNew() {
-        const hadError = this.#sawError;
-        this.#sawError = await this.#watched.glanceAtError() !== undefined;
-        return this.#sawError && !hadError && this.#lastFaultAt !== Infinity;
+    async #isTroubleNew() {
+        return await this.#watched.isTroubleNew() && this.#onsets > 0;
     }
 
     /** The first repetition after a fault times the switchover, and a quick click here must not take its place.
      * @param {number} began when the repetition began that the first tab has just done */
     async clickIfDue(began) {
-        const isErrorNew = await this.#isErrorNew();
+        const isTroubleNew = await this.#isTroubleNew();
+        const isLastFault = this.#onsets >= this.#fresh.options.onsets;
         // While a visit is owed, its pages will show the same error.
         if (began > this.#faultAt) {
             this.#due = this.#next;
             this.#faultAt = Infinity;
             this.#visits++;
-        } else if (isErrorNew && this.#faultAt === Infinity) {
-            this.#due = [this.#watched];
+        } else if (this.#faultAt === Infinity &&
+            (isTroubleNew || (isLastFault && this.#watched.takeLastTurn(this.#lastClickAt)))) {
+            this.#due = [this.#watched.person];
         }
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
             const [page] = this.#due;
-            let isReused = page === this.#regular && this.#isRegularUsed;
-            if (isReused && await within(page.options.allowed, page.showsControls()) === false) {
-                await this.#open(page);
-                isReused = false;
-            }
-            const clickedAt = now();
+            const isReused = page === this.#regular && this.#isRegularUsed;
+            const clickedAt = this.#lastClickAt = now();
             const node = await page.doTask(this.#loads.get(page), { early: true, isReused });
             // A click that the end of the run cuts short may not have asked any node yet.
             this.#due.shift();
@@ -125,11 +124,16 @@ export class EarlyVisitor {
 
     /** @param {Person} clicked */
     async #prepareNext(clicked) {
-        if (clicked !== this.#regular) {
+        if (clicked === this.#regular) {
+            this.#isRegularUsed = await within(clicked.options.allowed, clicked.canBeginTask()) === true;
+        }
+        if (clicked !== this.#regular || !this.#isRegularUsed) {
             await this.#open(clicked);
-        } else if (!this.#isRegularUsed) {
-            // It has stood in for the fresh page, which is to be loaded between two faults.
-            this.#isRegularUsed = true;
+        }
+        if (clicked === this.#watched.person) {
+            this.#watched.forget();
+        } else if (!this.#clicked.has(this.#fresh)) {
+            // The regular has stood in for the fresh page, which is to be loaded between two faults.
             this.#clicked.add(this.#fresh);
             await this.#open(this.#fresh);
         }
@@ -142,7 +146,7 @@ export class EarlyVisitor {
         for (const { clickedAt, node } of mayKeepToItsNode() ? this.#stays : []) {
             tell(0, 'stayed', { node, span: now() - clickedAt });
         }
-        if (owed.some((page) => !this.#clicked.has(page)) || (owed.length === 0 && await this.#isErrorNew())) {
+        if (owed.some((page) => !this.#clicked.has(page)) || (owed.length === 0 && await this.#isTroubleNew())) {
             tell(0, 'unclicked', { span: now() - this.#lastFaultAt });
         }
     }

@@ -334,13 +334,11 @@ export class Person {
             : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }
 
-    /** Are the fields and the button of the task there now? After a login they are gone. */
-    async showsControls() {
+    /** Is the first field or the button of the task there now? After a login it is gone. */
+    canBeginTask() {
         const { page } = this.tab;
-        const { fill, click } = this.options;
-        const controls = [...fill.map(([name]) => fieldsNamed(page, name)),
-            ...click === undefined ? [] : [buttonsNamed(page, click)]];
-        return (await Promise.all(controls.map(isAnyUsable))).every(Boolean);
+        const { fill, click = '' } = this.options;
+        return isAnyUsable(fill.length > 0 ? fieldsNamed(page, fill[0][0]) : buttonsNamed(page, click));
     }
 
     /** Can the task, which has just been rehearsed, be done once more without a new load?
@@ -348,7 +346,7 @@ export class Person {
     async rehearseReuse(starving) {
         const ownTime = () => now() - starving.sum();
         const until = ownTime() + this.options.allowed;
-        if (!await this.showsControls()) {
+        if (!await this.canBeginTask()) {
             return false;
         }
         this.#load(Promise.resolve(true), true);

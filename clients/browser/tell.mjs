@@ -21,6 +21,7 @@ const TEXT_MAX = 400;
  * @property {boolean} named every node tells its name in its answers
  * @property {number} faults how many the scenario has
  * @property {number} onsets likewise, with each phase of a flap and each turn of an upgrade
+ * @property {number} lasts the run, with its warm-up
  * @property {number} tabs
  * @property {number} every
  * @property {number} patience

@@ -469,6 +469,22 @@ ticks_with() { # ticks_with EVENT: of the second node, where the first one had a
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Connection lost"))'
 }
 
+@test "page: an open page that goes blank long after the fault fails" {
+    page "open: '/sly.html?sly=whitening', click: Load, see: Loaded, every: 500ms, from: /api/providers,
+        patience: 3s" < <(fed event=tick | sed s/7s/12s/)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("the page is blank"))'
+}
+
+@test "page: so does one that looks well, and fails only the next click" {
+    page "open: '/sly.html?sly=sulking', click: Load, see: Loaded, not: role=alert, every: 500ms,
+        from: /api/providers, patience: 3s" < <(fed event=tick | sed s/7s/12s/)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Offline"))'
+}
+
 @test "page: an error counts that an open page shows long after the fault" {
     page "open: '/sly.html?sly=resigning', click: Load, see: Loaded, not: role=alert, every: 500ms,
         from: /api/providers, patience: 3s" < <(fed event=tick | sed s/7s/11s/)

@@ -9,6 +9,8 @@ const page = {
     doTask: async () => void (isCut && visitor.stop()),
     openPage: async () => ({ loaded: Promise.resolve(true) }),
     glanceAtError: async () => undefined,
+    canBeginTask: async () => true,
+    options: { onsets: 1 },
     stop() {},
 };
 const watched = { ...page };

@@ -48,7 +48,7 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
     }
     json_t *options = json_pack(
         "{s:b, s:o, s:o, s:s*, s:o, s:s*, s:s*, s:s*, s:s*, s:s*, s:s*, s:o, s:s*, s:i, s:i, s:o, "
-        "s:I, s:I, s:I, s:i, s:I}",
+        "s:I, s:I, s:I, s:i, s:I, s:I}",
         "named", are_all_stubs, "heartbeats", words_value(stream_message_heartbeats), "typeMembers",
         words_value(stream_message_type_members), "open", page->open, "fill",
         entries_value(&page->fill), "click", page->click, "task", page->task, "see", page->see,
@@ -57,7 +57,8 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
         (int)page->port, "services", services, "every", (json_int_t)(page->every / NANOS_PER_MS),
         "patience", (json_int_t)(page->patience / NANOS_PER_MS), "allowed",
         (json_int_t)(scenario_page_allowed_wait(page, scenario->traffic.slow) / NANOS_PER_MS),
-        "faults", (int)scenario->fault_count, "onsets", (json_int_t)onsets);
+        "faults", (int)scenario->fault_count, "onsets", (json_int_t)onsets, "lasts",
+        (json_int_t)((scenario->warmup + scenario->duration) / NANOS_PER_MS));
     char *text = json_dumps(options, JSON_COMPACT);
     CHECK(text != NULL); /* every text of a scenario is UTF-8 */
     const char *kept = arena_copy(arena, text, strlen(text));
