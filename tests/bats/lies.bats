@@ -171,6 +171,23 @@ YAML
     [ "$doubted" -gt 0 ]
 }
 
+@test "lies: nor do health checks confirm the one fault that chaos has drawn" {
+    scenario drawn <<YAML
+nodes:
+  - {name: a, command: [$situations/server, \$(address), \$(port)]}
+  - {name: b, command: [$situations/server, \$(address), \$(port)]}
+services:
+  - {name: front, port: 8090, command: [$situations/haproxy, \$(dir), \$(port), '\$(address.a):\$(port.a)',
+       '\$(address.b):\$(port.b)', retries 0, option httpchk GET /health, default-server check inter 250ms fall 3]}
+client: {direct: 'http://127.0.0.1:8090', order: round-robin}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+chaos: {faults: {cut_off: 1}}
+expect: {failed_requests: 0}
+YAML
+    run ! bascule run --isolate=auto --seed 5 -o out drawn.yaml # It cuts 40 % of the connections.
+    report out/drawn.json '.verdict == "fail" or is_busy or (.reasons | tostring | contains("only health checks"))'
+}
+
 @test "lies: answers that take long anyway do not show that a share of them was slowed" {
     local seed passed=0
     scenario slowed <<'YAML'

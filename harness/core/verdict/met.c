@@ -91,14 +91,17 @@ bool verdict_never_returned(const struct measurement *measurement, const struct 
 }
 
 /* The faults of `chaos` follow the written ones. */
-bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement)
+bool verdict_has_chance_met(const struct scenario *scenario, const struct run_result *run)
 {
+    const struct measurement *measurement = &run->measurement;
+
     for (size_t i = 0; !measurement->met_nobody && i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         bool is_drawn = record->fault >= scenario->fault_count ||
                         verdict_is_target_drawn(&scenario->faults[record->fault]);
         if (is_drawn && !record->met_no_body &&
-            (record->was_active || record->was_met || !record->opens)) {
+            (record->was_active || record->was_met || !record->opens) &&
+            !verdict_has_share_missed(run, record)) {
             return true;
         }
     }

@@ -113,7 +113,7 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
     for (size_t i = 0; i < result->run_count; i++) {
         const struct measurement *measurement = &result->runs[i].measurement;
         if (result->runs[i].superseded || (filter->is_judged && result->runs[i].idle) ||
-            (filter->is_met && !verdict_has_chance_met(result->scenario, measurement))) {
+            (filter->is_met && !verdict_has_chance_met(result->scenario, &result->runs[i]))) {
             continue;
         }
         size_t first = pool.count;

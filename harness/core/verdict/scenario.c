@@ -307,7 +307,7 @@ bool verdict_has_chance_missed(const struct scenario_result *result)
     }
     for (size_t i = 0; i < result->run_count; i++) {
         has_missed &= result->runs[i].superseded ||
-                      !verdict_has_chance_met(result->scenario, &result->runs[i].measurement);
+                      !verdict_has_chance_met(result->scenario, &result->runs[i]);
     }
     return has_missed;
 }
@@ -376,6 +376,10 @@ static const char *why_chance_missed(const struct scenario_result *result)
         if (last->faults[i].met_no_body) {
             return "'chaos' drew faults that spoil bodies, and no answer to a caller had one; add "
                    "a request to 'traffic.requests' whose answer has";
+        }
+        if (verdict_has_share_missed(&result->runs[result->run_count - 1], &last->faults[i])) {
+            return "'chaos' drew faults of a share that may have hit only health checks, since no "
+                   "caller felt them; lengthen 'duration', or raise 'repeat'";
         }
     }
     return "no fault of 'chaos' met a caller; it spares a node while a written fault holds that, "

@@ -73,7 +73,9 @@ const char *verdict_untried_commit(struct arena *arena, const struct scenario_re
    wrong? */
 bool verdict_shows_nothing(const struct scenario *scenario, const struct run_result *run);
 /* Did a fault that chance aimed meet a caller? The scenario is as it was written. */
-bool verdict_has_chance_met(const struct scenario *scenario, const struct measurement *measurement);
+bool verdict_has_chance_met(const struct scenario *scenario, const struct run_result *run);
+/* May that fault of a share have hit health checks alone? */
+bool verdict_has_share_missed(const struct run_result *run, const struct fault_record *record);
 /* Returns whether a fault of one path had hits, and no caller asks for that path. */
 bool verdict_is_path_unasked(const struct scenario *scenario, const struct journal *journal,
                              const struct fault_record *record);

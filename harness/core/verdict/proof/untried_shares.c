@@ -102,3 +102,11 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
                  "the rate"
                : "no caller had to wait, so it may have hit only health checks; raise 'of'";
 }
+
+bool verdict_has_share_missed(const struct run_result *run, const struct fault_record *record)
+{
+    const struct review review = {.scenario = run->scenario, .measurement = &run->measurement};
+
+    return !run->scenario->client.page.given &&
+           verdict_why_share_is_unfelt(&review, record) != NULL;
+}
