@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+/* A script ends its drill at once after the deed, which callers and newcomers have yet to meet. */
+#define DRILL_TAIL             NANOS_PER_S
 /* A database that comes back empty may empty its replica too. Redis does so after 5 to 7 s. */
 #define REPLICAS_FOLLOW_WITHIN (8 * NANOS_PER_S)
 #define RETURN_LIMIT           (60 * NANOS_PER_S)
@@ -80,7 +82,8 @@ static void interrupted(struct engine *engine, const struct world_event *seen)
         return;
     }
     if (engine->settings->is_drill) {
-        engine->traffic_end = nanos_min(engine->traffic_end, engine->now);
+        const nanos tail = engine->now < SCENARIO_BASELINE ? 0 : DRILL_TAIL;
+        engine->traffic_end = nanos_min(engine->traffic_end, engine->now + tail);
         return;
     }
     engine->signal = seen->signal;

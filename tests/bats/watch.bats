@@ -268,6 +268,16 @@ has_answered() { # has_answered COUNT
     report reports/watch.json is_busy || grep -F -- '--right STATUS' watch.out
 }
 
+@test "watch: a drill that is ended right after its deed has tried newcomers since" {
+    exec_bascule watch watch "$url" >watch.out 2>watch.err &
+    pid_of[watch]=$!
+    wait_until "$patience_s" has_answered 32
+    echo bare >mood
+    kill -TERM "${pid_of[watch]}"
+    finish watch 3
+    report reports/watch.json 'is_busy or any(.reasons[]; .text | contains("no new connection was served"))'
+}
+
 @test "watch: a drill that is ended at once is no pass" {
     exec_bascule watch watch "$url" >watch.out 2>watch.err &
     pid_of[watch]=$!

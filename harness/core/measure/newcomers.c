@@ -260,6 +260,24 @@ static nanos closed_to_listeners(const struct measure_state *m)
     return closed;
 }
 
+/* A question may fail after the last request was due, which then stands for those to come. */
+static void note_last_question(struct measure_state *m, struct door *doors,
+                               const struct callers *callers, struct request_record last)
+{
+    last.due = m->ret->traffic_end;
+    for (uint16_t node = 0; last.success && node < m->scenario->process_count; node++) {
+        advance(m, node, &doors[node], last.due);
+    }
+    for (uint16_t node = 0; last.success && node < m->scenario->process_count; node++) {
+        if (is_closed_by_operation(m, doors, node, callers, &last) &&
+            doors[node].before->asked.end < last.due) {
+            m->ret->is_closed_at_end = true;
+            m->ret->closed_to_newcomers =
+                nanos_max(m->ret->closed_to_newcomers, last.due - doors[node].before->at);
+        }
+    }
+}
+
 static void fill_by_requests(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
@@ -299,6 +317,8 @@ static void fill_by_requests(struct measure_state *m)
                                                ret->addresses[i].downtime + all[i].closed_while_up);
         ret->is_closed_at_end |= all[i].is_closed;
     }
+    const struct request_record *last = &ret->requests[ret->request_count - 1];
+    note_last_question(m, doors, &all[last->mix % addresses], *last);
     ret->is_closed_at_end |= ret->closed_to_newcomers > 0 && are_unsettled(m);
 }
 
