@@ -45,5 +45,7 @@ struct engine_end engine_run(struct arena *arena, const struct engine_settings *
 void engine_schedule(struct engine *engine, uint32_t fault, nanos at);
 /* For the operator: ends a fault now, and drops what was still to come of it. */
 void engine_undo(struct engine *engine, uint32_t fault);
+/* Returns the one node whose last answer claims the lead, or NODE_NONE. */
+uint16_t engine_leader_sole(const struct engine *engine);
 
 #endif

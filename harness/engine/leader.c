@@ -1,6 +1,7 @@
 /* Faults on the leader: shortly before one is due all nodes are asked who leads, and the one that
    says so is hit. They are also asked while a fault waits for its cue, and when a fault of a disk
-   ends, since a leader that outlasts its disk explains much, and before `verify`. */
+   ends, since a leader that outlasts its disk explains much, and before `verify`. An operator may
+   strike at any time, so under one they are always asked. */
 #include "engine/parts.h"
 
 #include "base/text.h"
@@ -34,17 +35,21 @@ bool engine_leader_claims(const struct engine *engine, uint16_t node, nanos sinc
 
 void engine_leader_record(struct engine *engine, uint16_t node, uint32_t fault)
 {
-    engine_record(engine,
-                  (struct event){.at = engine->leaders[node].at,
-                                 .node = node,
-                                 .kind = EVENT_LEADER,
-                                 .leader = {.text = engine->leaders[node].said, .fault = fault}});
+    const char *text =
+        arena_printf(engine->settings->journal->arena, "%s: %s",
+                     engine->scenario->leader.question.field, engine->leaders[node].said);
+
+    engine_record(engine, (struct event){.at = engine->leaders[node].at,
+                                         .node = node,
+                                         .kind = EVENT_LEADER,
+                                         .leader = {.text = text, .fault = fault}});
 }
 
 /* Returns when it must be known next who leads, or NANOS_NEVER. */
 static nanos next_need(const struct engine *engine)
 {
-    nanos need = engine_cues_are_waiting(engine) ? engine->now + ASK_BEFORE : NANOS_NEVER;
+    const bool is_open = engine_cues_are_waiting(engine) || engine->settings->attend != NULL;
+    nanos need = is_open ? engine->now + ASK_BEFORE : NANOS_NEVER;
 
     for (size_t i = 0; i < engine->scenario->fault_count; i++) {
         if (engine->faults[i].leaders_noted_at > 0) {
@@ -207,8 +212,10 @@ void engine_leader_hear(struct engine *engine, const struct world_event *seen)
     answer->ended_at = seen->at;
     if (answer->says_so && seen->looked_up.status / 100 == 2) {
         answer->at = seen->at;
-        answer->said = arena_printf(engine->settings->journal->arena, "%s: %s",
-                                    leader->question.field, seen->looked_up.value);
+        /* A monitor hears the same for hours. */
+        if (!text_equal(answer->said, seen->looked_up.value)) {
+            answer->said = arena_printf(engine->arena, "%s", seen->looked_up.value);
+        }
     }
 }
 

@@ -235,8 +235,6 @@ void engine_leader_ask(struct engine *engine);
 /* Of two leaders one will drop its writes when it steps down. Waits for that, or records a
    doubt. */
 void engine_leader_await_one(struct engine *engine);
-/* Returns the one node whose last answer claims the lead, or NODE_NONE. */
-uint16_t engine_leader_sole(const struct engine *engine);
 /* A node that names another one for a question, or takes none of that kind, says nothing of what
    it holds. */
 static inline bool engine_declines_question(uint16_t status)

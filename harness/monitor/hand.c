@@ -79,7 +79,13 @@ static const char *press(struct monitor *monitor, const struct monitor_order *or
     if (undoes || !buttons_can_press(monitor, *kind, node)) {
         return "refused_not_now";
     }
-    return add_fault(monitor, buttons_fault(monitor->arena, *kind, node), 0);
+    const char *refusal = add_fault(monitor, buttons_fault(monitor->arena, *kind, node), 0);
+    if (refusal == NULL) {
+        monitor->faults[monitor->live.fault_count - 1].hit_leader =
+            fault_kind_class(*kind) != FAULT_CLASS_CLIENT &&
+            node == engine_leader_sole(monitor->engine);
+    }
+    return refusal;
 }
 
 /* Stubs and relays can hold only so many faults, so none is played on top of itself. */

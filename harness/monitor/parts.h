@@ -29,7 +29,8 @@ struct fault_view {
     uint32_t confirmed; /* those of them on which it was seen to hold */
     bool is_planned;
     bool is_applied;
-    bool is_void; /* it was refused, or taken back before its time */
+    bool hit_leader; /* its button was that of the node which led then */
+    bool is_void;    /* it was refused, or taken back before its time */
 };
 
 struct request_view {

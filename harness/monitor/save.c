@@ -107,6 +107,26 @@ static void name_targets(struct draft *draft, struct fault *fault, uint32_t targ
     }
 }
 
+/* Elections may go otherwise next time. Where not every node could suffer that fault, the name
+   stays. */
+static void aim_at_leaders(struct draft *draft)
+{
+    struct fault *fault = draft->scenario.faults;
+
+    for (uint32_t i = 0; i < draft->monitor->live.fault_count; i++) {
+        if (!save_takes(draft->monitor, i)) {
+            continue;
+        }
+        if (draft->monitor->faults[i].hit_leader) {
+            const struct fault named = *fault;
+            fault->target = TARGET_LEADER;
+            fault->node_count = 0;
+            *fault = save_is_valid(&draft->scenario, &(struct error){0}) ? *fault : named;
+        }
+        fault++;
+    }
+}
+
 static void take_faults(struct draft *draft)
 {
     const struct monitor *monitor = draft->monitor;
@@ -238,6 +258,7 @@ static json_t *write_draft(struct draft *draft)
     struct error error = {0};
 
     take_faults(draft);
+    aim_at_leaders(draft);
     if (draft->scenario.fault_count == 0) {
         return json_pack("{s:s}", "refused", "refused_nothing_done");
     }

@@ -68,6 +68,26 @@ ask_primary() {
     bascule check short.yaml
 }
 
+@test "monitor: a fault on the node that leads is saved as one on the leader, whoever that will be" {
+    local server="$root/tests/situations/server, \$(address), \$(port)"
+    scenario cluster <<YAML
+nodes:
+  - {name: blue, command: [$server, leads=inf]}
+  - {name: green, command: [$server]}
+  - {name: red, command: [$server, leads=inf]}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+leader: {get: /role, field: leads, is: '1'}
+YAML
+    monitor cluster.yaml
+    order 'do' pause red
+    order 'do' kill green
+    shows '.nodes[1].state == "exited"'
+    order save led
+    grep -q 'pause: red' led.yaml
+    grep -q 'kill: "\?leader' led.yaml
+    bascule check led.yaml
+}
+
 @test "monitor: what is saved repeats the faults at their distances, and passes as they did" {
     monitor --target 3s
     order 'do' kill primary
