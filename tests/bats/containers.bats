@@ -242,6 +242,19 @@ YAML
     is_as_before
 }
 
+@test "containers: init tells of replicas to which it found no path" {
+    cat >compose.yaml <<'YAML'
+services:
+  blue: {image: "localhost/api:1"}
+  green: {image: "localhost/api:1"}
+  web: {image: "localhost/api:2", ports: ["127.0.0.1:8093:80"]}
+YAML
+    bascule init compose.yaml
+    bascule check failover.yaml
+    grep -E "'(blue|green)' seems to have replicas" failover.yaml
+    is_as_before
+}
+
 @test "containers: an upgrade keeps what the user set, though the old image said the same, and nothing else" {
     echo VERSION=1 >api.env
     cat >compose.yaml <<'YAML'

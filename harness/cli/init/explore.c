@@ -171,6 +171,7 @@ int init_explore(struct engine_api *api, const char *project, struct stack *ret,
         if (!ret->members[i].is_node && choose(ret, &ret->members[i]) > 1) {
             find_front(api, ret);
             ret->has_replicas = ret->front != NULL || ret->members[i].path != NULL;
+            ret->unreached = ret->has_replicas ? NULL : &ret->members[i];
         }
     }
     if (!ret->has_replicas && choose(ret, NULL) == 0) {

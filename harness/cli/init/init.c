@@ -93,6 +93,13 @@ static void write_callers(FILE *out, struct arena *arena, const struct stack *st
                       "\n# No load balancer was found, so bascule's own client fails over. Put "
                       "yours here.\nclient: {order: round-robin, health_check: {path: %s}}\n",
                       asked->path);
+    } else if (stack->unreached != NULL) {
+        (void)fprintf(
+            out,
+            "\n# '%s' seems to have replicas, but no path was found that leads to them. So this\n"
+            "# tries no failover: for that, make them the nodes, name such a path, and say\n"
+            "# 'client: {direct: URL}'.\nclient: {profile: none}\n",
+            stack->unreached->name);
     } else {
         (void)fputs("\n# No replicas were found, so nothing can fail over: this asks only whether "
                     "each comes back.\nclient: {profile: none}\n",

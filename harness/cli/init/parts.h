@@ -21,6 +21,8 @@ struct stack {
     size_t count;
     bool has_replicas;                /* The nodes can stand in for each other. */
     const struct stack_member *front; /* It hands its path on to the nodes; NULL: nobody does. */
+    const struct stack_member
+        *unreached; /* It has replicas, and no path that was tried needs them. */
 };
 
 /* The project is up, and good for nothing afterwards. */
