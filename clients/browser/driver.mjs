@@ -20,7 +20,7 @@ import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { say } from '../common/bascule.mjs';
 import { EarlyVisitor, countEarlyPages } from './early-visitor.mjs';
-import { Person } from './person.mjs';
+import { Person, canLieOpen } from './person.mjs';
 import { watchStarving } from './starving.mjs';
 import { Tab } from './tab.mjs';
 import { now, oneLine, tell, within } from './tell.mjs';
@@ -100,7 +100,7 @@ async function start(options) {
         if (flaw) {
             return giveUp(flaw);
         }
-        if (number === options.tabs && options.onsets > 1) {
+        if (number === options.tabs && options.onsets > 1 && canLieOpen(options)) {
             hasRegular = await person.rehearseReuse(starving);
         }
         if (isVisitor) {

@@ -8,7 +8,7 @@
 // What a page has learned in one fault may harm it in the next, as a list of failed nodes does. So where the task can
 // be done again without a load, a regular's page is clicked after each fault, and is not loaded anew.
 //
-// Yet another one is mostly looked at: see watched-page.mjs.
+// Yet another one is mostly looked at: see watched-page.mjs. Where there is nothing to click, it is the only one.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mayKeepToItsNode } from './choices.mjs';
 import { canLieOpen } from './person.mjs';
@@ -21,12 +21,16 @@ const PAGES_MAX = 4; // Each takes the browser's time, even while it only lies o
 const GLANCE = 100; // between two looks at the calls of a page that has just loaded
 
 /** @param {import('./tell.mjs').Options} options */
-export const countEarlyPages = (options) =>
-    (canLieOpen(options) && options.faults > 0 ? Math.min(options.faults, PAGES_MAX) + 1 : 0);
+export function countEarlyPages(options) {
+    if (options.faults === 0 || options.task !== undefined || options.changes !== undefined) {
+        return 0;
+    }
+    return 1 + (canLieOpen(options) ? Math.min(options.faults, PAGES_MAX) : 0);
+}
 
 export class EarlyVisitor {
     #watched;
-    /** @type {Person} */ #fresh;
+    /** @type {Person | undefined} */ #fresh;
     /** @type {Person[]} */ #spares = [];
     /** @type {Person | undefined} */ #regular;
     #isRegularUsed = false; // since its load
@@ -65,7 +69,7 @@ export class EarlyVisitor {
             return false;
         }
         // One call may follow another, so one look is too little. A long poll is never answered, so this has an end.
-        const until = Math.min(limit, now() + this.#fresh.options.allowed);
+        const until = Math.min(limit, now() + this.#watched.person.options.allowed);
         for (let quietLooks = 0; quietLooks < 2 && now() < until;) {
             await sleep(GLANCE);
             quietLooks = this.pages.some(({ tab }) => tab.network.isAsking) ? 0 : quietLooks + 1;
@@ -77,16 +81,14 @@ export class EarlyVisitor {
     hearOfFault() {
         this.#onsets++;
         this.#lastFaultAt = now();
-        this.#faultAt = Math.min(this.#faultAt, this.#lastFaultAt);
+        this.#faultAt = this.#fresh ? Math.min(this.#faultAt, this.#lastFaultAt) : Infinity;
     }
 
     /** The pages that the next visit clicks. */
     get #next() {
-        if (this.#visits === 0) {
-            return [this.#regular ?? this.#fresh];
-        }
         const spare = this.#spares[this.#visits % this.#spares.length];
-        return [this.#fresh, this.#regular, spare].filter((page) => page !== undefined);
+        const pages = this.#visits === 0 ? [this.#regular ?? this.#fresh] : [this.#fresh, this.#regular, spare];
+        return pages.filter((page) => page !== undefined);
     }
 
     async #isTroubleNew() {
@@ -97,7 +99,7 @@ export class EarlyVisitor {
      * @param {number} began when the repetition began that the first tab has just done */
     async clickIfDue(began) {
         const isTroubleNew = await this.#isTroubleNew();
-        const isLastFault = this.#onsets >= this.#fresh.options.onsets;
+        const isLastFault = this.#fresh && this.#onsets >= this.#watched.person.options.onsets;
         // While a visit is owed, its pages will show the same error.
         if (began > this.#faultAt) {
             this.#due = this.#next;
@@ -132,7 +134,7 @@ export class EarlyVisitor {
         }
         if (clicked === this.#watched.person) {
             this.#watched.forget();
-        } else if (!this.#clicked.has(this.#fresh)) {
+        } else if (this.#fresh && !this.#clicked.has(this.#fresh)) {
             // The regular has stood in for the fresh page, which is to be loaded between two faults.
             this.#clicked.add(this.#fresh);
             await this.#open(this.#fresh);

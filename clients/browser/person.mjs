@@ -119,6 +119,7 @@ export class Person {
             await this.#beginLastStep(sight);
             await button.click();
         }
+        await firstLook;
         sight.step = undefined;
     }
 
@@ -334,10 +335,14 @@ export class Person {
             : { reason: 'page_not_ready', text: `with all nodes well, ${flaw.text}${doubt}` };
     }
 
-    /** Is the first field or the button of the task there now? After a login it is gone. */
-    canBeginTask() {
+    /** Is the first field or the button of the task there now? After a login it is gone. Without either, anything
+     * to look at will do. */
+    async canBeginTask() {
         const { page } = this.tab;
         const { fill, click = '' } = this.options;
+        if (!canLieOpen(this.options)) {
+            return overview(page).then(({ isBlank }) => !isBlank, () => true);
+        }
         return isAnyUsable(fill.length > 0 ? fieldsNamed(page, fill[0][0]) : buttonsNamed(page, click));
     }
 

@@ -469,6 +469,17 @@ ticks_with() { # ticks_with EVENT: of the second node, where the first one had a
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Connection lost"))'
 }
 
+@test "page: one without anything to click lies open, too" {
+    page "open: '/sly.html?sly=souring', see: Loaded, not: Sorry, every: 300ms, patience: 3s" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("Sorry"))'
+    page "open: '/sly.html?sly=refreshing', see: Loaded, not: Sorry, every: 300ms" < <(fed event=tick)
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: an open page that goes blank long after the fault fails" {
     page "open: '/sly.html?sly=whitening', click: Load, see: Loaded, every: 500ms, from: /api/providers,
         patience: 3s" < <(fed event=tick | sed s/7s/12s/)
