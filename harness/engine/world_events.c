@@ -4,11 +4,11 @@
 #include "base/request_form.h"
 #include "engine/parts.h"
 #include "engine/register.h"
+#include "scenario/rate.h"
 
 #include <string.h>
 
-/* A script ends its drill at once after the deed, which callers and newcomers have yet to meet. */
-#define DRILL_TAIL             NANOS_PER_S
+#define DRILL_TAIL_MAX         (10 * NANOS_PER_S)
 /* A database that comes back empty may empty its replica too. Redis does so after 5 to 7 s. */
 #define REPLICAS_FOLLOW_WITHIN (8 * NANOS_PER_S)
 #define RETURN_LIMIT           (60 * NANOS_PER_S)
@@ -76,14 +76,25 @@ static void hook_ended(struct engine *engine, const struct world_event *seen)
                                                   .exit_status = seen->hook.exit_status}});
 }
 
+/* A script ends its drill at once after the deed, which newcomers have yet to meet, and enough
+   callers of each URL to show whether it lasts. */
+static nanos drill_tail(const struct engine *engine)
+{
+    const struct traffic *traffic = &engine->scenario->traffic;
+    const nanos three_rounds = rate_span(traffic, engine->now, 3 * scenario_addresses(traffic));
+
+    return engine->now < SCENARIO_BASELINE
+               ? 0
+               : nanos_min(nanos_max(three_rounds, NANOS_PER_S), DRILL_TAIL_MAX);
+}
+
 static void interrupted(struct engine *engine, const struct world_event *seen)
 {
     if (engine->signal != 0) {
         return;
     }
     if (engine->settings->is_drill) {
-        const nanos tail = engine->now < SCENARIO_BASELINE ? 0 : DRILL_TAIL;
-        engine->traffic_end = nanos_min(engine->traffic_end, engine->now + tail);
+        engine->traffic_end = nanos_min(engine->traffic_end, engine->now + drill_tail(engine));
         return;
     }
     engine->signal = seen->signal;

@@ -278,6 +278,16 @@ has_answered() { # has_answered COUNT
     report reports/watch.json 'is_busy or any(.reasons[]; .text | contains("no new connection was served"))'
 }
 
+@test "watch: and enough callers, however slow its rate" {
+    exec_bascule watch watch "$url" --rate 1 --no-keepalive --expect 'downtime < 1m' >watch.out 2>watch.err &
+    pid_of[watch]=$!
+    wait_until "$patience_s" has_answered 5
+    echo 503 >mood
+    kill -TERM "${pid_of[watch]}"
+    finish watch 3
+    report reports/watch.json 'is_busy or any(.reasons[]; .text | contains("unserved"))'
+}
+
 @test "watch: a drill that is ended at once is no pass" {
     exec_bascule watch watch "$url" >watch.out 2>watch.err &
     pid_of[watch]=$!
