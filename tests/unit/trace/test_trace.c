@@ -104,7 +104,7 @@ TEST(the_same_is_counted_and_the_rest_told)
         "    0.051..0.151  2 probes passed",
         "        1.000000  fault kill-1 planned on primary: kill, for 10s",
         "        1.000000  fault kill-1 applied to primary, which was up",
-        "        1.000000  fault kill-1 effective on primary, confirmed by nothing",
+        "        1.000000  fault kill-1 effective on primary, confirmed by exit",
         ("        1.003000  request 200 (GET /api/raft/status) served by backup-1, after 3.000 ms: "
          "primary refused, backup-1 200"),
         "        1.003500  client believes primary failed: refused",
