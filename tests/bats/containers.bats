@@ -242,6 +242,14 @@ YAML
     is_as_before
 }
 
+@test "containers: init warns of a balancer whose port the engine has chosen" {
+    cp "$root/tests/containers/haproxy.cfg" .
+    sed 's/127.0.0.1:8090:80/80/' "$root/tests/containers/compose.yaml" >compose.yaml
+    run -0 bascule init compose.yaml
+    [[ $output == *'publish a fixed one, as in ports: ["8090:80"]'* ]]
+    is_as_before
+}
+
 @test "containers: init tells of replicas to which it found no path" {
     cat >compose.yaml <<'YAML'
 services:

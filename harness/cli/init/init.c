@@ -6,6 +6,7 @@
 #include "cli/arguments/command.h"
 #include "cli/init/parts.h"
 #include "file/atomic_file.h"
+#include "file/input_file.h"
 #include "scenario/read/reader.h"
 #include "scenario/write/yaml_writer.h"
 #include "world/container/ledger.h"
@@ -169,6 +170,26 @@ static int visit(struct engine_api *api, const char *file, struct stack *ret, st
     return is_seen ? status : -1;
 }
 
+/* An engine chooses among the high ports where the file names none. A variable may name one, so
+   this is no refusal. */
+static void warn_of_chosen_port(struct arena *arena, const struct stack_member *front,
+                                const char *file)
+{
+    enum { CHOSEN_FROM = 32768, COMPOSE_BYTES_MAX = 1 << 20 };
+    size_t length = 0;
+    const char *text = input_file_text(arena, file, COMPOSE_BYTES_MAX, &length);
+
+    if (front != NULL && front->port.outer >= CHOSEN_FROM && text != NULL &&
+        strstr(text, arena_printf(arena, "%u", front->port.outer)) == NULL) {
+        (void)fprintf(
+            stderr,
+            "bascule init: warning: port %u of '%s' is not in the compose file, so the next "
+            "run may get another;\n  publish a fixed one, as in ports: [\"8090:%u\"], and "
+            "name that in 'direct'\n",
+            front->port.outer, front->name, front->port.inner);
+    }
+}
+
 static int init(struct arena *arena, const struct options *options)
 {
     if (options->operand_count != 1) {
@@ -192,6 +213,7 @@ static int init(struct arena *arena, const struct options *options)
         status = STATUS_INCONCLUSIVE;
     } else {
         const char *shown = utf8_printable(arena, shell_word(arena, path));
+        warn_of_chosen_port(arena, stack.front, file);
         (void)printf("wrote %s; read it, then:\n  bascule run %s\n", shown, shown);
         return STATUS_GOOD;
     }
