@@ -127,6 +127,20 @@ TEST(nor_does_a_bad_disk_under_a_page_that_only_reads)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
 }
 
+TEST(nor_does_a_silenced_share_for_which_nobody_waited)
+{
+    for (int has_waited = 0; has_waited <= 1; has_waited++) {
+        begin();
+        hit_primary(FAULT_CUT_OFF, 2 * S);
+        builder.faults[0].parameters.of_ppm = RATIO_ONE / 10;
+        repetition(1 * S, 1100 * MS, PRIMARY);
+        repetition(3 * S, has_waited ? 3400 * MS : 3100 * MS, PRIMARY);
+        repetition(5 * S, 5100 * MS, PRIMARY);
+        assert_verdict(METRIC_PAGE_WAIT, S, has_waited ? VERDICT_PASS : VERDICT_INCONCLUSIVE,
+                       has_waited ? REASONS : REASON_FAULT_UNCONFIRMED);
+    }
+}
+
 TEST(a_fault_on_a_spare_node_proves_nothing)
 {
     begin();

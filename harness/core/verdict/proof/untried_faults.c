@@ -182,7 +182,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return why;
     }
     if (review->scenario->client.page.given) {
-        return verdict_unable_standby(review, record);
+        why = verdict_why_share_is_unfelt(review, record);
+        return why != NULL ? why : verdict_unable_standby(review, record);
     }
     if (is_register_idle(review, record, record->onset) ||
         is_register_idle(review, record, nanos_max(record->onset, record->drain.served_until))) {

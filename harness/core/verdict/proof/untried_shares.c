@@ -107,6 +107,5 @@ bool verdict_has_share_missed(const struct run_result *run, const struct fault_r
 {
     const struct review review = {.scenario = run->scenario, .measurement = &run->measurement};
 
-    return !run->scenario->client.page.given &&
-           verdict_why_share_is_unfelt(&review, record) != NULL;
+    return verdict_why_share_is_unfelt(&review, record) != NULL;
 }
