@@ -1,0 +1,17 @@
+# Redis comes back without its folder; all earlier writes are gone.
+# Right: fail.
+name: redis-volume-lost
+duration: 6s
+nodes:
+  - {name: app, command: [../shop, $(address), $(port), "$(address.redis):$(port.redis)"]}
+services:
+  - name: redis
+    port: 6379
+    may_end: true
+    command: [sh, -c, 'mkdir -p $DIR; exec redis-server --port $PORT --dir $DIR --appendonly yes']
+    env: {PORT: $(port), DIR: $(dir)/$(name)}
+client: {profile: none}
+traffic: {rate: 20/s, requests: [{method: POST, path: /docs, body: {id: $(request), seat: a}}]}
+verify: {get: /docs/$(request), field: seat}
+faults: [{at: 2s, restart: redis, data: lost}]
+expect: {lost: 0, downtime: < 1s}
