@@ -219,7 +219,7 @@ void engine_wait_once(struct engine *engine, nanos until);
 /* Goes on so until that time, unless the user wants to stop. */
 void engine_wait_until(struct engine *engine, nanos until);
 /* A node that is ending or starting may yet take writes back. Waits for such nodes, and for the
- * replicas of a service that was started again. Returns whether it has waited. */
+   replicas of a service that was started again. Returns whether it has waited. */
 bool engine_wait_for_returns(struct engine *engine);
 
 /* The lookup of every question for the leader; those of verification are places. */

@@ -324,8 +324,9 @@ YAML
     page "open: '/shop.html?products', see: Thanks, every: 100ms, tabs: 1" < <(fed 'body=[]')
     judge it.yaml
     skip_if_busy
-    # The page that lies open is rehearsed too, and tells no calls.
-    jq -es 'def all_of($sign): map(select(.page == $sign)); (all_of("done") | length) - 1 <=
+    # The page that lies open is rehearsed in each run too, and tells no calls.
+    jq -es --argjson runs "$(jq '.runs | length' "$result")" '
+        def all_of($sign): map(select(.page == $sign)); (all_of("done") | length) - $runs <=
         (all_of("data") | map(select(.text == "GET /api/providers" and .bytes > 0)) | length)' "$journal"
 }
 
