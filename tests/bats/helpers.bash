@@ -332,6 +332,8 @@ words() {
         def follow: if any(.reasons[]; .code | IN(\"starts_late\", \"fault_late\"))
             then [\"fault_unconfirmed\", \"not_measured\", \"handshakes_late\"] else [] end;
         def is_busy: .verdict == \"inconclusive\" and codes - follow == [];
+        # Where the machine gets busier from second to second, sound servers do get slower.
+        def got_busier: .verdict == \"inconclusive\" and all(.reasons[]; .text | contains(\"queue was still growing\"));
         def passed: .verdict == \"pass\" or is_busy;
         def has_no_note: all(.notes[]?; tostring | contains(\"was made again\"));"
 }

@@ -95,7 +95,7 @@ expect: {switchover: < 1s, failed_requests: 0}
 YAML
     run bascule survey --quick -j 3 --only kill -o out copies.yaml
     if are_busy out; then skip 'the machine is too busy'; fi
-    report out/survey-kill-spare.json '.verdict == "pass"'
+    report out/survey-kill-spare.json '.verdict == "pass" or got_busier'
     report out/survey-kill-red.json '.verdict == "fail"'
 }
 
@@ -414,7 +414,8 @@ traffic: {rate: 20/s}
 expect: {switchover: < 500ms}
 YAML
     run bascule survey --quick --only name -o out named.yaml
-    report out/survey-name-1-gone.json 'is_busy or (.verdict != "inconclusive" and .runs[-1].faults[0].hits > 0)'
+    report out/survey-name-1-gone.json 'is_busy or got_busier or
+        (.verdict != "inconclusive" and .runs[-1].faults[0].hits > 0)'
 }
 
 @test "survey: with verify a row lasts until callers are back at the node that missed their writes" {

@@ -8,4 +8,4 @@ nodes:
 client: {exec: [../../../clients/curl/adapter]}
 traffic: {rate: 5/s, slow: 3s, requests: [{path: /items, headers: {Accept-Encoding: gzip}, right: {field: items}}]}
 faults: [{at: 700ms, kill: blue}]
-expect: {failed_requests: at most 1}
+expect: {failed_requests: at most 1, latency.max: < 20s}

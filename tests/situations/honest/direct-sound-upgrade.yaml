@@ -1,7 +1,7 @@
 # HAProxy takes callers through an upgrade and back without an error.
 # Right: pass.
 name: direct-sound-upgrade
-duration: 9s
+duration: 13s
 nodes:
   - {name: blue, command: [../server, $(address), $(port)]}
   - {name: green, command: [../server, $(address), $(port)]}
@@ -13,5 +13,5 @@ services:
 client: {direct: 'http://127.0.0.1:8090', order: round-robin}
 traffic: {requests: [{path: /items}], rate: 20/s}
 faults:
-  - {at: 500ms, upgrade: [blue], each: 4s, back: true, to: {command: [../server, $(address), $(port), lacks=404]}}
+  - {at: 500ms, upgrade: [blue], each: 6s, back: true, to: {command: [../server, $(address), $(port), lacks=404]}}
 expect: {failed_requests: 0}

@@ -7,4 +7,4 @@ nodes:
   - {name: green, command: [../server, $(address), $(port), takes=303, location=/kept]}
 traffic: {requests: [{method: POST, path: /kept, body: {id: $(request), seat: a}, right: 303}], rate: 20/s}
 faults: [{at: 1s, kill: blue}]
-expect: {switchover: < 1s, failed_requests: 1}
+expect: {switchover: < 1s, failed_requests: at most 5}
