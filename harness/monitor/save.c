@@ -109,22 +109,13 @@ static void name_targets(struct draft *draft, struct fault *fault, uint32_t targ
 
 /* Elections may go otherwise next time. Where not every node could suffer that fault, the name
    stays. */
-static void aim_at_leaders(struct draft *draft)
+static void aim_at_leader(const struct draft *draft, struct fault *fault)
 {
-    struct fault *fault = draft->scenario.faults;
+    const struct fault named = *fault;
 
-    for (uint32_t i = 0; i < draft->monitor->live.fault_count; i++) {
-        if (!save_takes(draft->monitor, i)) {
-            continue;
-        }
-        if (draft->monitor->faults[i].hit_leader) {
-            const struct fault named = *fault;
-            fault->target = TARGET_LEADER;
-            fault->node_count = 0;
-            *fault = save_is_valid(&draft->scenario, &(struct error){0}) ? *fault : named;
-        }
-        fault++;
-    }
+    fault->target = TARGET_LEADER;
+    fault->node_count = 0;
+    *fault = save_is_valid(&draft->scenario, &(struct error){0}) ? *fault : named;
 }
 
 static void take_faults(struct draft *draft)
@@ -133,6 +124,7 @@ static void take_faults(struct draft *draft)
     struct scenario *scenario = &draft->scenario;
     nanos first = monitor->now;
     nanos end = monitor->running.silent_until;
+    bool hit_leader[MONITOR_FAULTS_MAX] = {0};
 
     scenario->faults = ARENA_ARRAY(&draft->arena, struct fault, monitor->live.fault_count + 1);
     scenario->fault_count = 0;
@@ -144,6 +136,7 @@ static void take_faults(struct draft *draft)
             end = nanos_max(end, nanos_max(last + monitor->settings->target, note_harm(draft, i)));
             fault.id = defaults_fault_id(&draft->arena, fault.kind, scenario->fault_count);
             name_targets(draft, &fault, monitor->faults[i].targets);
+            hit_leader[scenario->fault_count] = monitor->faults[i].hit_leader;
             scenario->faults[scenario->fault_count++] = fault;
         }
     }
@@ -152,6 +145,11 @@ static void take_faults(struct draft *draft)
         scenario->faults[i].at_to = scenario->faults[i].at_from;
     }
     scenario->duration = (end - first + NANOS_PER_S - 1) / NANOS_PER_S * NANOS_PER_S + 2 * MARGIN;
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (hit_leader[i]) {
+            aim_at_leader(draft, &scenario->faults[i]);
+        }
+    }
 }
 
 /* ---- Expectations ---- */
@@ -258,7 +256,6 @@ static json_t *write_draft(struct draft *draft)
     struct error error = {0};
 
     take_faults(draft);
-    aim_at_leaders(draft);
     if (draft->scenario.fault_count == 0) {
         return json_pack("{s:s}", "refused", "refused_nothing_done");
     }

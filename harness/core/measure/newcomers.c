@@ -264,11 +264,14 @@ static nanos closed_to_listeners(const struct measure_state *m)
 static void note_last_question(struct measure_state *m, struct door *doors,
                                const struct callers *callers, struct request_record last)
 {
+    if (!last.success) {
+        return;
+    }
     last.due = m->ret->traffic_end;
-    for (uint16_t node = 0; last.success && node < m->scenario->process_count; node++) {
+    for (uint16_t node = 0; node < m->scenario->process_count; node++) {
         advance(m, node, &doors[node], last.due);
     }
-    for (uint16_t node = 0; last.success && node < m->scenario->process_count; node++) {
+    for (uint16_t node = 0; node < m->scenario->process_count; node++) {
         if (is_closed_by_operation(m, doors, node, callers, &last) &&
             doors[node].before->asked.end < last.due) {
             m->ret->is_closed_at_end = true;
