@@ -189,25 +189,41 @@ TEST(a_page_that_was_loaded_before_the_fault_does_not_vouch_for_new_loads)
     assert_verdict(METRIC_SWITCHOVER, 4 * S, VERDICT_PASS, REASONS);
 }
 
-/* The primary is frozen from 2 s to 6 s. New loads take 1.5 s, and the open page is clicked at 4.1
- * s. */
+/* The fault lasts from 2 s to 6 s, and new loads take 1.5 s. The open page is clicked at 4.1 s. */
+static void begin_with_a_late_click(enum fault_kind kind, uint16_t served_by, nanos served_at)
+{
+    begin();
+    builder.scenario.traffic.slow = 3 * S;
+    builder_fault(kind, 1U << PRIMARY, 2 * S, 6 * S);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    repetition(2500 * MS, 4 * S, BACKUP_1);
+    tell(4100 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_BEGAN, .is_early = true});
+    answer(4100 * MS, served_at, served_by, "POST /login", 200);
+    tell(served_at, served_by, (struct page_facts){.sign = PAGE_DONE});
+    repetition(7 * S, 7100 * MS, PRIMARY);
+}
+
 TEST(nor_has_it_failed_over_if_it_sat_the_fault_out)
 {
-    for (int node = PRIMARY; node <= BACKUP_1; node++) {
-        begin();
-        builder.scenario.traffic.slow = 3 * S;
-        builder_fault(FAULT_PAUSE, 1U << PRIMARY, 2 * S, 6 * S);
-        repetition(1 * S, 1100 * MS, PRIMARY);
-        repetition(2500 * MS, 4 * S, BACKUP_1);
-        tell(4100 * MS, NODE_NONE, (struct page_facts){.sign = PAGE_BEGAN, .is_early = true});
-        answer(4100 * MS, 6004 * MS, (uint16_t)node, "POST /login", 200);
-        tell(6004 * MS, (uint16_t)node, (struct page_facts){.sign = PAGE_DONE});
-        repetition(7 * S, 7100 * MS, PRIMARY);
-        assert_verdict(METRIC_PAGE_WAIT, 3 * S,
-                       node == PRIMARY ? VERDICT_INCONCLUSIVE : VERDICT_PASS,
-                       node == PRIMARY ? REASON_NOT_MEASURED : REASONS);
-        assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
-    }
+    begin_with_a_late_click(FAULT_PAUSE, PRIMARY, 6004 * MS);
+    assert_verdict(METRIC_PAGE_WAIT, 3 * S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
+    assert_verdict(METRIC_PAGE_WAIT, 5 * S, VERDICT_PASS, REASONS);
+    begin_with_a_late_click(FAULT_PAUSE, BACKUP_1, 6004 * MS);
+    assert_verdict(METRIC_PAGE_WAIT, 3 * S, VERDICT_PASS, REASONS);
+}
+
+TEST(behind_a_proxy_it_sat_the_fault_out_if_it_was_served_just_as_that_ended)
+{
+    begin_with_a_late_click(FAULT_PAUSE, NODE_NONE, 6004 * MS);
+    assert_true(builder_measure()->page.sat_out.wait == 4004 * MS);
+    begin_with_a_late_click(FAULT_PAUSE, NODE_NONE, 6500 * MS);
+    assert_true(builder_measure()->page.sat_out.wait == 0);
+}
+
+TEST(a_fault_that_only_delays_is_not_sat_out)
+{
+    begin_with_a_late_click(FAULT_SLOW, PRIMARY, 6004 * MS);
+    assert_true(builder_measure()->page.sat_out.wait == 0);
 }
 
 TEST(nor_does_it_end_a_row_of_ever_slower_tasks)

@@ -87,7 +87,7 @@ static nanos sat_out_for(const struct measure_state *m, const struct fault_recor
     return longest;
 }
 
-void measure_page_find_bystander(struct measure_state *m)
+void measure_page_find_sitting_out(struct measure_state *m)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
@@ -99,6 +99,10 @@ void measure_page_find_bystander(struct measure_state *m)
             m->ret->page.sat_out = (struct sitting_out){wait, fault->disturbance};
         }
     }
+}
+
+void measure_page_find_bystander(struct measure_state *m)
+{
     for (size_t i = 0; i < m->ret->fault_count && m->ret->page.missed_open_page == NULL; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         if (fault->opens && fault->was_active &&

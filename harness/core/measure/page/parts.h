@@ -33,6 +33,7 @@ struct call_names {
 
 /* bystander.c */
 void measure_page_find_bystander(struct measure_state *m);
+void measure_page_find_sitting_out(struct measure_state *m);
 
 /* calls.c */
 /* Where nobody tells which node answered, any may have. */
