@@ -1,6 +1,6 @@
 // Does a page keep to the node that it chose when it was loaded? One that draws its node may have lain open at another
 // than the one that a fault hit, and then nobody has seen it leave a node.
-import { isAskedOfAll } from './rounds.mjs';
+import { isAskedOfAll, ownData, restOfRound } from './own-calls.mjs';
 
 /** @typedef {import('./call.mjs').Call} Call */
 
@@ -12,7 +12,7 @@ export const mayKeepToItsNode = () => !hasAnyChosenAnew;
 /** Looks at a load whose task is done. Returns the node that it asked beforehand and had its data from, if it did.
  * @param {import('./network.mjs').Network} network */
 export function noteChoice({ calls, data }) {
-    const last = data.filter(({ call }) => !isAskedOfAll(call)).at(-1)?.call;
+    const last = ownData(data).at(-1)?.call;
     if (last === undefined || last.isRelayed) {
         return undefined;
     }
@@ -28,5 +28,6 @@ export function noteChoice({ calls, data }) {
     // One that has asked a dead node, and then another one the same, was seen to fail over.
     const wasRetried = (/** @type {Call} */ call) => hasFailed(call) && data.some(({ call: retry }) =>
         retry.wording === call.wording && retry.node !== call.node && retry.begunAt > call.begunAt);
-    return calls.some(wasRetried) ? undefined : last.node;
+    const hasRaced = isAskedOfAll(last) && restOfRound(last, calls).length > 0;
+    return hasRaced || calls.some(wasRetried) ? undefined : last.node;
 }

@@ -12,7 +12,8 @@
 //   early-visitor.mjs  has the page open before each fault
 //   watched-page.mjs   is the open page that may break late
 //   batches.mjs        misses one of several calls with new ids
-//   rounds.mjs         knows the calls of a status bar
+//   eyes.mjs           sees whether the task is done
+//   own-calls.mjs      tells the task's calls from polls and a status bar
 //   downloads.mjs      waits for files, and weighs them
 //   storage.mjs        puts cookies and storage back
 import { createRequire } from 'node:module';

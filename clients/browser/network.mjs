@@ -5,8 +5,8 @@ import { describeCall, headerOf, hidesItsQuestion, questionNumber } from './call
 import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Dropped } from './dropped.mjs';
 import { Loops } from './loops.mjs';
+import { noteRound } from './own-calls.mjs';
 import { Owed } from './owed.mjs';
-import { noteRound } from './rounds.mjs';
 import { StandIns } from './stand-ins.mjs';
 import { now, oneLine, within } from './tell.mjs';
 

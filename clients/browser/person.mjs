@@ -1,20 +1,17 @@
-// A person in front of a tab. They do their task and look until they have what they came for: it has appeared or
-// changed, a node has sent data for it, and no error is shown. At an error they click again, and when their patience
-// is over they reload. Then they pause and begin anew; or, with `changes`, wait for the next change.
+// A person in front of a tab. They do their task and look until they have what they came for. At an error they click
+// again, and when their patience is over they reload. Then they pause and begin anew; or, with `changes`, wait for the
+// next change.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { noteChoice } from './choices.mjs';
-import { readError, saysError } from './errors.mjs';
+import { Eyes } from './eyes.mjs';
 import { diagnose, wrongAddress } from './flaws.mjs';
-import { isAskedOfAll } from './rounds.mjs';
-import { buttonsNamed, fieldsNamed, findText, firstOf, isAnyUsable, overview, read } from './screen.mjs';
+import { learnOwnCalls } from './own-calls.mjs';
+import { buttonsNamed, fieldsNamed, firstOf, isAnyUsable, overview } from './screen.mjs';
 import { now, tell, within } from './tell.mjs';
 
 const GLANCE = 150; // between two looks
 const LONG_GLANCE = 500; // once the flaw is known, so that looking does not starve the browser
 const RETRY = 1000; // between two clicks at an error
-const DRAWN_WITHIN = 200; // the last data before a failure vouch for no later change
-const DIALOG_STAYS = 1000;
-const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
 const STAGGER = 1000; // the last tab begins so much later, since in step all would miss the same moments
 const ERROR_WEIGHT = 1000; // for the picture of the worst moment, an error is as bad as so much more of waiting
 
@@ -27,24 +24,15 @@ export const canLieOpen = ({ click, fill, task, changes }) =>
 
 const pictured = { badness: 500, isFlaw: false }; // the worst moment of all tabs
 
-/** A task may end with what no change of the page tells, such as a download.
- * @param {Sight} sight @param {{ at: number }[]} data */
-function taskEnd({ returnedAt }, data) {
-    return returnedAt === undefined ? 0
-        : Math.max(returnedAt - TASK_LAG, ...data.map(({ at }) => at).filter((at) => at <= returnedAt));
-}
-
 export class Person {
     /** @type {Sight} */ #sight = { since: 0, changes: 0, isWatching: false };
     /** @type {{ look?: string, reason?: string }} */ #told = {};
     /** @type {Promise<unknown>} */ #repetition = Promise.resolve();
-    /** @type {{ content?: string, drawing?: string }} */ #shown = {};
     #toldAt = 0;
-    #lookedAt = 0;
     #triedAt = 0;
     #stoppedAt = Infinity;
     #hasToldLoop = false;
-    #alertsWhenWell = false;
+    #eyes;
     /** @type {(began: number) => Promise<void>} What happens after each repetition, before its pause. */
     afterTask = async () => {};
 
@@ -54,6 +42,7 @@ export class Person {
         this.tab = tab;
         this.options = options;
         this.task = task;
+        this.#eyes = new Eyes(tab, options);
     }
 
     get isStopped() {
@@ -68,26 +57,9 @@ export class Person {
 
     // ---- Doing ----
 
-    /** @param {Sight} sight */
-    #wanted(sight) {
-        const { see, changes } = this.options;
-        return see !== undefined && !sight.isWatching ? findText(this.tab.page, see)
-            : this.tab.page.locator(changes ?? 'html');
-    }
-
-    /** While nothing new is drawn, the content stays what it was. @param {import('playwright-core').Locator} wanted */
-    async #read(wanted) {
-        const found = await read(wanted);
-        if (found.content === undefined) {
-            return found;
-        }
-        this.#shown = found.drawing === this.#shown.drawing ? this.#shown : found;
-        return { ...found, content: this.#shown.content };
-    }
-
     /** What is there before the last step does not count. @param {Sight} sight */
     async #beginLastStep(sight) {
-        sight.content = (await this.#read(this.#wanted(sight))).content;
+        sight.content = (await this.#eyes.read(sight)).content;
         sight.since = this.#triedAt = now();
     }
 
@@ -146,51 +118,9 @@ export class Person {
 
     // ---- Looking ----
 
-    /** Returns when the person had what they came for, and from whom, if they have. @param {boolean} isOverdue */
-    async #look(isOverdue) {
-        const { page, network, loads } = this.tab;
-        const { see, changes } = this.options;
-        const [sight, before] = [this.#sight, this.#lookedAt];
-        const hadError = sight.error !== undefined;
-        if (sight.step === undefined) {
-            this.#lookedAt = now();
-            const { content, at } = await this.#read(this.#wanted(sight));
-            const former = sight.content ?? sight.lastTrue; // A figure may go, and come back as it was.
-            if (content === undefined && (see ?? changes) !== undefined) {
-                sight.changedAt = undefined;
-            } else if (content !== former || (content === undefined && sight.changedAt === undefined)) {
-                // A canvas or a style sheet changes what is seen without a change that the page could time.
-                sight.changedAt = at >= Math.max(before, sight.since) - 2 ? at : now();
-                sight.changes++;
-            }
-            sight.content = content;
-        }
-        sight.error = await this.#findError() ?? loads.error;
-        sight.whole = isOverdue ? await overview(page) : undefined;
-        await network.caughtUp;
-        const data = network.data.filter(({ at }) => at > sight.since);
-        // The same result once more need not change the page.
-        if (sight.isReused && !sight.step && sight.error === undefined && !network.awaited &&
-            (sight.content !== undefined || see === undefined)) {
-            sight.changedAt ??= data.at(-1)?.at;
-        }
-        if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
-            loads.downloads.isAwaited || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
-            return undefined;
-        }
-        const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
-        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloads.endedAt);
-        return { at, node: (data.filter(({ call }) => !isAskedOfAll(call)).at(-1) ?? data.at(-1))?.node };
-    }
-
-    async #findError() {
-        const { not } = this.options;
-        return (not === undefined ? undefined : await readError(this.tab.page, not)) ?? this.#findErrorDialog();
-    }
-
     /** A page that is just being replaced, or is too busy to be looked at, shows none. */
     glanceAtError() {
-        return within(RETRY, this.#findError().catch(() => undefined));
+        return within(RETRY, this.#eyes.findError(this.#sight).catch(() => undefined));
     }
 
     /** Most pages clear their error at the next click or key. @param {Sight} sight */
@@ -202,27 +132,24 @@ export class Person {
         }
     }
 
-    /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is
-     * well. Playwright closes it at once, where a person would need a moment from when they first look. */
-    #findErrorDialog() {
-        const { not } = this.options;
-        const dialogs = this.tab.dialogs.filter((dialog) => (dialog.closedAt ??= now() + DIALOG_STAYS) > now());
-        this.#alertsWhenWell ||= this.tab.network.isRehearsing && dialogs.some(({ isAlert }) => isAlert);
-        const found = dialogs.reverse().find(({ text, isAlert }) =>
-            (isAlert && !this.#alertsWhenWell) || (not && saysError(text, not)));
-        this.#sight.dialogUntil = found?.closedAt ?? this.#sight.dialogUntil;
-        return found?.text;
-    }
-
     /** @param {number} limit @param {boolean} isOverdue */
     async #glance(limit, isOverdue) {
         const sight = this.#sight;
         await sleep(this.#told.reason === undefined ? GLANCE : LONG_GLANCE);
-        return within(Math.max(limit - now(), RETRY), this.#look(isOverdue).catch((error) => {
+        return within(Math.max(limit - now(), RETRY), this.#eyes.look(sight, isOverdue).catch((error) => {
             // Otherwise the page was just being replaced by the next one.
             sight.thrown ??= /selector/i.test(error.message) ? error : undefined;
             return undefined;
         }));
+    }
+
+    /** @param {{ at: number, node?: string }} done */
+    #tellDone({ at, node }) {
+        const { since, isReused } = this.#sight;
+        if (canLieOpen(this.options) && !isReused) {
+            learnOwnCalls(this.tab.network.data.filter(({ call }) => call.begunAt > since && call.begunAt <= at));
+        }
+        this.#tell('done', at, { node });
     }
 
     /** @param {number} waited */
@@ -278,7 +205,7 @@ export class Person {
             const sight = this.#sight;
             this.#tellMisconduct();
             if (done) {
-                this.#tell('done', done.at, { node: done.node });
+                this.#tellDone(done);
                 return true;
             }
             this.#tellUnwell(waited);
@@ -315,7 +242,7 @@ export class Person {
         while (now() < limit && ownTime() < loaded + this.options.patience && this.#sight.thrown === undefined) {
             const done = await this.#glance(limit, ownTime() > loaded + GLANCE);
             if (done) {
-                this.#tell('done', done.at, { node: done.node });
+                this.#tellDone(done);
                 return network.falseNode ? wrongAddress(network.falseNode, this.options) : undefined;
             }
             isErrorExplained = this.#sight.error === undefined ? undefined : isErrorExplained ?? starving.explainsError();
@@ -433,11 +360,11 @@ export class Person {
     }
 
     /** The wait for the next change begins with the last, also if the page stood still so long after it that the run
-     * is over when it is seen. @param {string} changes */
-    async #awaitChange(changes) {
+     * is over when it is seen. */
+    async #awaitChange() {
         const since = this.#toldAt;
         const { content } = this.#sight.isWatching ? this.#sight
-            : await this.#read(this.tab.page.locator(changes)).catch(() => this.#sight);
+            : await this.#eyes.read({ isWatching: true }).catch(() => this.#sight);
         this.#sight = { since, changes: 0, isWatching: true, content, lastTrue: content };
         const hasChanged = await this.#persist(since);
         if (hasChanged) {
@@ -446,12 +373,11 @@ export class Person {
         return hasChanged;
     }
 
-    /** Only a change after the end shows that the page has got over a call that failed just before it.
-     * @param {string} changes */
-    async #watch(changes) {
+    /** Only a change after the end shows that the page has got over a call that failed just before it. */
+    async #watch() {
         this.#tell('began', now());
         for (let hasChanged = true; hasChanged && this.#toldAt < this.#stoppedAt;) {
-            hasChanged = await this.#awaitChange(changes);
+            hasChanged = await this.#awaitChange();
             await this.#lookAtPictures();
             this.tab.network.tellMissing(now());
             this.tab.network.tellHanging(this.options.allowed);
@@ -459,12 +385,11 @@ export class Person {
     }
 
     async repeat() {
-        const { changes } = this.options;
         this.tab.network.isRehearsing = false;
-        if (changes === undefined) {
+        if (this.options.changes === undefined) {
             return this.#repeatTask();
         }
-        this.#repetition = this.#watch(changes);
+        this.#repetition = this.#watch();
         await this.#repetition;
     }
 

@@ -37,7 +37,7 @@ function presetStorage({ port, origins, entries }) {
 /** A saved session stands for somebody who has just signed in to the page's own address. The browser would drop a
  * cookie without a word that has expired since, or was saved elsewhere, and a newcomer would be tried instead.
  * @param {Saved['cookies']} cookies @param {Saved['origins']} origins */
-function asSavedHereAndNow(cookies, origins) {
+export function asSavedHereAndNow(cookies, origins) {
     const lasting = cookies.map((cookie) => ({ ...cookie, expires: -1 }));
     const savedFor = (/** @type {string} */ host) =>
         lasting.filter(({ domain = '' }) => `.${host}`.endsWith(domain.replace(/^\.?/, '.')));

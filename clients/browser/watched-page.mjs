@@ -11,6 +11,7 @@ export class WatchedPage {
     #hadError = false; // at the last look
     #couldBegin = false; // likewise
     #endsAt = Infinity; // the run, until the last click is made
+    #askedAt = Infinity; // for the last turn
 
     /** @param {import('./person.mjs').Person} person */
     constructor(person) {
@@ -35,12 +36,14 @@ export class WatchedPage {
         return (this.#hadError && !hadError) || (couldBegin && !this.#couldBegin);
     }
 
-    /** Says yes once, at the last repetition that leaves time for a wait to become overdue.
-     * @param {number} clickedAt when another open page was clicked last */
+    /** Says yes once, at the last repetition that leaves time for a wait to become overdue; if that one was missed, at
+     * any that leaves time for a click. @param {number} clickedAt when another open page was clicked last */
     takeLastTurn(clickedAt) {
         const { every, allowed } = this.person.options;
-        const left = this.#endsAt - now() - allowed;
-        const isDue = left > 0 && left < every + REPETITION && now() > clickedAt + CALM_FROM;
+        const turn = Math.max(every + REPETITION, now() - this.#askedAt);
+        const left = this.#endsAt - now();
+        const isDue = left > Math.min(allowed, turn) && left < allowed + turn && now() > clickedAt + CALM_FROM;
+        this.#askedAt = now();
         this.#endsAt = isDue ? Infinity : this.#endsAt;
         return isDue;
     }

@@ -240,6 +240,17 @@ YAML
     report "$result" '.verdict == "inconclusive" and any(.reasons[]; .text | contains("had drawn another"))'
 }
 
+@test "page: nor if it has drawn its node by putting the task's call to all" {
+    page "open: '/chooser.html?turns&race', click: Show, see: Found, patience: 3s" <<'YAML'
+duration: 10s
+faults: [{at: 3s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "inconclusive" and any(.reasons[]; .text | contains("had drawn another"))'
+}
+
 @test "page: one that spreads its calls and retries each has drawn no node" {
     page "open: '/sly.html?sly=spreading', click: Load, see: Loaded, every: 100ms" < <(fed event=tick)
     judge it.yaml
@@ -278,6 +289,13 @@ YAML
 
 @test "page: what one has learned in a fault meets the next" {
     in_turn unforgiving
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
+}
+
+@test "page: a poll does not vouch for the result that its last click has left" {
+    in_turn taciturn
     judge it.yaml
     skip_if_busy
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
@@ -331,6 +349,21 @@ YAML
     [ -z "$lacks" ] || skip "$lacks"
     run -0 node "$root/tests/page/cut-click.mjs" error
     [[ $output == *unclicked* ]]
+}
+
+@test "page: the one that is only looked at gets its last click, also between slow repetitions" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/last-turn.mjs"
+}
+
+@test "page: a task's own calls are told from a poll" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/own-calls.mjs"
+}
+
+@test "page: it gets the cookies of the host where its session was saved" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/cookies.mjs"
 }
 
 @test "page: one whose loads stay slow has not recovered by a click on a page from before the fault" {

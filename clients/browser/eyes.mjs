@@ -1,0 +1,107 @@
+// Looks whether a person has what they came for: it has appeared or changed, a node has sent data for it, and no error
+// is shown.
+import { readError, saysError } from './errors.mjs';
+import { ownData } from './own-calls.mjs';
+import { findText, overview, read } from './screen.mjs';
+import { now } from './tell.mjs';
+
+const DRAWN_WITHIN = 200; // the last data before a failure vouch for no later change
+const DIALOG_STAYS = 1000;
+const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
+
+/** @typedef {import('./flaws.mjs').Sight} Sight */
+
+/** A task may end with what no change of the page tells, such as a download.
+ * @param {Sight} sight @param {{ at: number }[]} data */
+function taskEnd({ returnedAt }, data) {
+    return returnedAt === undefined ? 0
+        : Math.max(returnedAt - TASK_LAG, ...data.map(({ at }) => at).filter((at) => at <= returnedAt));
+}
+
+export class Eyes {
+    /** @type {{ content?: string, drawing?: string }} */ #shown = {};
+    #lookedAt = 0;
+    #alertsWhenWell = false;
+
+    /** @param {import('./tab.mjs').Tab} tab @param {import('./tell.mjs').Options} options */
+    constructor(tab, options) {
+        this.tab = tab;
+        this.options = options;
+    }
+
+    /** Reads what is waited for. While nothing new is drawn, the content stays what it was.
+     * @param {{ isWatching: boolean }} sight */
+    async read({ isWatching }) {
+        const { page } = this.tab;
+        const { see, changes } = this.options;
+        const found = await read(see !== undefined && !isWatching ? findText(page, see) : page.locator(changes ?? 'html'));
+        if (found.content === undefined) {
+            return found;
+        }
+        this.#shown = found.drawing === this.#shown.drawing ? this.#shown : found;
+        return { ...found, content: this.#shown.content };
+    }
+
+    /** @param {Sight} sight */
+    async #noteChange(sight) {
+        const { see, changes } = this.options;
+        const before = this.#lookedAt;
+        this.#lookedAt = now();
+        const { content, at } = await this.read(sight);
+        const former = sight.content ?? sight.lastTrue; // A figure may go, and come back as it was.
+        if (content === undefined && (see ?? changes) !== undefined) {
+            sight.changedAt = undefined;
+        } else if (content !== former || (content === undefined && sight.changedAt === undefined)) {
+            // A canvas or a style sheet changes what is seen without a change that the page could time.
+            sight.changedAt = at >= Math.max(before, sight.since) - 2 ? at : now();
+            sight.changes++;
+        }
+        sight.content = content;
+    }
+
+    /** Returns when the person had what they came for, and from whom, if they have.
+     * @param {Sight} sight @param {boolean} isOverdue */
+    async look(sight, isOverdue) {
+        const { page, network, loads } = this.tab;
+        const hadError = sight.error !== undefined;
+        if (sight.step === undefined) {
+            await this.#noteChange(sight);
+        }
+        sight.error = await this.findError(sight) ?? loads.error;
+        sight.whole = isOverdue ? await overview(page) : undefined;
+        await network.caughtUp;
+        const data = network.data.filter(({ at }) => at > sight.since);
+        const own = ownData(data).at(-1);
+        // The same result once more need not change the page.
+        if (sight.isReused && !sight.step && sight.error === undefined && !network.awaited &&
+            (sight.content !== undefined || this.options.see === undefined)) {
+            sight.changedAt ??= own?.at;
+        }
+        if (sight.changedAt === undefined || sight.error !== undefined || data.length === 0 ||
+            loads.downloads.isAwaited || (sight.isWatching && sight.changedAt > network.failingSince + DRAWN_WITHIN)) {
+            return undefined;
+        }
+        const clearedAt = hadError ? Math.max((await read(page.locator('html'))).at, sight.dialogUntil ?? 0) : 0;
+        const at = Math.max(sight.changedAt, data[0].at, clearedAt, taskEnd(sight, data), loads.downloads.endedAt);
+        return { at, node: (own ?? data.at(-1))?.node };
+    }
+
+    /** @param {Sight} sight */
+    async findError(sight) {
+        const { not } = this.options;
+        return (not === undefined ? undefined : await readError(this.tab.page, not)) ?? this.#findErrorDialog(sight);
+    }
+
+    /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is
+     * well. Playwright closes it at once, where a person would need a moment from when they first look.
+     * @param {Sight} sight */
+    #findErrorDialog(sight) {
+        const { not } = this.options;
+        const dialogs = this.tab.dialogs.filter((dialog) => (dialog.closedAt ??= now() + DIALOG_STAYS) > now());
+        this.#alertsWhenWell ||= this.tab.network.isRehearsing && dialogs.some(({ isAlert }) => isAlert);
+        const found = dialogs.reverse().find(({ text, isAlert }) =>
+            (isAlert && !this.#alertsWhenWell) || (not && saysError(text, not)));
+        sight.dialogUntil = found?.closedAt ?? sight.dialogUntil;
+        return found?.text;
+    }
+}
