@@ -97,7 +97,7 @@ struct engine {
     struct alerts *alerts;
     struct cues *cues;              /* NULL: no fault waits for another */
     struct leader_answer *leaders;  /* by node; NULL: nobody asks */
-    nanos replicas_follow_by;       /* after one of several services was started again; else 0 */
+    nanos replicas_follow_by;       /* after a program of yours was started again; else 0 */
     nanos leader_ask_at;            /* NANOS_NEVER: not now */
     struct verify_run *verify;      /* NULL: the scenario has none */
     struct register_run *registers; /* likewise */

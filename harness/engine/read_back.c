@@ -306,9 +306,13 @@ void engine_read_back(struct engine *engine)
     const uint8_t *states = find_states(engine);
     const bool awaits_writes = engine->ops->is_resending != NULL &&
                                engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);
+    const bool awaits_replicas = engine->now < engine->replicas_follow_by;
     struct read_backs reading = read_all(engine, states);
     if (awaits_writes) {
         await_resent(engine);
+    }
+    if (awaits_writes || awaits_replicas) {
+        engine_wait_until(engine, engine->replicas_follow_by);
         const struct read_backs later = read_all(engine, states);
         keep_worse(engine, reading.copies, later.copies);
         keep_worse(engine, reading.kept, later.kept);

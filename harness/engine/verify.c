@@ -241,6 +241,7 @@ static bool prove_question_for_leader(struct engine *engine, uint16_t leader, na
 static bool let_nodes_settle(struct engine *engine)
 {
     (void)engine_wait_for_returns(engine);
+    engine_wait_until(engine, engine->replicas_follow_by);
     engine_leader_await_one(engine);
     engine_wait_until(engine, engine->now + engine->scenario->verify.settle);
     return engine->signal == 0;

@@ -127,12 +127,21 @@ static void take_problem(struct engine *engine, const struct world_event *seen)
     engine_record_problem(engine, seen->at, seen->node, seen->problem.reason, seen->problem.text);
 }
 
+/* Stubs copy nothing from each other. */
+static bool may_have_replica(const struct scenario *scenario, uint16_t node)
+{
+    for (uint16_t other = 0; other < scenario->process_count; other++) {
+        if (other != node && scenario->nodes[other].kind != NODE_STUB) {
+            return scenario->nodes[node].kind != NODE_STUB;
+        }
+    }
+    return false;
+}
+
 static void node_changed(struct engine *engine, const struct world_event *seen)
 {
-    const struct scenario *scenario = engine->scenario;
-
     if (seen->node_change.state == NODE_STATE_READY && seen->at > 0 &&
-        seen->node >= scenario->node_count && scenario->process_count > scenario->node_count + 1) {
+        may_have_replica(engine->scenario, seen->node)) {
         engine->replicas_follow_by = seen->at + REPLICAS_FOLLOW_WITHIN;
     }
     engine_record(
@@ -304,10 +313,6 @@ bool engine_wait_for_returns(struct engine *engine)
             break;
         }
         engine_wait_once(engine, limit);
-        has_waited = true;
-    }
-    if (!engine->run_invalid && engine->now < engine->replicas_follow_by) {
-        engine_wait_until(engine, engine->replicas_follow_by);
         has_waited = true;
     }
     return has_waited;
