@@ -421,11 +421,14 @@ YAML
     [[ $output == *"all inconclusive"* ]]
 }
 
+# Its server has left its parent, so no signal finds it.
+daemon="[sh, -c, 'setsid -f $situations/server \$(address) \$(port); exec sleep 60']"
+
 @test "lies: a fault that did not hold is no failure to switch" {
     scenario loose <<YAML
 duration: 4s
 nodes:
-  - {name: blue, port: 8080, command: [setsid, -w, $situations/server, "\$(address)", "\$(port)"]}
+  - {name: blue, port: 8080, command: $daemon}
   - {name: green, port: 8081, command: [$situations/server, "\$(address)", "\$(port)"]}
 traffic: {rate: 20/s, slow: 1s, requests: [{path: /items}]}
 faults: [{at: 500ms, pause: blue}]
@@ -439,8 +442,8 @@ YAML
     scenario loose <<YAML
 duration: 6s
 nodes:
-  - {name: blue, port: 8080, command: [$situations/starter, "\$(address)", "\$(port)"]}
-  - {name: green, port: 8081, command: [$situations/starter, "\$(address)", "\$(port)"]}
+  - {name: blue, port: 8080, command: $daemon}
+  - {name: green, port: 8081, command: $daemon}
 client: {attempt_timeout: 5s, request_deadline: 20s, health_check: none}
 traffic: {rate: 20/s, requests: [{path: /items}]}
 faults: [{at: 1s..3s, for: 3s, pause: current}]

@@ -2,11 +2,11 @@
    do, and PostgreSQL does so with each connection:
 
      bascule -- start.sh (group 4711, stopped)
-                 `-- server (group 4712, goes on and serves)
+                 `-- server (group 4712, would go on and serve)
 
-   So the family of the first process is walked through: nobody outside of the group may go on, and
-   somebody of the family must hold the port, or a stranger serves there. Where /proc does not show
-   the family nothing is said. */
+   So the family of the first process is walked through: those outside of the group get the signal
+   too, and somebody of the family must hold the port, or a stranger serves there. Where /proc does
+   not show the family nothing is said. */
 #include "world/process/escaped.h"
 
 #include "base/text.h"
@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 static const char of_another_user[] = "a process that it started as another user goes on";
+static const char too_many[] = "it had started more processes than bascule can follow";
 
 struct family {
     pid_t members[FAMILY_MAX];
@@ -108,9 +109,43 @@ static bool may_hold(pid_t pid, const char *socket_link)
            access(path_of(path, pid, "fd"), R_OK | X_OK) != 0;
 }
 
-const char *escaped_from_stop(pid_t leader, uint16_t port)
+/* Parents come first. A stopped one reaps nobody, so the numbers of its children stay theirs. */
+static void stop_family(struct family *family, pid_t leader)
+{
+    *family = (struct family){.members = {leader}, .count = 1};
+    for (size_t i = 0; i < family->count; i++) {
+        if (getpgid(family->members[i]) != leader) {
+            kill(family->members[i], SIGSTOP);
+        }
+        add_children_of(family, family->members[i]);
+    }
+}
+
+void escaped_stop(pid_t leader)
+{
+    struct family family;
+    stop_family(&family, leader);
+}
+
+/* Children come first, or a parent might see their stop, and take it for their will. */
+void escaped_continue(pid_t leader)
 {
     struct family family = {.members = {leader}, .count = 1};
+
+    for (size_t i = 0; i < family.count; i++) {
+        add_children_of(&family, family.members[i]);
+    }
+    while (family.count > 0) {
+        const pid_t member = family.members[--family.count];
+        if (getpgid(member) != leader) {
+            kill(member, SIGCONT);
+        }
+    }
+}
+
+const char *escaped_from_stop(pid_t leader, uint16_t port)
+{
+    struct family family;
     char number[16];
     char link[PORT_SOCKET_MAX];
     struct text text;
@@ -118,14 +153,15 @@ const char *escaped_from_stop(pid_t leader, uint16_t port)
     text_printf(&text, "%d", (int)leader);
     bool is_served = port != 0 && port_find_listener(number, port, link);
     bool is_held = false;
+    stop_family(&family, leader); /* A fork may have been under way the first time. */
     for (size_t i = 0; i < family.count; i++) {
         is_held = is_held || (is_served && may_hold(family.members[i], link));
-        if (!is_reached(family.members[i], leader) && goes_on(family.members[i])) {
-            return getpgid(family.members[i]) == leader
-                       ? of_another_user
-                       : "a process that it started in a session of its own goes on";
+        if (kill(family.members[i], 0) != 0 && goes_on(family.members[i])) {
+            return of_another_user;
         }
-        add_children_of(&family, family.members[i]);
+    }
+    if (family.count == FAMILY_MAX) {
+        return too_many;
     }
     return is_served && !is_held ? "another process serves its port, and goes on" : NULL;
 }
@@ -190,7 +226,7 @@ const char *escaped_from_end(const struct escaped_processes *escaped)
             return of_another_user;
         }
     }
-    return escaped->lacks_some ? "it had started more processes than bascule can follow" : NULL;
+    return escaped->lacks_some ? too_many : NULL;
 }
 
 void escaped_done(struct escaped_processes *escaped)

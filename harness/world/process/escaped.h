@@ -1,5 +1,5 @@
 /* What a program of the user's has started in another process group or session gets no signal of
-   its group. A stop does not reach it, and an end has to. */
+   its group. A stop and an end have to reach it all the same. */
 #ifndef BASCULE_WORLD_PROCESS_ESCAPED_H
 #define BASCULE_WORLD_PROCESS_ESCAPED_H
 
@@ -27,6 +27,9 @@ const char *escaped_from_end(const struct escaped_processes *escaped);
 /* Kills what is left of them. */
 void escaped_done(struct escaped_processes *escaped);
 
+/* The one is called after the group has got SIGSTOP, the other before it gets SIGCONT. */
+void escaped_stop(pid_t leader);
+void escaped_continue(pid_t leader);
 /* Returns NULL if the whole program is stopped, or else who goes on, for a sentence. leader: the
    group's first process; port: where the program listens, 0: nowhere. */
 const char *escaped_from_stop(pid_t leader, uint16_t port);

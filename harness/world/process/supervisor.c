@@ -245,9 +245,14 @@ bool supervisor_signal(struct supervisor *supervisor, uint16_t node, int signal)
         escaped_find(&process->escaped, process->pid, signal == SIGKILL);
         process->end_signal = signal;
     }
+    if (signal == SIGCONT && process_kind(process) == NODE_COMMAND) {
+        escaped_continue(process->pid);
+    }
     bool was_sent = kill(-process->pid, signal) == 0;
     if (signal == SIGKILL) {
         escaped_signal(&process->escaped, signal);
+    } else if (signal == SIGSTOP && process_kind(process) == NODE_COMMAND) {
+        escaped_stop(process->pid);
     }
     return was_sent;
 }
@@ -299,7 +304,8 @@ static void look_for_stop(struct process *process)
                                   it */
         process->stop_asked = false;
         process->state = PROCESS_STOPPED;
-        const char *awake = process_kind(process) == NODE_COMMAND
+        /* That look stops latecomers, whom nobody would wake if the pause is over already. */
+        const char *awake = process_kind(process) == NODE_COMMAND && !process->continue_asked
                                 ? escaped_from_stop(process->pid, process_port(process))
                                 : NULL;
         process_tell(process, (struct process_event){

@@ -275,6 +275,7 @@ void supervisor_stop(struct supervisor *supervisor, nanos now)
         process->ready_limit = NANOS_NEVER;
         process->kill_at = nanos_add(now, node_of(process)->stop.within);
         kill(-process->pid, node_of(process)->stop.signal);
+        escaped_continue(process->pid);
         kill(-process->pid, SIGCONT); /* a stopped one would not hear it */
     }
 }
