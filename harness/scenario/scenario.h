@@ -373,11 +373,18 @@ bool scenario_has_fault(const struct scenario *scenario, enum fault_kind kind);
 bool scenario_fault_deposes(const struct scenario *scenario, const struct fault *fault);
 
 /* May a request wait in the relay, and be executed only when the faults are over? */
+static inline bool fault_kind_holds_bytes_back(enum fault_kind kind)
+{
+    return kind == FAULT_CUT_OFF || kind == FAULT_DELAY || kind == FAULT_THROTTLE;
+}
 static inline bool scenario_holds_bytes_back(const struct scenario *scenario)
 {
-    return scenario_has_fault(scenario, FAULT_CUT_OFF) ||
-           scenario_has_fault(scenario, FAULT_DELAY) ||
-           scenario_has_fault(scenario, FAULT_THROTTLE);
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (fault_kind_holds_bytes_back(scenario->faults[i].kind)) {
+            return true;
+        }
+    }
+    return false;
 }
 /* Does it cut answers only after more bytes than an event may have? */
 static inline bool scenario_fault_cuts_late(const struct fault *fault)

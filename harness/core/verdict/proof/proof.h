@@ -64,6 +64,9 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record);
 const char *verdict_why_share_is_unfelt(const struct review *review,
                                         const struct fault_record *record);
+/* Does that fault hold bytes back, and did neither it nor another such keep a caller waiting? */
+bool verdict_has_proxy_held_up_nobody(const struct review *review,
+                                      const struct fault_record *asked);
 const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                                           const struct fault_record *record);
 const struct spoiled_commits *verdict_find_commits(const struct review *review);

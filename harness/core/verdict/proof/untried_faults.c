@@ -75,6 +75,17 @@ static bool were_all_unused(const struct review *review, const struct fault_reco
            !has_any_request_arrived(review->journal);
 }
 
+/* Clients of a cluster learn its ports from the nodes, and these lie behind the proxy. */
+static bool may_be_bypassed(const struct review *review, const struct fault_record *record)
+{
+    return record->was_active && record->target_count > 0 &&
+           scenario_node_is_told(&review->scenario->nodes[record->targets[0]], "$(port)") &&
+           !scenario_client_is_seen(&review->scenario->client) &&
+           verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
+           verdict_has_proxy_held_up_nobody(review, record) &&
+           !has_any_request_arrived(review->journal);
+}
+
 /* Did a fault hold for a second or more while the register was not both written and read? */
 static bool is_register_idle(const struct review *review, const struct fault_record *record,
                              nanos from)
@@ -208,6 +219,10 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     why = verdict_why_share_is_unfelt(review, record);
     if (why != NULL) {
         return why;
+    }
+    if (may_be_bypassed(review, record)) {
+        return "no caller had to wait, and none was seen at its node; hit one that they ask, and "
+               "by 'blackhole' if they learn its port from the node and so go past the proxy";
     }
     if (verdict_had_no_turn(review->scenario, review->measurement, record) &&
         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) {

@@ -103,6 +103,22 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
                : "no caller had to wait, so it may have hit only health checks; raise 'of'";
 }
 
+bool verdict_has_proxy_held_up_nobody(const struct review *review, const struct fault_record *asked)
+{
+    bool is_among = false;
+
+    for (size_t i = 0; i < review->measurement->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[i];
+        if (fault_kind_holds_bytes_back(review->scenario->faults[record->fault].kind)) {
+            if (!has_held_up_no_caller(review, record)) {
+                return false;
+            }
+            is_among |= record == asked;
+        }
+    }
+    return is_among;
+}
+
 bool verdict_has_share_missed(const struct run_result *run, const struct fault_record *record)
 {
     const struct review review = {.scenario = run->scenario, .measurement = &run->measurement};
