@@ -453,6 +453,20 @@ YAML
     report reports/loose.json '.reasons | tostring | contains("goes on") and (contains("met fault") | not)'
 }
 
+@test "lies: the start of a dead node is not said to wait for its end" {
+    scenario slow <<YAML
+duration: 2s
+nodes:
+  - {name: blue, port: 8080, command: [sh, -c, 'mkdir \$(dir)/once || sleep 60; exec $situations/server \$(address) \$(port)']}
+  - {name: green, port: 8081}
+traffic: {rate: 20/s, slow: 1s}
+faults: [{at: 500ms, kill: blue}, {at: 1s, restart: blue}]
+expect: {failed_requests: at most 5}
+YAML
+    run -3 bascule run -o reports slow.yaml
+    report reports/slow.json '.reasons | tostring | contains("its process was not ready")'
+}
+
 @test "lies: the note on which a pass rests is in a survey, in a search of seeds and in JUnit" {
     scenario noted <<'YAML'
 duration: 4s

@@ -1,7 +1,7 @@
 # A node is back without its data, and serves callers as before.
 # Right: pass.
 name: able-emptied-node-that-callers-reach
-duration: 4s
+duration: 8s
 nodes:
   - {name: blue, port: 8080, command: [sh, -c, 'mkdir -p "$0"; echo data >"$0/file"; exec ../server "$@"',
      "$(dir)/$(name)", "$(address)", "$(port)"]}

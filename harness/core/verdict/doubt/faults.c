@@ -105,10 +105,12 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
                             verdict_nanos_text(review->arena, record->planned));
     }
     if (record->effective == NANOS_NEVER && measure_may_drain(fault->kind)) {
-        return arena_printf(review->arena,
-                            "fault '%s' was applied at %s, but its process had not ended when the "
-                            "run did; lengthen 'duration', or see in its log what it waits for",
-                            fault->id, verdict_nanos_text(review->arena, record->applied));
+        return arena_printf(
+            review->arena,
+            "fault '%s' was applied at %s, but its process %s by the end of the run; "
+            "lengthen 'duration', or see in its log what it waits for",
+            fault->id, verdict_nanos_text(review->arena, record->applied),
+            record->opens ? "had not ended" : "was not ready");
     }
     if (record->effective == NANOS_NEVER) {
         return arena_printf(review->arena,
