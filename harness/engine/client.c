@@ -93,6 +93,7 @@ void engine_end_request(struct engine *engine, uint32_t request, struct event ev
         answered && scenario_status_acknowledges(
                         &engine->scenario->traffic.requests[engine->requests[request].mix],
                         event.request_end.status);
+    engine_verify_repeat_early(engine, request);
     if (engine->requests[request].acknowledged && event.node != NODE_NONE) {
         engine->serving = event.node;
         if (scenario_client_is_seen(&engine->scenario->client)) {

@@ -251,6 +251,8 @@ void engine_leader_record(struct engine *engine, uint16_t node, uint32_t fault);
 /* verify.c: after the traffic, whether each acknowledged write is there. */
 void engine_verify_init(struct engine *engine);
 void engine_verify_begin(struct engine *engine);
+/* Puts the unanswered early questions again, if that request was a write that is acknowledged. */
+void engine_verify_repeat_early(struct engine *engine, uint32_t ended);
 void engine_verify(struct engine *engine);
 void engine_verify_hear(struct engine *engine, const struct world_event *seen);
 /* That node was seen to get the request. */

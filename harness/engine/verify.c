@@ -1,17 +1,13 @@
 /* After the traffic each acknowledged write is looked for; verify_write.c does that for one.
 
-   The numbers of requests are the same in each run, and a store may outlive one. So a few writes
-   are looked for before they are made, too: if they are there, finding them later proves nothing.
-
    A node that is frozen for good stays so, unless callers depend on it and get no answer. If what
    they depend on is too busy for our questions, these wait. Where nodes were also split, the
    writes must still be there after it has thawed. */
 #include "engine/verify.h"
 
-#define LOOKUPS_EARLY 4
 /* The whole search ends then: if all nodes are gone, none answers. */
-#define VERIFY_LIMIT  (60 * NANOS_PER_S)
-#define BUSY_PAUSE    (50 * NANOS_PER_MS)
+#define VERIFY_LIMIT (60 * NANOS_PER_S)
+#define BUSY_PAUSE   (50 * NANOS_PER_MS)
 
 bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 {
@@ -129,12 +125,9 @@ static bool should_keep_faults(const struct engine *engine)
     return any_for_good && !scenario_has_only_stubs(scenario);
 }
 
-/* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
-   since the earlier run may have been shorter. */
 void engine_verify_init(struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
-    struct pacer ahead = engine->pacer;
 
     if (!scenario->verify.enabled || engine->ops->look_up == NULL) {
         return;
@@ -147,43 +140,7 @@ void engine_verify_init(struct engine *engine)
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
         engine->verify->places[place].request = REQUEST_NONE;
     }
-    /* Stubs begin empty, but other servers may have the writes of an earlier run. */
-    while (!scenario_has_only_stubs(scenario) && engine->verify->out < LOOKUPS_EARLY &&
-           pacer_due(&ahead) != NANOS_NEVER) {
-        bool is_due =
-            pacer_due(&ahead) >= scenario->duration >> (LOOKUPS_EARLY - engine->verify->out);
-        uint32_t request = 0;
-        uint16_t mix = 0;
-        pacer_take(&ahead, &request, &mix);
-        if (is_due && scenario_request_is_numbered_write(&scenario->traffic.requests[mix])) {
-            engine->verify->places[engine->verify->out] = (struct verification){
-                .request = request,
-                .first = (uint16_t)(engine->verify->out % scenario->node_count),
-                .is_early = true};
-            engine->verify->out++;
-        }
-    }
-}
-
-/* Behind a load balancer each of the early questions is put to the nodes themselves, too. */
-void engine_verify_begin(struct engine *engine)
-{
-    _Static_assert(2 * LOOKUPS_EARLY <= LOOKUPS_AT_ONCE, "the early questions go out together");
-    struct verify_run *verify = engine->verify;
-
-    if (verify == NULL) {
-        return;
-    }
-    if (engine->scenario->client.profile == PROFILE_DIRECT && engine->scenario->node_count > 1) {
-        for (uint32_t place = 0; place < verify->out; place++) {
-            verify->places[verify->out + place] = verify->places[place];
-            verify->places[verify->out + place].is_for_nodes = true;
-        }
-        verify->out *= 2;
-    }
-    for (uint32_t place = 0; place < verify->out; place++) {
-        engine_verify_ask(engine, place);
-    }
+    engine_verify_choose_early(engine);
 }
 
 /* Returns the last write that is to be found, of those that the node took unless that is NODE_NONE;
@@ -419,6 +376,7 @@ void engine_verify(struct engine *engine)
     if (engine->verify == NULL) {
         return;
     }
+    engine_verify_end_early(engine);
     bool keeps_faults = should_keep_faults(engine);
     if (keeps_faults) {
         reunite_nodes(engine);

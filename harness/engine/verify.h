@@ -16,7 +16,7 @@ struct verification {
     bool unheard;      /* a node gave no answer at all */
     bool stays;        /* the first node serves callers and made an error: no other may answer */
     bool is_in_doubt;  /* the likely home lacks it, so it proves nothing that another has it */
-    bool waits;        /* to be put once more to the same node */
+    bool waits;        /* to be put once more: to the same node, or anew if it is early */
     bool is_early;     /* it is asked before the write is made */
     bool is_for_nodes; /* it goes past a load balancer, which would not lead it to a standby */
     bool is_trial;     /* only whether it is answered counts */
@@ -44,6 +44,9 @@ struct verify_run {
     uint32_t pauses;               /* since that was busy */
     struct world_event *zero;      /* the answer for write 0 if it was "0", or NULL */
     struct world_event last_trial; /* the last that was answered at all, without its value */
+    nanos repeat_from;             /* the early questions are not put again before */
+    uint32_t repeats;              /* so often they were */
+    bool is_early_over;            /* none of them waits any more */
     bool is_second_look;           /* these were found once, so only their absence is news */
     bool echoes;                   /* the answer for another write was its number */
 };
@@ -51,6 +54,9 @@ struct verify_run {
 bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request);
 /* Has that fault no end, or one that did not come while traffic lasted? */
 bool engine_verify_is_for_good(const struct engine *engine, uint32_t index);
+void engine_verify_choose_early(struct engine *engine);
+/* Frees the places of the early questions that still wait. */
+void engine_verify_end_early(struct engine *engine);
 void engine_verify_find_home(struct engine *engine);
 /* By node: does one of several clients or entries stay there, or a balancer's kept connection, or
  * does it lead? */

@@ -260,7 +260,11 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
         engine_verify_ask(engine, place);
         return;
     }
-    engine_verify_conclude(engine, place, seen);
+    verification->waits = verification->is_early && !engine->verify->is_early_over &&
+                          !is_answer(engine, verification, seen);
+    if (!verification->waits) {
+        engine_verify_conclude(engine, place, seen);
+    }
 }
 
 static void begin(struct engine *engine, struct verification verification)

@@ -1,0 +1,95 @@
+/* The numbers of requests are the same in each run, and a store may outlive one. So a few writes
+   are looked for before they are made: if they are there, finding them later proves nothing.
+
+   A server that is still starting says neither yes nor no. Such a question keeps its place, and is
+   put again when writes are being acknowledged. */
+#include "engine/verify.h"
+
+#define LOOKUPS_EARLY 4
+/* Some servers make an error of all that they lack, and are not to be pestered. */
+#define REPEATS_MAX   4
+#define REPEAT_PAUSE  (500 * NANOS_PER_MS)
+
+/* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
+   since the earlier run may have been shorter. */
+void engine_verify_choose_early(struct engine *engine)
+{
+    const struct scenario *scenario = engine->scenario;
+    struct pacer ahead = engine->pacer;
+
+    engine->verify->repeat_from = INT64_MIN;
+    /* Stubs begin empty, but other servers may have the writes of an earlier run. */
+    while (!scenario_has_only_stubs(scenario) && engine->verify->out < LOOKUPS_EARLY &&
+           pacer_due(&ahead) != NANOS_NEVER) {
+        bool is_due =
+            pacer_due(&ahead) >= scenario->duration >> (LOOKUPS_EARLY - engine->verify->out);
+        uint32_t request = 0;
+        uint16_t mix = 0;
+        pacer_take(&ahead, &request, &mix);
+        if (is_due && scenario_request_is_numbered_write(&scenario->traffic.requests[mix])) {
+            engine->verify->places[engine->verify->out] = (struct verification){
+                .request = request,
+                .first = (uint16_t)(engine->verify->out % scenario->node_count),
+                .is_early = true};
+            engine->verify->out++;
+        }
+    }
+}
+
+/* Behind a load balancer each of the early questions is put to the nodes themselves, too. */
+void engine_verify_begin(struct engine *engine)
+{
+    _Static_assert(2 * LOOKUPS_EARLY <= LOOKUPS_AT_ONCE, "the early questions go out together");
+    struct verify_run *verify = engine->verify;
+
+    if (verify == NULL) {
+        return;
+    }
+    if (engine->scenario->client.profile == PROFILE_DIRECT && engine->scenario->node_count > 1) {
+        for (uint32_t place = 0; place < verify->out; place++) {
+            verify->places[verify->out + place] = verify->places[place];
+            verify->places[verify->out + place].is_for_nodes = true;
+        }
+        verify->out *= 2;
+    }
+    for (uint32_t place = 0; place < verify->out; place++) {
+        engine_verify_ask(engine, place);
+    }
+}
+
+/* Under a fault the questions would count among its hits. */
+void engine_verify_repeat_early(struct engine *engine, uint32_t ended)
+{
+    struct verify_run *verify = engine->verify;
+    bool any = false;
+
+    if (verify == NULL || !engine_verify_is_to_be_found(engine, ended) ||
+        verify->repeats == REPEATS_MAX || engine->now < verify->repeat_from ||
+        engine->now >= engine->fault_at) {
+        return;
+    }
+    for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
+        struct verification *early = &verify->places[place];
+        if (early->waits && engine->requests[early->request].state == REQUEST_STATE_TO_COME) {
+            early->waits = early->unheard = false;
+            early->asked = early->lacking = 0;
+            engine_verify_ask(engine, place);
+            any = true;
+        }
+    }
+    if (any) {
+        verify->repeats++;
+        verify->repeat_from = engine->now + REPEAT_PAUSE;
+    }
+}
+
+void engine_verify_end_early(struct engine *engine)
+{
+    engine->verify->is_early_over = true;
+    for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
+        if (engine->verify->places[place].waits) {
+            engine->verify->places[place] = (struct verification){.request = REQUEST_NONE};
+            engine->verify->out--;
+        }
+    }
+}
