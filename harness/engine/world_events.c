@@ -127,21 +127,10 @@ static void take_problem(struct engine *engine, const struct world_event *seen)
     engine_record_problem(engine, seen->at, seen->node, seen->problem.reason, seen->problem.text);
 }
 
-/* Stubs copy nothing from each other. */
-static bool may_have_replica(const struct scenario *scenario, uint16_t node)
-{
-    for (uint16_t other = 0; other < scenario->process_count; other++) {
-        if (other != node && scenario->nodes[other].kind != NODE_STUB) {
-            return scenario->nodes[node].kind != NODE_STUB;
-        }
-    }
-    return false;
-}
-
 static void node_changed(struct engine *engine, const struct world_event *seen)
 {
     if (seen->node_change.state == NODE_STATE_READY && seen->at > 0 &&
-        may_have_replica(engine->scenario, seen->node)) {
+        engine->scenario->nodes[seen->node].kind != NODE_STUB) {
         engine->replicas_follow_by = seen->at + REPLICAS_FOLLOW_WITHIN;
     }
     engine_record(
