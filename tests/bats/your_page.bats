@@ -420,8 +420,8 @@ YAML
     skip_if_busy
     report "$result" '.runs[-1].metrics.failed_requests == 0'
     jq -se 'map(select(.page | IN("began", "done"))) | [.[:-1], .[1:]] | transpose |
-        map(select(map(.page) == ["began", "done"] and .[1].at > .[0].at) | .[1].at - .[0].at) |
-        sort | .[1] // .[0] | . > 0.8e9' "$journal" # The quickest may be on the page that lay open before the fault.
+        map(select(map(.page) == ["began", "done"] and .[1].at > .[0].at and (.[0].early | not)) |
+        .[1].at - .[0].at) | min > 0.8e9' "$journal"
 }
 
 @test "page: a window that the page opens keeps nobody waiting" {
