@@ -358,6 +358,9 @@ static void run_traffic(struct engine *engine)
     end_traffic(engine);
     drain(engine);
     abandon(engine);
+    if (engine->ops->end_callers != NULL) {
+        engine->ops->end_callers(engine->world);
+    }
     if (!is_cut_short(engine)) {
         engine_last_newcomer(engine);
     }

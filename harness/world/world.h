@@ -289,6 +289,8 @@ struct world_ops {
        that took the process), and gives them up to 1 s for it. finish does so where nobody did.
        NULL: a world has nothing to let go. */
     void (*release)(struct world *world);
+    /* The last request has ended. NULL: the world has no names. */
+    void (*end_callers)(struct world *world);
     /* Is a fault still ending a process, or starting it again? */
     bool (*is_restarting)(struct world *world);
     /* May a write that was dropped wait in the kernel, which sends it again within that time?

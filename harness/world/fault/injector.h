@@ -86,5 +86,7 @@ void injector_poll(struct injector *injector, nanos now);
 void injector_release(struct injector *injector);
 uint32_t injector_awaited(const struct injector *injector);
 bool injector_is_restarting(const struct injector *injector);
+/* From now on look-ups are no hits: our own questions cause them. */
+void injector_end_callers(struct injector *injector);
 
 #endif

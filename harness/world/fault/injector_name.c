@@ -1,5 +1,5 @@
 /* Moves of names. Of those that hold, the latest says where its name leads, and the look-ups of
-   that time are its hits. */
+   that time are its hits, as long as there are callers. */
 #include "world/fault/injector_parts.h"
 
 static const struct fault *fault_of(const struct injector *injector,
@@ -30,7 +30,7 @@ static void set_stage(struct injector *injector, struct injection *injection,
     uint64_t asked = injector->settings.ops->move_name(
         injector->settings.context, host,
         after != NULL ? fault_of(injector, after)->parameters.to : host->node);
-    if (before != NULL) {
+    if (before != NULL && !injector->are_callers_gone) {
         before->look_ups += asked;
     }
 }
@@ -55,4 +55,17 @@ void name_clear(struct injector *injector, struct injection *injection)
     set_stage(injector, injection, STAGE_OVER);
     injection_over(injector, injection, injector_now(injector), CONFIRMED_BY_RESOLVER,
                    injection->look_ups);
+}
+
+void injector_end_callers(struct injector *injector)
+{
+    const struct scenario *scenario = injector->settings.scenario;
+
+    for (size_t i = 0; i < scenario->host_count; i++) {
+        struct injection *move = latest_move(injector, &scenario->hosts[i]);
+        if (move != NULL) {
+            set_stage(injector, move, STAGE_HOLDS);
+        }
+    }
+    injector->are_callers_gone = true;
 }

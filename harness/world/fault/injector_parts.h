@@ -43,6 +43,7 @@ struct injector {
     struct injection *first;
     struct injection **last;
     bool *died; /* by process: it ended without a fault, and was not started since */
+    bool are_callers_gone;
 };
 
 /* injection.c */

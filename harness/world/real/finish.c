@@ -26,6 +26,11 @@ static uint64_t records_so_far(struct real *real)
     return count;
 }
 
+void real_end_callers(struct world *world)
+{
+    injector_end_callers(((struct real *)(void *)world)->injector);
+}
+
 bool real_is_restarting(struct world *world)
 {
     return injector_is_restarting(((struct real *)(void *)world)->injector);

@@ -133,6 +133,7 @@ struct event real_try_connection(struct world *world, uint16_t process,
 /* finish.c: collect, release and finish of world_ops. */
 void real_collect(struct world *world, struct journal *journal);
 void real_release(struct world *world);
+void real_end_callers(struct world *world);
 bool real_is_restarting(struct world *world);
 bool real_is_resending(struct world *world, nanos within);
 void real_finish(struct world *world, struct journal *journal);

@@ -368,6 +368,7 @@ static const struct world_ops real_ops = {
     .tell_alert = real_tell_alert,
     .try_connection = real_try_connection,
     .release = real_release,
+    .end_callers = real_end_callers,
     .is_restarting = real_is_restarting,
     .is_resending = real_is_resending,
     .collect = real_collect,

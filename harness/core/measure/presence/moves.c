@@ -215,13 +215,14 @@ void measure_presence_follow_move(const struct measure_state *m, struct fault_re
 {
     const struct fault *fault = &m->scenario->faults[move->fault];
     const struct fault_parameters *how = &fault->parameters;
+    /* What comes later is caused by the questions of `verify`. */
+    const struct interval held = {move->applied, nanos_min(move->cleared, m->ret->traffic_end)};
 
-    move->followed_after =
-        time_to_follow(m, how->to, (struct interval){move->applied, move->cleared});
+    move->followed_after = time_to_follow(m, how->to, held);
     if (how->to >= m->scenario->node_count) {
         return; /* It leads nowhere, or to no node: who keeps the old address does well. */
     }
-    move->was_shunned = measure_presence_came_nobody(m, how->to, move->applied, move->cleared) ||
+    move->was_shunned = measure_presence_came_nobody(m, how->to, held.from, held.to) ||
                         is_anybody_behind(m, how->host, move->applied);
     /* With `for` the name leads back, which is a move, too. */
     if (move->hold != NANOS_NEVER) {
