@@ -289,7 +289,7 @@ struct world_ops {
        that took the process), and gives them up to 1 s for it. finish does so where nobody did.
        NULL: a world has nothing to let go. */
     void (*release)(struct world *world);
-    /* The last request has ended. NULL: the world has no names. */
+    /* The last request has ended: what follows is ours. NULL: the world mistakes it for nothing. */
     void (*end_callers)(struct world *world);
     /* Is a fault still ending a process, or starting it again? */
     bool (*is_restarting)(struct world *world);

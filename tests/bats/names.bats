@@ -96,6 +96,14 @@ answers() { # answers NAME COUNT: the last so many that the client got.
     report out/brief.json 'is_busy or (.notes | tostring | contains("callers still came to the old node"))'
 }
 
+@test "so does one after which a rare entry of the mix does not come again" {
+    sed "s|\.\./|$root/tests/situations/|; s/^duration: .*/duration: 5s/; s/^name: .*/name: rare/
+        s|{path: /seats}, .*]|{path: /seats, weight: 100}, {path: /items}]|" \
+        "$root/tests/situations/lying/presence-name-that-writes-follow-late.yaml" >rare.yaml
+    run bascule run --seed 16 -o out rare.yaml # The second entry comes once, before the move.
+    report out/rare.json 'is_busy or (.notes | tostring | contains("not seen to move every entry"))'
+}
+
 @test "a name leads nowhere for a while, and then where it led before" {
     by_name gone again "{at: 900ms, for: 600ms, name: db.local, to: nowhere}, $move,
         {at: 2s, name: db.local, to: primary}"

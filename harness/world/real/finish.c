@@ -28,7 +28,12 @@ static uint64_t records_so_far(struct real *real)
 
 void real_end_callers(struct world *world)
 {
-    injector_end_callers(((struct real *)(void *)world)->injector);
+    struct real *real = (struct real *)(void *)world;
+
+    injector_end_callers(real->injector);
+    if (real->arrivals != NULL) {
+        arrivals_overlook_calls(real->arrivals, loop_clock(), NANOS_NEVER);
+    }
 }
 
 bool real_is_restarting(struct world *world)

@@ -211,6 +211,25 @@ static void time_leaving(const struct measure_state *m, struct fault_record *mov
     }
 }
 
+/* Did the last request of some entry of the mix before that time go to a target of the move? */
+static bool has_entry_stayed(const struct measure_state *m, const struct fault_record *move,
+                             nanos until)
+{
+    bool *is_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count);
+
+    for (size_t i = m->arrivals.count; i > 0; i--) {
+        const struct event *event = m->arrivals.events[i - 1];
+        const uint16_t mix = m->replies[measure_arrived_request(event)].mix;
+        if (event->at < until && !is_seen[mix]) {
+            is_seen[mix] = true;
+            if (measure_is_among(move->targets, move->target_count, event->node)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move)
 {
     const struct fault *fault = &m->scenario->faults[move->fault];
@@ -224,6 +243,7 @@ void measure_presence_follow_move(const struct measure_state *m, struct fault_re
     }
     move->was_shunned = measure_presence_came_nobody(m, how->to, held.from, held.to) ||
                         is_anybody_behind(m, how->host, move->applied);
+    move->left_an_entry = has_entry_stayed(m, move, next_move(m, how->host, move->applied));
     /* With `for` the name leads back, which is a move, too. */
     if (move->hold != NANOS_NEVER) {
         const struct interval back = {move->cleared, next_move(m, how->host, move->cleared)};

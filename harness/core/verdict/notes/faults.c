@@ -163,6 +163,11 @@ static const char *what_pass_leaves_open(const struct run_result *run,
                "follow; let each move hold for 1.5 s more than the 'ttl', with no other fault on "
                "that node in its last 1.5 s";
     }
+    if (record->left_an_entry && run->verdict == VERDICT_PASS) {
+        return "was not seen to move every entry of the mix, as the last request of one went to "
+               "the "
+               "old node; raise its 'weight', or let the move hold longer";
+    }
     if ((fault->kind == FAULT_DISK && went_writes_elsewhere(run, record)) ||
         verdict_were_stakes_elsewhere(run, record)) {
         return "hit a node to which no caller wrote; it was tried only if others pass writes on to "

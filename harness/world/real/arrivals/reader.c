@@ -62,10 +62,12 @@ struct arrival_reader {
     struct open_request **open; /* by node, once it was called, and by the client's port */
     bool *watched;              /* by node */
     nanos began;
-    uint64_t packets;      /* to all nodes ... */
-    bool any_number;       /* ... and did any of them bring the number of a request? */
-    uint64_t *nameless;    /* by node: so many are like requests of the traffic */
-    uint64_t unnumbered;   /* writes */
+    uint64_t packets;    /* to all nodes ... */
+    bool any_number;     /* ... and did any of them bring the number of a request? */
+    uint64_t *nameless;  /* by node: so many are like requests of the traffic */
+    uint64_t unnumbered; /* writes */
+    nanos asked_from;    /* In this time bytes may be what a service makes of our questions. */
+    nanos asked_until;
     bool *called;          /* by node: bytes came that were no question of ours */
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
     bool tells_abandoned;
@@ -185,6 +187,17 @@ static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow 
     return false;
 }
 
+void arrivals_overlook_calls(struct arrival_reader *arrivals, nanos from, nanos until)
+{
+    arrivals->asked_from = from <= arrivals->asked_until ? arrivals->asked_from : from;
+    arrivals->asked_until = nanos_max(arrivals->asked_until, until);
+}
+
+static bool may_be_caused_by_us(const struct arrival_reader *arrivals, nanos at)
+{
+    return at >= arrivals->asked_from && at < arrivals->asked_until;
+}
+
 void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
                          const char *bytes, size_t size, nanos at)
 {
@@ -199,7 +212,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
     uint64_t form = request_form_of_head(bytes, size, prefix);
     arrivals->packets++;
-    arrivals->called[flow.node] |= !is_ours;
+    arrivals->called[flow.node] |= !is_ours && !may_be_caused_by_us(arrivals, at);
     arrivals->nameless[flow.node] += is_nameless;
     bool has_number = false;
     bool begins_request = form != REQUEST_FORM_UNKNOWN;
@@ -293,6 +306,9 @@ bool arrivals_may_be_held(const struct scenario *scenario)
 
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at)
 {
+    if (may_be_caused_by_us(arrivals, at)) {
+        return;
+    }
     arrivals->called[node] = true;
     if (arrivals->tells_calls && at >= arrivals->next_call[node]) {
         arrivals->next_call[node] = at + CALLS_APART;

@@ -52,6 +52,8 @@ void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_f
                           nanos at);
 /* May relays hold answers back? Then it is they who tell of abandoned requests. */
 bool arrivals_may_be_held(const struct scenario *scenario);
+/* What cannot be read in that time is taken for no caller's. */
+void arrivals_overlook_calls(struct arrival_reader *arrivals, nanos from, nanos until);
 /* A caller has sent bytes that TLS hides, or that have no number. */
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at);
 
