@@ -80,6 +80,17 @@ static bool has_refused_no_caller(const struct review *review, const struct faul
            has_spared_all_attempts(review, record);
 }
 
+/* Health checks keep their connection, which may be the only one that carries so many bytes. */
+static bool has_reset_too_late(const struct review *review, const struct fault_record *record)
+{
+    const struct fault *fault = &review->scenario->faults[record->fault];
+
+    return fault->kind == FAULT_RESET && fault->parameters.after_bytes > 0 && record->was_active &&
+           record->stream_hold_up != NANOS_NEVER &&
+           scenario_client_is_seen(&review->scenario->client) &&
+           has_spared_all_attempts(review, record);
+}
+
 const char *verdict_why_share_is_unfelt(const struct review *review,
                                         const struct fault_record *record)
 {
@@ -90,6 +101,9 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
     if (fault->kind == FAULT_RESPOND && has_refused_no_caller(review, record)) {
         return "no attempt of a caller failed, so it hit only health checks; raise 'ratio' or the "
                "rate";
+    }
+    if (share == RATIO_ONE && has_reset_too_late(review, record)) {
+        return "no attempt of a caller failed, so it hit only health checks; lower 'after_bytes'";
     }
     if (share == RATIO_ONE || !record->was_active ||
         !(scenario_client_is_seen(&review->scenario->client)
