@@ -1,14 +1,13 @@
 /* The numbers of requests are the same in each run, and a store may outlive one. So a few writes
    are looked for before they are made: if they are there, finding them later proves nothing.
 
-   A server that is still starting says neither yes nor no. Such a question keeps its place, and is
-   put again when writes are being acknowledged. */
+   A server that is still starting may say anything, also that it lacks what it has yet to load. So
+   a question keeps its place until the answer is yes. It is put again at the first write that is
+   acknowledged, and at the first after two thirds of the time that was then left for it. */
 #include "engine/verify.h"
 
 #define LOOKUPS_EARLY 4
-/* Some servers make an error of all that they lack, and are not to be pestered. */
-#define REPEATS_MAX   4
-#define REPEAT_PAUSE  (500 * NANOS_PER_MS)
+#define REPEATS_MAX   2
 
 /* Chooses the first write from a sixteenth, an eighth, a quarter and a half of the duration on,
    since the earlier run may have been shorter. */
@@ -78,8 +77,12 @@ void engine_verify_repeat_early(struct engine *engine, uint32_t ended)
         }
     }
     if (any) {
+        nanos until = engine->scenario->duration / 2;
+        if (engine->plan.step_count > 0) {
+            until = nanos_min(until, engine->plan.steps[0].at);
+        }
         verify->repeats++;
-        verify->repeat_from = engine->now + REPEAT_PAUSE;
+        verify->repeat_from = engine->now + (until - engine->now) / 3 * 2;
     }
 }
 

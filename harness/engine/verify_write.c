@@ -261,7 +261,7 @@ void engine_verify_hear(struct engine *engine, const struct world_event *seen)
         return;
     }
     verification->waits = verification->is_early && !engine->verify->is_early_over &&
-                          !is_answer(engine, verification, seen);
+                          !(is_success(seen) && seen->looked_up.holds);
     if (!verification->waits) {
         engine_verify_conclude(engine, place, seen);
     }
