@@ -339,8 +339,8 @@ static void init_clients(struct engine *engine)
     engine->requests = ARENA_ARRAY(engine->arena, struct request_slot, requests + 1);
     engine->last_callers =
         ARENA_ARRAY(engine->arena, struct last_caller, engine->scenario->node_count);
-    engine->was_turned_down =
-        ARENA_ARRAY(engine->arena, bool, engine->scenario->traffic.request_count + 1);
+    engine->usual_4xx =
+        ARENA_ARRAY(engine->arena, struct usual_4xx, engine->scenario->traffic.request_count + 1);
     engine->faults = ARENA_ARRAY(engine->arena, struct fault_slot, engine_fault_room(engine) + 1);
 }
 

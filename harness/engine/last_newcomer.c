@@ -8,6 +8,17 @@
 
 enum { TRIES = 2 };
 
+static void note_status(struct usual_4xx *usual_4xx, const struct event *end)
+{
+    uint16_t status = end->request_end.status;
+
+    if (status / 100 == 4) {
+        usual_4xx->was_seen = true;
+    } else if (status > 0 && status < 400 && !usual_4xx->is_start_over) {
+        *usual_4xx = (struct usual_4xx){.is_start_over = end->at >= 0};
+    }
+}
+
 void engine_last_newcomer_see_end(struct engine *engine, const struct event *end)
 {
     const struct scenario *scenario = engine->scenario;
@@ -26,8 +37,7 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
     engine->was_any_unanswered |= !is_answer && end->at > engine->traffic_end - PATIENCE_MIN;
     engine->was_any_error |=
         end->request_end.status >= 500 && end->at > engine->traffic_end - PATIENCE_MIN;
-    engine->was_turned_down[entry - scenario->traffic.requests] |=
-        end->request_end.status / 100 == 4;
+    note_status(&engine->usual_4xx[entry - scenario->traffic.requests], end);
     if (!is_answer && request < last->request) {
         return; /* Later callers were answered, so this one may have been a newcomer itself. */
     }
@@ -100,7 +110,7 @@ static bool lets_in(const struct engine *engine, const struct last_caller *last,
         status == 429 || (status == 400 && last->get != scenario_common_get(engine->scenario));
 
     if (status / 100 == 4 && !may_be_our_fault &&
-        !engine->was_turned_down[last->get - engine->scenario->traffic.requests]) {
+        !engine->usual_4xx[last->get - engine->scenario->traffic.requests].was_seen) {
         return false;
     }
     return is_entrance ? status < 502 || status > 504 || engine->was_any_error : status < 300;

@@ -77,6 +77,12 @@ struct last_caller {
     bool was_answered;
 };
 
+/* Do the callers of one entry get a 4xx as well? Those of a server's start do not count. */
+struct usual_4xx {
+    bool is_start_over; /* one got a status below 400 since the warm-up */
+    bool was_seen;
+};
+
 struct engine {
     const struct engine_settings *settings;
     const struct scenario *scenario;
@@ -108,7 +114,7 @@ struct engine {
     nanos turned_away_at;             /* when a newcomer last failed during an operation */
     nanos longest_wait;               /* of any request */
     struct last_caller *last_callers; /* one a node where the mix names them, else only the first */
-    bool *was_turned_down;            /* by entry of the mix: a caller of it got a 4xx */
+    struct usual_4xx *usual_4xx;      /* by entry of the mix */
     struct request_slot *requests;
     struct fault_slot *faults;
     struct id_map attempts; /* that are out, by their id: each comes back exactly once */
