@@ -240,6 +240,8 @@ int cli_main(int argc, const char *const *argv)
     /* Writing must fail with an error that can be told, not end the program. */
     (void)signal(SIGPIPE, SIG_IGN);
     (void)signal(SIGXFSZ, SIG_IGN);
+    /* Where this one is ignored, the kernel reaps children before their end can be seen. */
+    (void)signal(SIGCHLD, SIG_DFL);
     arena_init(&arena, 0);
     int status = dispatch(&arena, argv + 1, argc > 0 ? (size_t)argc - 1 : 0);
     arena_done(&arena);

@@ -345,6 +345,19 @@ interrupt() {
     done
 }
 
+@test "failure: a kill is seen to hold although the caller of bascule ignores SIGCHLD" {
+    scenario it <<YAML
+duration: 3s
+faults: [{at: 1s, kill: primary}]
+expect: {switchover: < 1s}
+YAML
+    local kind
+    for kind in auto never; do
+        "$root/tests/tools/punctual" env --ignore-signal=CHLD "$BUILD/bascule" run --isolate="$kind" \
+            --port-base "$(free_ports 3)" it.yaml
+    done
+}
+
 @test "failure: signals at random moments leave nothing, whatever is going on" {
     local i first name moment_us began_us status is_timed=false
     local -A at_us
