@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { withoutIds } from './call.mjs';
 import { now } from './tell.mjs';
 
-const HOLLOW_PART = 10; // of the smallest such file that came with all nodes well
+const HOLLOW_PART = 10; // of the smallest such file in the repetition that had the largest
 const BINDING = 'basculeDownloads';
 
 /** Runs in each document. The request of a link with `download` shows nowhere else. @param {string} binding */
@@ -35,13 +35,12 @@ export class Downloads {
     /** @type {Set<string>} The addresses that were loaded as documents, which may turn out to be files. */
     #loads = new Set();
     /** @type {Set<string>} Those from which servers have sent files. */ #routes = new Set();
-    /** @type {Map<string, number>} by kind */ #smallest = new Map();
-    #isRehearsing;
+    /** @type {Map<string, number>} by kind, of this load */ #smallest = new Map();
+    /** @type {Map<string, number>} by kind */ #usual = new Map();
     #fail;
 
-    /** @param {() => boolean} isRehearsing @param {(url: string, failure: string) => void} fail */
-    constructor(isRehearsing, fail) {
-        this.#isRehearsing = isRehearsing;
+    /** @param {(url: string, failure: string) => void} fail */
+    constructor(fail) {
         this.#fail = fail;
     }
 
@@ -54,6 +53,12 @@ export class Downloads {
         this.#open.clear();
         this.#loads.clear();
         this.#unanswered = 0;
+        this.#smallest.clear();
+    }
+
+    /** A repetition is done. The files of an earlier one may have come from a server that was still starting. */
+    learnSizes() {
+        this.#smallest.forEach((size, kind) => this.#usual.set(kind, Math.max(this.#usual.get(kind) ?? 0, size)));
     }
 
     /** @param {import('playwright-core').BrowserContext} context */
@@ -101,10 +106,10 @@ export class Downloads {
         try {
             const { size } = statSync(await download.path());
             const kinds = kindsOf(download);
-            for (const kind of this.#isRehearsing() ? kinds : []) {
+            for (const kind of kinds) {
                 this.#smallest.set(kind, Math.min(this.#smallest.get(kind) ?? size, size));
             }
-            const usual = kinds.map((kind) => this.#smallest.get(kind)).find((least) => least !== undefined) ?? 0;
+            const usual = kinds.map((kind) => this.#usual.get(kind)).find((least) => least !== undefined) ?? 0;
             return size < usual / HOLLOW_PART ? 'the download is next to empty' : undefined;
         } catch {
             return 'the download failed';

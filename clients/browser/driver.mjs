@@ -15,6 +15,7 @@
 //   eyes.mjs           sees whether the task is done
 //   own-calls.mjs      tells the task's calls from polls and a status bar
 //   downloads.mjs      waits for files, and weighs them
+//   habits.mjs         tells what a page always does from errors
 //   storage.mjs        puts cookies and storage back
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';

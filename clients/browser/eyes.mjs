@@ -1,12 +1,14 @@
 // Looks whether a person has what they came for: it has appeared or changed, a node has sent data for it, and no error
 // is shown.
 import { readError, saysError } from './errors.mjs';
+import { isHabit, narrowHabits } from './habits.mjs';
 import { ownData } from './own-calls.mjs';
 import { findText, overview, read } from './screen.mjs';
 import { now } from './tell.mjs';
 
 const DRAWN_WITHIN = 200; // the last data before a failure vouch for no later change
 const DIALOG_STAYS = 1000;
+const ALERT = 'alert()';
 const TASK_LAG = 500; // a task that waits for something in the page may notice it so much later
 
 /** @typedef {import('./flaws.mjs').Sight} Sight */
@@ -21,7 +23,6 @@ function taskEnd({ returnedAt }, data) {
 export class Eyes {
     /** @type {{ content?: string, drawing?: string }} */ #shown = {};
     #lookedAt = 0;
-    #alertsWhenWell = false;
 
     /** @param {import('./tab.mjs').Tab} tab @param {import('./tell.mjs').Options} options */
     constructor(tab, options) {
@@ -86,21 +87,29 @@ export class Eyes {
         return { at, node: (own ?? data.at(-1))?.node };
     }
 
+    /** @param {Sight} sight of a repetition that is done */
+    learnHabits({ isWatching }) {
+        const { oddities, downloads } = this.tab.loads;
+        const hadAlert = !isWatching && this.tab.dialogs.some(({ isAlert }) => isAlert);
+        narrowHabits([...oddities, ...hadAlert ? [ALERT] : []]);
+        downloads.learnSizes();
+    }
+
     /** @param {Sight} sight */
     async findError(sight) {
         const { not } = this.options;
         return (not === undefined ? undefined : await readError(this.tab.page, not)) ?? this.#findErrorDialog(sight);
     }
 
-    /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that shows none when all is
-     * well. Playwright closes it at once, where a person would need a moment from when they first look.
+    /** A dialog is an error if it says what `not` names, and so is any `alert()` of a page that has done its task
+     * without. Playwright closes it at once, where a person would need a moment from when they first look.
      * @param {Sight} sight */
     #findErrorDialog(sight) {
         const { not } = this.options;
         const dialogs = this.tab.dialogs.filter((dialog) => (dialog.closedAt ??= now() + DIALOG_STAYS) > now());
-        this.#alertsWhenWell ||= this.tab.network.isRehearsing && dialogs.some(({ isAlert }) => isAlert);
+        const mayAlert = this.tab.network.isRehearsing || isHabit(ALERT);
         const found = dialogs.reverse().find(({ text, isAlert }) =>
-            (isAlert && !this.#alertsWhenWell) || (not && saysError(text, not)));
+            (isAlert && !mayAlert) || (not && saysError(text, not)));
         sight.dialogUntil = found?.closedAt ?? sight.dialogUntil;
         return found?.text;
     }

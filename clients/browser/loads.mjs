@@ -2,18 +2,18 @@
 // task may well end on it.
 import { withoutIds } from './call.mjs';
 import { Downloads } from './downloads.mjs';
+import { isHabit } from './habits.mjs';
 
 export class Loads {
     /** @type {string | undefined} */ #documentError;
     /** @type {string | undefined} No later document makes that good. */ #downloadError;
-    /** @type {Set<string>} What goes wrong with all nodes well, such as a router's page with status 404. */
-    #usual = new Set();
+    /** @type {Set<string>} All that went wrong, also by habit. */ oddities = new Set();
     #isRehearsing;
 
     /** @param {() => boolean} isRehearsing */
     constructor(isRehearsing) {
         this.#isRehearsing = isRehearsing;
-        this.downloads = new Downloads(isRehearsing, (url, failure) => {
+        this.downloads = new Downloads((url, failure) => {
             this.#downloadError ??= this.#errorOf(url, failure);
         });
     }
@@ -24,17 +24,16 @@ export class Loads {
 
     forget() {
         this.#documentError = this.#downloadError = undefined;
+        this.oddities.clear();
         this.downloads.forget();
     }
 
-    /** Returns the error, unless that path had it with all nodes well. @param {string} url @param {string} failure */
+    /** Returns the error, unless it is a habit of that path. @param {string} url @param {string} failure */
     #errorOf(url, failure) {
         const { pathname } = new URL(url);
         const kind = `${withoutIds(pathname)} ${failure}`;
-        if (this.#isRehearsing()) {
-            this.#usual.add(kind);
-        }
-        return this.#usual.has(kind) ? undefined : `${pathname}: ${failure}`;
+        this.oddities.add(kind);
+        return this.#isRehearsing() || isHabit(kind) ? undefined : `${pathname}: ${failure}`;
     }
 
     /** @param {import('playwright-core').Page} page */

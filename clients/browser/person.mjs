@@ -146,6 +146,9 @@ export class Person {
     /** @param {{ at: number, node?: string }} done */
     #tellDone({ at, node }) {
         const { since, isReused } = this.#sight;
+        if (!isReused) {
+            this.#eyes.learnHabits(this.#sight);
+        }
         if (canLieOpen(this.options) && !isReused) {
             learnOwnCalls(this.tab.network.data.filter(({ call }) => call.begunAt > since && call.begunAt <= at));
         }
@@ -375,6 +378,7 @@ export class Person {
 
     /** Only a change after the end shows that the page has got over a call that failed just before it. */
     async #watch() {
+        this.tab.dialogs = []; // These were of the rehearsal.
         this.#tell('began', now());
         for (let hasChanged = true; hasChanged && this.#toldAt < this.#stoppedAt;) {
             hasChanged = await this.#awaitChange();

@@ -8,7 +8,7 @@ const DEMANDED = [/^text\/css$/, /(java|ecma)script$/]; // of styles and modules
 export class StandIns {
     /** @type {Map<string, Answer>} The first good answer to each call. */
     #usual = new Map();
-    /** @type {Map<string, string | undefined>} The first type of each picture, style and script. */
+    /** @type {Map<string, string | undefined>} The first type of each picture, style and script, other than HTML. */
     #typesOfParts = new Map();
     #areNodesNamed;
 
@@ -21,13 +21,14 @@ export class StandIns {
     isOne(call, answer, isRehearsing) {
         if (!call.isData) {
             const usualType = this.#typesOfParts.get(call.pattern) ?? answer.type;
-            this.#typesOfParts.set(call.pattern, usualType);
+            this.#typesOfParts.set(call.pattern, usualType === 'text/html' ? answer.type : usualType);
             return (answer.type === 'text/html' && usualType !== 'text/html') ||
                 DEMANDED.some((type) => type.test(usualType ?? '') && !type.test(answer.type ?? ''));
         }
         const guess = call.node || isRehearsing ? undefined : this.#guessUsual(answer);
         const usual = this.#usual.get(call.pattern) ?? guess ?? answer;
-        this.#usual.set(call.pattern, usual);
+        // A node that is still starting may have had a page for people.
+        this.#usual.set(call.pattern, call.node && usual.type === 'text/html' && answer.status === 200 ? answer : usual);
         if (answer.status === 202 && usual.status !== 202 && call.name.startsWith('GET ')) {
             return true; // It only promises what this call used to bring.
         }

@@ -320,6 +320,36 @@ YAML
     is_doubted_for 'have been empty'
 }
 
+# starting WAY HABIT: with that habit of the primary.
+starting() {
+    page "open: '/starting.html?$1', see: Thanks, from: /port, every: 100ms, tabs: 1" \
+        < <(fed event=tick | sed "/primary, port/s|]}\$|, $2]}|")
+    judge it.yaml
+    skip_if_busy
+}
+
+@test "page: what went wrong while a server was starting is no habit" {
+    starting alert fails=1
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("No providers"))'
+    starting download fails=1
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("the download failed"))'
+    starting export fails=1
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("next to empty"))'
+}
+
+@test "page: nor is a node's page for people in the place of data" {
+    page "open: '/starting.html?text', see: Thanks, every: 100ms, tabs: 1" \
+        < <(fed type=text/html | sed '/primary, port/s/]}$/, blinks=1]}/')
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (tostring | contains("200 of the type text/html"))'
+}
+
+@test "page: an alert() that every repetition has is no error" {
+    starting greeting event=tick
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: a hundred calls do not crowd out the one that is empty" {
     page "open: '/shop.html?products', see: Thanks, every: 100ms, tabs: 1" < <(fed 'body=[]')
     judge it.yaml
