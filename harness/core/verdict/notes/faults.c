@@ -165,8 +165,7 @@ static const char *what_pass_leaves_open(const struct run_result *run,
     }
     if (record->left_an_entry && run->verdict == VERDICT_PASS) {
         return "was not seen to move every entry of the mix, as the last request of one went to "
-               "the "
-               "old node; raise its 'weight', or let the move hold longer";
+               "the old node; raise its 'weight', or let the move hold longer";
     }
     if ((fault->kind == FAULT_DISK && went_writes_elsewhere(run, record)) ||
         verdict_were_stakes_elsewhere(run, record)) {

@@ -78,9 +78,9 @@ static bool were_all_unused(const struct review *review, const struct fault_reco
 /* Clients of a cluster learn its ports from the nodes, and these lie behind the proxy. */
 static bool may_be_bypassed(const struct review *review, const struct fault_record *record)
 {
-    return record->was_active && record->target_count > 0 &&
+    return record->was_active && !scenario_client_is_seen(&review->scenario->client) &&
+           record->target_count > 0 &&
            scenario_node_is_told(&review->scenario->nodes[record->targets[0]], "$(port)") &&
-           !scenario_client_is_seen(&review->scenario->client) &&
            verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
            verdict_has_proxy_held_up_nobody(review, record) &&
            !has_any_request_arrived(review->journal);
