@@ -69,8 +69,8 @@ static const char *lacking_text(const struct review *review, const struct expect
 
     if (disturbance->unreached) {
         return arena_printf(review->arena,
-                            "'%s' was not measured: callers were answered while the fault held, "
-                            "but no request of theirs reached a node before its answer",
+                            "'%s' was not measured: callers who came while the fault held were "
+                            "answered, but no request of theirs reached a node before its answer",
                             expectation->name);
     }
     const char *whose =
