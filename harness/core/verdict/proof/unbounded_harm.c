@@ -250,6 +250,36 @@ static const char *giving_up_text(const struct review *review)
                             METRIC_CANCELLED);
 }
 
+static bool are_4xx_bounded(const struct review *review)
+{
+    return are_all_unserved_bounded(review) ||
+           verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE);
+}
+
+/* A kill makes for a single retry, which is too few to show among the kinds of answers. */
+static const char *spoiled_retry_text(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    bool *is_usual = ARENA_ARRAY(review->arena, bool, review->scenario->traffic.request_count + 1);
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->answered_4xx && record->ended < measurement->first_fault) {
+            is_usual[record->mix] = true;
+        } else if (record->answered_4xx && record->altered && !is_usual[record->mix] &&
+                   !are_4xx_bounded(review)) {
+            return arena_printf(
+                review->arena,
+                "a request reached its node otherwise than before the fault, and got %u; see what "
+                "a retry does to its method, path, query, body or 'Authorization', or, if that is "
+                "allowed, add to expect: 'answered_4xx: at most %lld'",
+                (unsigned)record->status,
+                (long long)measurement->metrics[METRIC_ANSWERED_4XX].value);
+        }
+    }
+    return NULL;
+}
+
 /* Where no request reached a node, even a usual 4xx stands in for one. */
 static const char *disguised_text(const struct review *review)
 {
@@ -264,8 +294,7 @@ static const char *disguised_text(const struct review *review)
             status = count++ == 0 ? record->status : status;
         }
     }
-    if (count == 0 || are_all_unserved_bounded(review) ||
-        verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE)) {
+    if (count == 0 || are_4xx_bounded(review)) {
         return NULL;
     }
     return arena_printf(review->arena,
@@ -397,7 +426,7 @@ const char *verdict_hidden_harm(const struct review *review)
         verdict_made_up_answers,  damage_text,         failures_text,
         giving_up_text,           verdict_hidden_wait, unnumbered_text,
         verdict_altered_requests, verdict_left_out,    verdict_diluted_downtime,
-        verdict_hidden_outage,
+        verdict_hidden_outage,    spoiled_retry_text,
     };
     const char *text = NULL;
 
