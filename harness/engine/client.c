@@ -89,12 +89,12 @@ void engine_end_request(struct engine *engine, uint32_t request, struct event ev
     event.request_end.request = request;
     event.request_end.client = engine_client_of(engine, request);
     bool answered = event.request_end.outcome == OUTCOME_ANSWER;
-    engine->requests[request].acknowledged =
-        answered && scenario_status_acknowledges(
-                        &engine->scenario->traffic.requests[engine->requests[request].mix],
-                        event.request_end.status);
+    bool was_taken =
+        answered && scenario_status_acknowledges(&engine->scenario->traffic.requests[slot->mix],
+                                                 event.request_end.status);
+    slot->acknowledged = was_taken && event.request_end.answer.body != BODY_WRONG;
     engine_verify_repeat_early(engine, request);
-    if (engine->requests[request].acknowledged && event.node != NODE_NONE) {
+    if (was_taken && event.node != NODE_NONE) {
         engine->serving = event.node;
         if (scenario_client_is_seen(&engine->scenario->client)) {
             engine_verify_note_taker(engine, request, event.node, true);
