@@ -422,7 +422,8 @@ static const char *false_successes_of(const struct review *review, const struct 
     }
     aside.reasons = &found;
     verdict_find_what_figures_hide(&aside);
-    return reason_list_has(&found, REASON_UNBOUNDED_HARM) ? found.items[0].text : NULL;
+    return reason_list_has(&found, REASON_UNBOUNDED_HARM) ? found.items[0].text
+                                                          : verdict_uncounted_duplicates(review);
 }
 
 void verdict_run(struct arena *arena, const struct scenario *scenario,

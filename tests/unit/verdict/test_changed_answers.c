@@ -130,6 +130,16 @@ TEST(nothing_is_judged_without_expectations)
     assert_non_null(fixture.run.false_successes);
 }
 
+TEST(writes_that_came_twice_are_told_without_expectations)
+{
+    fixture_init();
+    assert_int_equal(fixture_judge(), VERDICT_PASS);
+    assert_null(fixture.run.false_successes);
+    fixture.run.measurement.writes_sent_twice = 20;
+    assert_int_equal(fixture_judge(), VERDICT_PASS);
+    assert_non_null(strstr(fixture.run.false_successes, "20 writes reached the nodes twice"));
+}
+
 TEST(bodies_that_nobody_saw_are_never_right)
 {
     fixture_init();

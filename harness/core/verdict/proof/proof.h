@@ -120,6 +120,8 @@ const char *verdict_growing_queue(const struct review *review);
 const char *verdict_hidden_harm(const struct review *review);
 /* Likewise, but only damage to data, which noise cannot fake. */
 const char *verdict_hidden_damage(const struct review *review);
+/* Writes that servers of the user's may have executed twice are in no figure. */
+const char *verdict_uncounted_duplicates(const struct review *review);
 /* Likewise, but only what a run without relays would not show. */
 const char *verdict_seen_by_relays(const struct review *review);
 /* Returns a reason of the run with the count that it offers raised, so that all runs keep it. */

@@ -356,6 +356,13 @@ static const char *unnumbered_text(const struct review *review)
                               count);
 }
 
+const char *verdict_uncounted_duplicates(const struct review *review)
+{
+    const char *text = sent_twice_text(review);
+
+    return text != NULL ? text : unnumbered_text(review);
+}
+
 /* Returns the earlier text, if there is one, or else one for a count that nothing bounds. */
 static const char *or_count_text(const char *earlier, const struct review *review,
                                  enum metric metric, const char *what)
