@@ -346,7 +346,8 @@ struct stream_oddities {
     uint64_t lost_to_errors; /* events whose number came only on an error */
     int64_t lost_to_other_kinds; /* ... or on a message of an unusual kind */
     int64_t outstanding;         /* events that heartbeats announced, and that never came */
-    const struct fault_record *unsurvived; /* since then it has had no true event; NULL */
+    const struct fault_record *unsurvived;          /* since then it has had no true event; NULL */
+    const struct traffic_stream *unlike_each_other; /* two of it shared no kind of message; NULL */
     uint64_t out_of_order; /* events that came after later ones, as was neither usual nor allowed */
     nanos overtaken_for;   /* so long after a later one an event came, allowed or not */
     nanos strange;         /* for so long nearly all its events were of unusual kinds */

@@ -436,9 +436,11 @@ bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller,
 void measure_stream_numbers_fill(struct measure_state *m);
 void measure_stream_order_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
+void measure_stream_siblings_fill(struct measure_state *m);
 void measure_stream_heartbeats_fill(struct measure_state *m);
 void measure_stream_errors_fill(struct measure_state *m);
 void measure_stream_substance_fill(struct measure_state *m);
+bool measure_streams_has_traits(uint64_t kind, uint64_t traits);
 bool measure_streams_is_like(const struct event *example, const struct event *event);
 /* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
    opened anew, or a fault struck? */

@@ -33,7 +33,7 @@ static int count_bits(uint64_t bits)
 }
 
 /* One member may be optional, if others are left beside the type that every event has. */
-static bool has_traits(uint64_t kind, uint64_t traits)
+bool measure_streams_has_traits(uint64_t kind, uint64_t traits)
 {
     int lacking = count_bits(kind & ~traits);
 
@@ -44,7 +44,7 @@ static bool has_traits(uint64_t kind, uint64_t traits)
 bool measure_streams_is_like(const struct event *example, const struct event *event)
 {
     return example->stream.family == event->stream.family &&
-           has_traits(example->stream.traits, event->stream.traits);
+           measure_streams_has_traits(example->stream.traits, event->stream.traits);
 }
 
 static bool is_of_kind(const struct usual_kinds *usual, size_t index, const struct event *event)
@@ -52,12 +52,12 @@ static bool is_of_kind(const struct usual_kinds *usual, size_t index, const stru
     const struct event *example = usual->examples[index];
 
     if (usual->likeness == BY_TRAITS) {
-        return has_traits(example->stream.traits, event->stream.traits);
+        return measure_streams_has_traits(example->stream.traits, event->stream.traits);
     }
     /* What else a heartbeat holds matters to nobody. */
     return measure_streams_is_like(example, event) &&
            (usual->likeness == BY_FAMILY_AND_TRAITS || example->stream.is_heartbeat ||
-            has_traits(example->stream.members, event->stream.members));
+            measure_streams_has_traits(example->stream.members, event->stream.members));
 }
 
 static bool is_usual(const struct usual_kinds *usual, const struct event *event)

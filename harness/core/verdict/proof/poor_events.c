@@ -237,11 +237,24 @@ static const char *other_messages_text(const struct review *review)
     return NULL;
 }
 
+static const char *siblings_text(const struct review *review)
+{
+    const struct traffic_stream *entry = review->measurement->streams.unlike_each_other;
+
+    return entry == NULL
+               ? NULL
+               : arena_printf(review->arena,
+                              "one stream of %s never had a message like those of another; "
+                              "see whether each node has its source, or if they may differ, "
+                              "add to the stream: 'messages: any'",
+                              entry->path);
+}
+
 const char *verdict_poor_events(const struct review *review)
 {
     static const char *(*const ways[])(const struct review *) = {
-        other_messages_text, padded_text,    errors_text,     uncounted_loss_text,
-        order_text,          unspanned_text, unsurvived_text, verdict_lag,
+        other_messages_text, padded_text,     errors_text, uncounted_loss_text, order_text,
+        unspanned_text,      unsurvived_text, verdict_lag, siblings_text,
     };
     const char *text = NULL;
 
