@@ -263,23 +263,31 @@ static void compare_entry(struct answer_survey *survey, uint16_t mix)
     }
 }
 
+static void add_odd_node(struct answer_survey *survey, uint32_t kinds,
+                         const struct answer_change *odd)
+{
+    struct answer_change *change = &survey->changes[survey->change_count];
+
+    add_change(survey, odd->mix, kinds);
+    change->only_node = odd->only_node;
+    change->count = odd->count;
+    change->answers = odd->answers;
+    change->others = odd->others;
+}
+
 static void compare_nodes(struct answer_survey *survey, uint16_t mix)
 {
     const struct entry_answers *entry = &survey->entries[mix];
     size_t questions = survey->m->scenario->node_count * survey->m->scenario->traffic.request_count;
     double level = FALSE_DOUBT_LEVEL / (double)questions;
-    struct answer_change odd;
+    struct answer_change odd = {.mix = mix};
 
     if (entry->kind_count > 1 &&
         (measure_answers_find_odd_node(survey->m, entry, false, level, &odd) ||
          (survey->change_count == 0 &&
           measure_answers_find_odd_node(survey->m, entry, true, level / 100, &odd)))) {
         uint32_t usual = UINT32_C(1) << entry->usual;
-        add_change(survey, mix, (UINT32_MAX >> (ANSWER_KINDS_MAX - entry->kind_count)) & ~usual);
-        struct answer_change *change = &survey->changes[survey->change_count - 1];
-        change->only_node = odd.only_node;
-        change->count = odd.count;
-        change->answers = odd.answers;
+        add_odd_node(survey, (UINT32_MAX >> (ANSWER_KINDS_MAX - entry->kind_count)) & ~usual, &odd);
     }
 }
 
@@ -362,6 +370,11 @@ void measure_answers_compare(struct measure_state *m)
         if (was_ever_served(&survey.entries[all])) {
             compare_entry(&survey, (uint16_t)all);
         }
+    }
+    struct answer_change empty;
+    uint32_t kinds = measure_answers_find_empty_node(m, survey.entries, &empty);
+    if (kinds != 0 && survey.change_count == 0) {
+        add_odd_node(&survey, kinds, &empty);
     }
     m->ret->answer_changes = survey.changes;
     m->ret->answer_change_count = survey.change_count;

@@ -6,6 +6,10 @@
 
 #define ANSWER_KINDS_MAX 32
 
+/* So many answers are no chance if they have a flaw that is never honest, and none had it before.
+ */
+enum { NEW_FLAWS_FROM = 4 };
+
 struct answer_kind {
     const char *media_type; /* NULL: none, or not told */
     uint16_t status;
@@ -53,5 +57,14 @@ const char *measure_answers_name(const struct measure_state *m, const struct ans
    often. */
 bool measure_answers_find_odd_node(const struct measure_state *m, const struct entry_answers *entry,
                                    bool since_fault, double level, struct answer_change *ret);
+/* nodes.c: has one node given nothing but refusals and hollow bodies, to whichever entries, where
+   others had content? Returns the kinds of these answers to `ret->mix`, or 0. */
+uint32_t measure_answers_find_empty_node(const struct measure_state *m,
+                                         const struct entry_answers *entries,
+                                         struct answer_change *ret);
+/* nodes.c: where load is spread, the share of a node that never gave a sound answer need not grow.
+   Is there one, beside one that always did? Each node has two counts: sound answers, then flawed.
+ */
+bool measure_answers_has_flawed_node(const struct measure_state *m, const size_t *counts);
 
 #endif

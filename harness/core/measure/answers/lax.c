@@ -5,7 +5,7 @@
 
    Other text has one such flaw: it is binary, as when its Content-Encoding is lost.
    docs/metrics.md, "Right answers". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/kinds.h"
 
 #include <string.h>
 
@@ -39,75 +39,137 @@ static bool has_flaw(const struct measure_state *m, const struct answer_facts *a
             scenario_client_is_seen(&m->scenario->client));
 }
 
-/* Where load is spread, the share of a node that never gave good JSON need not grow. Counts are by
-   node and kind. */
-static bool is_one_node_lax(const struct measure_state *m, const size_t *counts)
-{
-    bool any_lax = false;
-    bool any_strict = false;
+/* What the entries add up to for one flaw. A mix of a hundred paths has too few answers in each. */
+struct flaw_tally {
+    size_t *by_node;         /* answers to entries that had both kinds */
+    size_t new_after_strict; /* flawed answers to entries that had only strict ones before ... */
+    size_t new_without_past; /* ... and to those that had none at all */
+    bool was_ever_usual;
+    bool any_strict;
+    const struct traffic_request *mixed, *spoiled; /* an example of the first, and of the new */
+};
 
-    for (size_t node = 0; node < m->scenario->node_count; node++, counts += KINDS) {
-        any_lax |= counts[KIND_LAX] >= QUIET_REQUESTS && counts[KIND_STRICT] == 0;
-        any_strict |= counts[KIND_STRICT] >= QUIET_REQUESTS && counts[KIND_LAX] == 0;
+/* An empty body may be an honest 204, so only those with the flaw itself are never chance. */
+static void tally_new_flaws(const struct measure_state *m, const struct event_list *served,
+                            unsigned flaw, struct flaw_tally *tally)
+{
+    size_t past = measure_events_before(served, (struct moment){.at = m->ret->usual_until});
+    size_t flawed = 0;
+
+    for (size_t i = 0; i < served->count; i++) {
+        bool is_flawed = answer_has_flaw(&served->events[i]->request_end.answer, flaw);
+        if (is_flawed && i < past) {
+            tally->was_ever_usual = true;
+            return;
+        }
+        flawed += is_flawed;
+        tally->any_strict |= !is_flawed;
     }
-    return any_lax && any_strict;
+    *(past > 0 ? &tally->new_after_strict : &tally->new_without_past) += flawed;
+    if (flawed > 0 && (past > 0 || tally->spoiled == NULL)) {
+        uint16_t mix = m->replies[served->events[0]->request_end.request].mix;
+        tally->spoiled = &m->scenario->traffic.requests[mix];
+    }
 }
 
-static bool has_become_lax(const struct measure_state *m, size_t mix, unsigned flaw, uint8_t *kinds)
+/* A byte-order mark on all answers of a cold start may be the server's way. A warning is not. */
+static bool is_flaw_new(const struct flaw_tally *tally, unsigned flaw)
 {
-    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    struct series series = {.kinds = kinds};
-    size_t *by_node = ARENA_ARRAY(m->scratch, size_t, m->scenario->node_count * KINDS + 1);
+    bool is_past_needed = tally->was_ever_usual || !(tally->any_strict || flaw == JSON_GARBLED);
 
-    for (size_t i = 0; i < ends->count; i++) {
-        const struct event *end = ends->events[i];
-        if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix) {
-            bool counts = has_flaw(m, &end->request_end.answer, flaw);
-            kinds[series.count++] = counts ? KIND_LAX : KIND_STRICT;
-            series.before += end->at < m->ret->usual_until;
-            size_t node = m->servers[end->request_end.request];
-            if (node < m->scenario->node_count) {
-                by_node[node * KINDS + kinds[series.count - 1]]++;
-            }
+    return tally->new_after_strict + (is_past_needed ? 0 : tally->new_without_past) >=
+           NEW_FLAWS_FROM;
+}
+
+static bool has_become_lax(const struct measure_state *m, const struct event_list *served,
+                           unsigned flaw, struct flaw_tally *tally)
+{
+    size_t counters = m->scenario->node_count * KINDS;
+    uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, served->count + 1);
+    size_t *by_node = ARENA_ARRAY(m->scratch, size_t, counters + 1);
+    const struct series series = {
+        .kinds = kinds,
+        .count = served->count,
+        .before = measure_events_before(served, (struct moment){.at = m->ret->usual_until})};
+
+    for (size_t i = 0; i < served->count; i++) {
+        const struct event *end = served->events[i];
+        size_t node = m->servers[end->request_end.request];
+        kinds[i] = has_flaw(m, &end->request_end.answer, flaw) ? KIND_LAX : KIND_STRICT;
+        if (node < m->scenario->node_count) {
+            by_node[node * KINDS + kinds[i]]++;
         }
     }
-    return memchr(kinds, KIND_STRICT, series.before) != NULL &&
-           (is_one_node_lax(m, by_node) ||
-            measure_answers_have_grown(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2) ||
-            measure_answers_are_new_and_many(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2));
+    if (memchr(kinds, KIND_LAX, series.count) == NULL ||
+        memchr(kinds, KIND_STRICT, series.before > 0 ? series.before : series.count) == NULL) {
+        return false;
+    }
+    tally->mixed =
+        &m->scenario->traffic.requests[m->replies[served->events[0]->request_end.request].mix];
+    for (size_t i = 0; i < counters; i++) {
+        tally->by_node[i] += by_node[i];
+    }
+    return measure_answers_has_flawed_node(m, by_node) ||
+           (series.before > 0 &&
+            (measure_answers_have_grown(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2) ||
+             measure_answers_are_new_and_many(&series, 1U << KIND_LAX, FALSE_DOUBT_LEVEL / 2)));
 }
 
-static bool has_binary_text(const struct measure_state *m, size_t mix)
+static const struct traffic_request *find_entry(const struct measure_state *m,
+                                                const struct event_list *served, unsigned flaw)
 {
-    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    struct flaw_tally tally = {
+        .by_node = ARENA_ARRAY(m->scratch, size_t, m->scenario->node_count * KINDS + 1)};
 
-    for (size_t i = 0; i < ends->count; i++) {
-        const struct event *end = ends->events[i];
-        if (measure_answers_served(m, end) && m->replies[end->request_end.request].mix == mix &&
-            answer_has_flaw(&end->request_end.answer, JSON_GARBLED) &&
-            !is_json(&end->request_end.answer)) {
+    for (size_t mix = 0; mix < m->scenario->traffic.request_count; mix++) {
+        if (has_become_lax(m, &served[mix], flaw, &tally)) {
+            return &m->scenario->traffic.requests[mix];
+        }
+        if (flaw != JSON_GUARDED && flaw != FLAW_UNGUARDED) {
+            tally_new_flaws(m, &served[mix], flaw, &tally);
+        }
+    }
+    if (measure_answers_has_flawed_node(m, tally.by_node)) {
+        return tally.mixed;
+    }
+    return is_flaw_new(&tally, flaw) ? tally.spoiled : NULL;
+}
+
+static bool has_binary_text(const struct event_list *served)
+{
+    for (size_t i = 0; i < served->count; i++) {
+        const struct answer_facts *answer = &served->events[i]->request_end.answer;
+        if (answer_has_flaw(answer, JSON_GARBLED) && !is_json(answer)) {
             return true;
         }
     }
     return false;
 }
 
+/* Where the scenario says what a body has to hold, that decides. */
+static size_t entry_served(const struct measure_state *m, const struct event *end)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    size_t mix =
+        measure_answers_served(m, end) ? m->replies[end->request_end.request].mix : SIZE_MAX;
+
+    return mix < traffic->request_count && traffic->requests[mix].right.has == NULL ? mix
+                                                                                    : SIZE_MAX;
+}
+
 void measure_answers_find_lax(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
-    uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, m->events[EVENT_REQUEST_END].count + 1);
 
     /* What `corrupt` does to bodies has rules of its own. */
     if (scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
         return;
     }
-    for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        for (unsigned flaw = 0; traffic->requests[mix].right.has == NULL && flaw < FLAWS; flaw++) {
-            if (has_become_lax(m, mix, flaw, kinds)) {
-                m->ret->lax_entry = &traffic->requests[mix];
-                m->ret->is_lax_by_binary = flaw == JSON_GARBLED && has_binary_text(m, mix);
-                return;
-            }
-        }
+    const struct event_list *served =
+        measure_group_events(m, m->events[EVENT_REQUEST_END], traffic->request_count, entry_served);
+    for (unsigned flaw = 0; flaw < FLAWS && m->ret->lax_entry == NULL; flaw++) {
+        m->ret->lax_entry = find_entry(m, served, flaw);
+        m->ret->is_lax_by_binary = m->ret->lax_entry != NULL && flaw == JSON_GARBLED &&
+                                   has_binary_text(&served[m->ret->lax_entry - traffic->requests]);
     }
 }

@@ -7,7 +7,7 @@
    caller comes to has nothing to do with what is asked for: if nodes hold the same, unusual answers
    are dealt out among them by chance. That is asked of the time before the first fault, when all of
    them were well. It may be too short to tell, so refusals are compared once more in the time
-   since. */
+   since. And a node that has nothing at all is looked for in all entries together. */
 #include "core/measure/answers/kinds.h"
 
 #include "core/stats.h"
@@ -27,6 +27,15 @@ static uint16_t server_of(const struct measure_state *m, const struct event *end
     return record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].place;
 }
 
+/* The last of the hands is that of all nodes. */
+static void deal(struct hand *hands, size_t nodes, size_t node, bool is_unusual)
+{
+    hands[node].answers++;
+    hands[node].unusual += is_unusual;
+    hands[nodes].answers++;
+    hands[nodes].unusual += is_unusual;
+}
+
 static bool is_odd(const struct hand *node, const struct hand *all, double level)
 {
     size_t others = all->answers - node->answers;
@@ -44,7 +53,7 @@ bool measure_answers_find_odd_node(const struct measure_state *m, const struct e
                                    bool since_fault, double level, struct answer_change *ret)
 {
     size_t nodes = m->scenario->node_count;
-    struct hand *hands = ARENA_ARRAY(m->scratch, struct hand, nodes + 1); /* and of all nodes */
+    struct hand *hands = ARENA_ARRAY(m->scratch, struct hand, nodes + 1);
 
     for (size_t i = since_fault ? entry->before : 0;
          i < (since_fault ? entry->ends.count : entry->before); i++) {
@@ -52,10 +61,7 @@ bool measure_answers_find_odd_node(const struct measure_state *m, const struct e
         if (node < nodes) {
             bool is_unusual = since_fault ? !answer_is_2xx(entry->kinds[entry->numbers[i]].status)
                                           : entry->numbers[i] != entry->usual;
-            hands[node].answers++;
-            hands[node].unusual += is_unusual;
-            hands[nodes].answers++;
-            hands[nodes].unusual += is_unusual;
+            deal(hands, nodes, node, is_unusual);
         }
     }
     for (size_t node = 0; node < nodes; node++) {
@@ -67,4 +73,80 @@ bool measure_answers_find_odd_node(const struct measure_state *m, const struct e
         }
     }
     return false;
+}
+
+static bool has_content(const struct answer_kind *kind)
+{
+    return answer_is_2xx(kind->status) && !kind->is_hollow;
+}
+
+/* Answers count from the entry's first with content, since a list may be empty at the start.
+   Returns the kinds without content that the one node gave. */
+static uint32_t deal_since_content(const struct measure_state *m, const struct entry_answers *entry,
+                                   size_t one, struct hand *hands)
+{
+    size_t nodes = m->scenario->node_count;
+    bool had_content = false;
+    uint32_t kinds = 0;
+
+    for (size_t i = 0; i < entry->ends.count; i++) {
+        uint16_t node = server_of(m, entry->ends.events[i]);
+        bool is_poor = !has_content(&entry->kinds[entry->numbers[i]]);
+        had_content |= !is_poor;
+        if (had_content && node < nodes) {
+            deal(hands, nodes, node, is_poor);
+            kinds |= (uint32_t)(node == one && is_poor) << entry->numbers[i];
+        }
+    }
+    return kinds;
+}
+
+uint32_t measure_answers_find_empty_node(const struct measure_state *m,
+                                         const struct entry_answers *entries,
+                                         struct answer_change *ret)
+{
+    size_t nodes = m->scenario->node_count;
+    size_t mixes = m->scenario->traffic.request_count;
+    struct hand *hands = ARENA_ARRAY(m->scratch, struct hand, nodes + 1);
+    size_t node = 0;
+    uint32_t found = 0;
+
+    for (size_t mix = 0; mix < mixes; mix++) {
+        (void)deal_since_content(m, &entries[mix], nodes, hands);
+    }
+    while (node < nodes &&
+           !(hands[node].answers >= QUIET_REQUESTS && hands[node].unusual == hands[node].answers &&
+             is_odd(&hands[node], &hands[nodes], FALSE_DOUBT_LEVEL / 100))) {
+        node++;
+    }
+    if (node == nodes) {
+        return 0;
+    }
+    *ret = (struct answer_change){.only_node = m->scenario->nodes[node].name,
+                                  .count = hands[node].answers,
+                                  .answers = hands[node].answers};
+    for (size_t mix = 0; mix < mixes; mix++) {
+        uint32_t kinds = deal_since_content(m, &entries[mix], node, hands) &
+                         ~(UINT32_C(1) << entries[mix].usual);
+        ret->others += kinds != 0 && found != 0;
+        if (kinds != 0 && found == 0) {
+            found = kinds;
+            ret->mix = (uint16_t)mix;
+        }
+    }
+    return found;
+}
+
+bool measure_answers_has_flawed_node(const struct measure_state *m, const size_t *counts)
+{
+    bool any_flawed = false;
+    bool any_sound = false;
+
+    for (size_t node = 0; node < m->scenario->node_count; node++) {
+        size_t sound = counts[2 * node];
+        size_t flawed = counts[2 * node + 1];
+        any_flawed |= flawed >= QUIET_REQUESTS && sound == 0;
+        any_sound |= sound >= QUIET_REQUESTS && flawed == 0;
+    }
+    return any_flawed && any_sound;
 }

@@ -1,7 +1,7 @@
 /* Did a redirect lead anywhere? Even if an entry of the mix calls it right, it has failed its
    caller if the node or service that it names is unable to answer the entry, or sends callers on
    itself: two followers that send everybody to a leader who is gone serve nobody. */
-#include "core/measure/parts.h"
+#include "core/measure/answers/kinds.h"
 
 #include <stdlib.h>
 
@@ -206,59 +206,118 @@ static bool leads(const struct measure_state *m, const struct event *end, enum a
 /* Nobody sees what callers find at an address that the scenario does not have, under another path,
    or back at the load balancer, which may send them to the same node again. That is no news where
    all were sent there before the fault, or nearly as many in a row. Where none was, any share is
-   news that chance does not explain. */
-static bool has_begun_to_lead(const struct measure_state *m, uint16_t mix, enum astray where)
+   news that chance does not explain. Only then does it mean anything of several entries.
+   Returns one such answer, or NULL. */
+static const struct event *find_new_lead(const struct measure_state *m,
+                                         const struct event_list *served, bool is_one_entry,
+                                         enum astray where)
 {
-    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    uint8_t *are_astray = ARENA_ARRAY(m->scratch, uint8_t, ends->count + 1);
+    uint8_t *are_astray = ARENA_ARRAY(m->scratch, uint8_t, served->count + 1);
     struct series series = {.kinds = are_astray};
+    const struct event *found = NULL;
     size_t row = 0;
     size_t longest_before = 0;
     bool were_some_kept = false;
 
-    for (size_t i = 0; i < ends->count; i++) {
-        const struct event *end = ends->events[i];
-        uint32_t request = end->request_end.request;
-        if (request >= m->request_ids || m->replies[request].mix != mix ||
-            !measure_answers_served(m, end)) {
-            continue;
-        }
+    for (size_t i = 0; i < served->count; i++) {
+        const struct event *end = served->events[i];
         row = leads(m, end, where) ? row + 1 : 0;
+        found = row > 0 ? end : found;
         are_astray[series.count++] = row > 0;
         series.before += end->at < m->ret->usual_until;
         if (end->at < m->ret->usual_until || (!were_some_kept && end->at < m->ret->first_fault)) {
             longest_before = row > longest_before ? row : longest_before;
             were_some_kept |= row == 0;
-        } else if (were_some_kept && row >= QUIET_REQUESTS + 3 * longest_before) {
-            return true;
+        } else if (were_some_kept && row >= QUIET_REQUESTS + 3 * longest_before &&
+                   (is_one_entry || longest_before == 0)) {
+            return end;
         }
     }
     return longest_before == 0 &&
-           measure_answers_have_grown(&series, UINT32_C(1) << 1, FALSE_DOUBT_LEVEL);
+                   measure_answers_have_grown(&series, UINT32_C(1) << 1, FALSE_DOUBT_LEVEL)
+               ? found
+               : NULL;
+}
+
+/* Another site may come by chance, or from one node alone, but an address that is none may not. */
+static const struct event *find_broken_lead(const struct measure_state *m,
+                                            const struct event_list *served, enum astray where)
+{
+    size_t past = measure_events_before(served, (struct moment){.at = m->ret->usual_until});
+    size_t *by_node = ARENA_ARRAY(m->scratch, size_t, 2 * m->scenario->node_count + 1);
+    const struct event *found = NULL;
+    bool is_new = past > 0;
+    size_t count = 0;
+
+    if (where != ASTRAY_INWARD && where != ASTRAY_NOWHERE && where != ASTRAY_CIRCLE) {
+        return NULL;
+    }
+    for (size_t i = 0; i < served->count; i++) {
+        const struct event *end = served->events[i];
+        size_t node = m->servers[end->request_end.request];
+        bool is_broken = leads(m, end, where);
+        found = is_broken ? end : found;
+        count += is_broken;
+        is_new &= !is_broken || i >= past;
+        if (node < m->scenario->node_count && is_redirect(end->request_end.status)) {
+            by_node[2 * node + is_broken]++;
+        }
+    }
+    return (is_new && count >= NEW_FLAWS_FROM) || measure_answers_has_flawed_node(m, by_node)
+               ? found
+               : NULL;
+}
+
+static void look_for_new_leads(struct measure_state *m, const struct event_list *served,
+                               bool is_one_entry)
+{
+    for (enum astray where = 0; m->ret->led_astray == NULL && where < ASTRAY_WAYS; where++) {
+        const struct event *end = find_new_lead(m, served, is_one_entry, where);
+        end = end == NULL && is_one_entry ? find_broken_lead(m, served, where) : end;
+        if (end != NULL) {
+            m->ret->led_astray =
+                &m->scenario->traffic.requests[m->replies[end->request_end.request].mix];
+            m->ret->led_where = where;
+        }
+    }
+}
+
+static size_t entry_served(const struct measure_state *m, const struct event *end)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+    size_t mix =
+        measure_answers_served(m, end) ? m->replies[end->request_end.request].mix : SIZE_MAX;
+
+    return mix < traffic->request_count && takes_redirects(&traffic->requests[mix]) ? mix
+                                                                                    : SIZE_MAX;
+}
+
+static size_t any_served(const struct measure_state *m, const struct event *end)
+{
+    return entry_served(m, end) == SIZE_MAX ? SIZE_MAX : 0;
 }
 
 void measure_answers_judge_redirects(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     struct past_answer *answers = NULL;
     size_t count = 0;
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        if (!takes_redirects(&traffic->requests[mix])) {
-            continue;
-        }
-        if (answers == NULL) {
-            answers = collect_answers(m, &count);
-        }
-        judge_entry(m, answers, count, (uint16_t)mix);
-        for (enum astray where = 0; m->ret->led_astray == NULL && where < ASTRAY_WAYS; where++) {
-            if (has_begun_to_lead(m, (uint16_t)mix, where)) {
-                m->ret->led_astray = &traffic->requests[mix];
-                m->ret->led_where = where;
-            }
+        if (takes_redirects(&traffic->requests[mix])) {
+            answers = answers != NULL ? answers : collect_answers(m, &count);
+            judge_entry(m, answers, count, (uint16_t)mix);
         }
     }
-    if (answers != NULL) {
-        m->ret->ailing_destination = measure_answers_find_ailing(m);
+    if (answers == NULL) {
+        return;
     }
+    const struct event_list *served =
+        measure_group_events(m, *ends, traffic->request_count, entry_served);
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        look_for_new_leads(m, &served[mix], true);
+    }
+    look_for_new_leads(m, measure_group_events(m, *ends, 1, any_served), false);
+    m->ret->ailing_destination = measure_answers_find_ailing(m);
 }

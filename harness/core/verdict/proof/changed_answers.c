@@ -130,10 +130,10 @@ static const char *change_text(const struct review *review, const struct answer_
     }
     if (change->only_node != NULL) {
         return arena_printf(review->arena,
-                            "%llu of %llu answers of node '%s' to '%s' were %s, "
+                            "%llu of %llu answers of node '%s' to '%s'%s were %s, "
                             "where the other nodes said %s; mend the one that is wrong; or %s",
                             (unsigned long long)change->count, (unsigned long long)change->answers,
-                            change->only_node, name, change->found, change->usual,
+                            change->only_node, name, others, change->found, change->usual,
                             remedy_for(review, change));
     }
     return arena_printf(
@@ -210,10 +210,11 @@ bool verdict_find_wrong_answers(const struct review *review)
         return true;
     }
     if (measurement->led_astray != NULL) {
-        VERDICT_ADD_REASON(review, REASON_NOT_MEASURED,
-                           "since the first fault callers of '%s %s' are redirected to %s",
-                           http_method_word(measurement->led_astray->method),
-                           measurement->led_astray->path, astray_texts[measurement->led_where]);
+        VERDICT_ADD_REASON(
+            review, REASON_NOT_MEASURED,
+            "since the first fault, or at one node, callers of '%s %s' are redirected to %s",
+            http_method_word(measurement->led_astray->method), measurement->led_astray->path,
+            astray_texts[measurement->led_where]);
         return true;
     }
     for (size_t i = 0; i < measurement->answer_change_count; i++) {
