@@ -312,6 +312,22 @@ static void add_unserved(struct answer_survey *survey, uint16_t mix)
     };
 }
 
+/* Each of many writes may be too rare to tell, and yet the token is missing from all of them. */
+static void add_if_no_write_is_served(struct answer_survey *survey, uint16_t writes)
+{
+    if (survey->change_count > 0 || was_ever_served(&survey->entries[writes])) {
+        return;
+    }
+    add_unserved(survey, writes);
+    for (uint16_t mix = 0;
+         survey->change_count > 0 && mix < survey->m->scenario->traffic.request_count; mix++) {
+        if (answers_are_to_writes(survey->m, mix) && survey->entries[mix].ends.count > 0) {
+            survey->changes[0].others += survey->changes[0].mix != writes;
+            survey->changes[0].mix = mix;
+        }
+    }
+}
+
 /* Nobody knows whether a list is meant to be empty that was not asked for before the fault. */
 static void add_if_hollow_without_past(struct answer_survey *survey, uint16_t mix)
 {
@@ -371,6 +387,7 @@ void measure_answers_compare(struct measure_state *m)
             compare_entry(&survey, (uint16_t)all);
         }
     }
+    add_if_no_write_is_served(&survey, (uint16_t)(mixes + 1));
     struct answer_change empty;
     uint32_t kinds = measure_answers_find_empty_node(m, survey.entries, &empty);
     if (kinds != 0 && survey.change_count == 0) {

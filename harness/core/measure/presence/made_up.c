@@ -235,6 +235,31 @@ static void mark_unnoticed_resets(struct measure_state *m, const struct fault_re
     }
 }
 
+/* An excuse for a node that has always been broken does not become more, and hides that the run
+   never had a healthy baseline. A 404 may well be turned into a page for people. */
+static void mark_steady_excuses(struct measure_state *m, const bool *reached)
+{
+    enum { ONE_IN = 10 };
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    bool *is_excuse = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
+    size_t count = 0;
+
+    for (size_t i = 0; i < replied->count; i++) {
+        const struct event *event = replied->events[i];
+        uint32_t request = event->arrived.request;
+        uint32_t record = request < m->request_ids ? m->record_of[request] : RECORD_NONE;
+        if (record != RECORD_NONE && event->arrived.status >= 500 && !reached[request] &&
+            m->ret->requests[record].success && event->at <= m->ret->requests[record].ended) {
+            count += !is_excuse[record];
+            is_excuse[record] = true;
+        }
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        m->ret->requests[i].made_up |=
+            is_excuse[i] && count >= QUIET_REQUESTS && count * ONE_IN > m->ret->request_count;
+    }
+}
+
 /* Was the node dead or frozen for all of that request's time, and well beyond? */
 static bool was_gone(const struct measure_state *m, uint16_t node,
                      const struct request_record *record)
@@ -283,6 +308,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     mark_suspects(m, &traces, measure_presence_find_repeated(m, reached), SCOPE_UNCACHED);
     mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
     mark_suspects(m, &traces, measure_presence_mark_swallowed(m, reached), SCOPE_ALL);
+    mark_steady_excuses(m, reached);
     measure_presence_mark_bypassed(m, reached);
     m->ret->crossed_answers = measure_presence_count_crossed(m, reached);
     for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {

@@ -47,6 +47,8 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
     size_t mixes = m->scenario->traffic.request_count;
     size_t *same = ARENA_ARRAY(m->scratch, size_t, mixes + 1);
     bool *is_rewritten = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+    size_t same_of_all = 0;
+    bool is_any_rewritten = false;
 
     for (size_t i = 0; i < replies->count; i++) {
         const struct event *replied = replies->events[i];
@@ -60,9 +62,10 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
         if (ends[request]->at < m->ret->usual_until) {
             same[mix] += passage == PASSAGE_SAME;
             is_rewritten[mix] |= passage == PASSAGE_CHANGED;
-        } else {
-            ret[i] |=
-                passage == PASSAGE_CHANGED && !is_rewritten[mix] && same[mix] >= QUIET_REQUESTS;
+            same_of_all += passage == PASSAGE_SAME;
+            is_any_rewritten |= passage == PASSAGE_CHANGED;
+        } else if (passage == PASSAGE_CHANGED && !is_rewritten[mix] && same[mix] > 0) {
+            ret[i] |= (is_any_rewritten ? same[mix] : same_of_all) >= QUIET_REQUESTS;
         }
     }
 }

@@ -32,22 +32,38 @@ static struct entry_tally count_answers(const struct measurement *measurement, s
     return tally;
 }
 
+static void note_refusals(const struct review *review, struct run_result *run,
+                          struct entry_tally tally, const char *whom)
+{
+    if (!verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE)) {
+        reason_list_add(&run->notes, review->arena, REASONS, "mix",
+                        arena_printf(review->arena,
+                                     "%zu of %zu answers to %s were 4xx, which fail nobody "
+                                     "unless the request says what is 'right'",
+                                     tally.refused, tally.answers, whom));
+    }
+}
+
+static bool is_often_refused(struct entry_tally tally)
+{
+    return tally.refused >= QUIET_REQUESTS && tally.refused * 100 > tally.answers * REFUSED_PERCENT;
+}
+
 void verdict_note_entries(const struct review *review, struct run_result *run)
 {
     const struct traffic *traffic = &review->scenario->traffic;
-    bool is_budgeted = verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE);
+    struct entry_tally others = {.answers = 0};
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         const struct traffic_request *entry = &traffic->requests[mix];
         const char *method = http_method_word(entry->method);
         struct entry_tally tally = count_answers(review->measurement, mix);
-        if (!is_budgeted && tally.refused >= QUIET_REQUESTS &&
-            tally.refused * 100 > tally.answers * REFUSED_PERCENT) {
-            reason_list_add(&run->notes, review->arena, REASONS, "mix",
-                            arena_printf(review->arena,
-                                         "%zu of %zu answers to %s %s were 4xx, which fail nobody "
-                                         "unless the request says what is 'right'",
-                                         tally.refused, tally.answers, method, entry->path));
+        if (is_often_refused(tally)) {
+            note_refusals(review, run, tally,
+                          arena_printf(review->arena, "%s %s", method, entry->path));
+        } else {
+            others.answers += tally.answers;
+            others.refused += tally.refused;
         }
         if (tally.unconfirmed > 0) {
             reason_list_add(&run->notes, review->arena, REASONS, "mix",
@@ -65,5 +81,8 @@ void verdict_note_entries(const struct review *review, struct run_result *run)
                              "a client program that follows shows whether any node takes them",
                              method, entry->path));
         }
+    }
+    if (is_often_refused(others)) {
+        note_refusals(review, run, others, "several entries together");
     }
 }

@@ -119,9 +119,9 @@ static const char *change_text(const struct review *review, const struct answer_
     if (change->usual == NULL) {
         return arena_printf(
             review->arena,
-            "'%s' never got a 2xx: %llu callers were answered %s, and served by nobody; mend the "
+            "'%s'%s never got a 2xx: %llu callers were answered %s, and served by nobody; mend the "
             "request%s",
-            name, (unsigned long long)change->count, change->found,
+            name, others, (unsigned long long)change->count, change->found,
             is_of_register(review, change)
                 ? " in 'register'; what can be written only once is a 'create'"
                 : arena_printf(review->arena,
