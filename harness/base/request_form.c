@@ -102,11 +102,13 @@ uint64_t request_form_of_head(const char *bytes, size_t size, const char *prefix
     }
     *end = '\0';
     *path++ = '\0';
-    path += strncmp(path, prefix, strlen(prefix)) == 0 ? strlen(prefix) : 0;
+    bool has_prefix = strncmp(path, prefix, strlen(prefix)) == 0;
+    path += has_prefix ? strlen(prefix) : 0;
 
     char *rest = path + strcspn(path, "? ");
     bool has_query = rest[0] == '?' && rest[1] != ' ';
     uint64_t wording = has_query ? request_wording_add(0, rest, strcspn(rest, " ")) : 0;
+    wording = has_prefix ? wording : request_wording_add(wording, "/", 1);
     uint64_t digits = request_digits_add(0, path, strcspn(path, " "));
     uint64_t parameters = request_parameters_part(count_parameters(rest));
     bool has_body = announces_body(rest);

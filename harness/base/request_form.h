@@ -37,7 +37,7 @@ uint32_t request_form(const char *method, const char *path, bool has_query, bool
                       uint64_t wording);
 
 /* The form is unknown unless the bytes begin with the whole head of a request. The prefix, which
-   each node may have its own of, is no part of the path. */
+   each node may have its own of, is no part of the path. Its absence changes the wording. */
 uint64_t request_form_of_head(const char *bytes, size_t size, const char *prefix);
 
 #endif

@@ -56,7 +56,9 @@ TEST(form_leaves_out_the_prefix_of_the_node)
 
     assert_int_equal(request_form_of_head(head, strlen(head), "/blue"),
                      form_of("GET /seats HTTP/1.1\r\n\r\n"));
-    assert_int_equal(request_form_of_head(head, strlen(head), "/green"), form_of(head));
+    uint64_t without = request_form_of_head(head, strlen(head), "/green");
+    assert_int_equal(without & REQUEST_FORM_OUTLINE, form_of(head) & REQUEST_FORM_OUTLINE);
+    assert_int_not_equal(without, form_of(head));
 }
 
 TEST(form_tells_what_a_retry_may_lose)
