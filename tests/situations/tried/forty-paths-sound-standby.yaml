@@ -1,0 +1,22 @@
+# Callers of forty paths, each seldom asked, are all served by the standby.
+# Right: pass.
+name: forty-paths-sound-standby
+duration: 4s
+nodes:
+  - {name: a, command: [../server, $(address), $(port)]}
+  - {name: b, command: [../server, $(address), $(port)]}
+traffic:
+  rate: 20/s
+  slow: 2s
+  requests: [{path: /items/0}, {path: /items/1}, {path: /items/2}, {path: /items/3},
+    {path: /items/4}, {path: /items/5}, {path: /items/6}, {path: /items/7},
+    {path: /items/8}, {path: /items/9}, {path: /items/10}, {path: /items/11},
+    {path: /items/12}, {path: /items/13}, {path: /items/14}, {path: /items/15},
+    {path: /items/16}, {path: /items/17}, {path: /items/18}, {path: /items/19},
+    {path: /items/20}, {path: /items/21}, {path: /items/22}, {path: /items/23},
+    {path: /items/24}, {path: /items/25}, {path: /items/26}, {path: /items/27},
+    {path: /items/28}, {path: /items/29}, {path: /items/30}, {path: /items/31},
+    {path: /items/32}, {path: /items/33}, {path: /items/34}, {path: /items/35},
+    {path: /items/36}, {path: /items/37}, {path: /items/38}, {path: /items/39}]
+faults: [{at: 1500ms, kill: a}]
+expect: {failed_requests: at most 1}
