@@ -347,6 +347,28 @@ static void add_if_hollow_without_past(struct answer_survey *survey, uint16_t mi
     }
 }
 
+/* What is allowed, as 404s may be, must not hide these. */
+static void add_lack_of_data(struct answer_survey *survey)
+{
+    struct answer_change node;
+
+    for (size_t i = 0; i < survey->change_count; i++) {
+        if (survey->changes[i].status < 400) {
+            return;
+        }
+    }
+    uint32_t kinds = measure_answers_find_empty_node(survey->m, survey->entries, &node);
+    bool has_hollow = false;
+    for (size_t i = 0; kinds != 0 && i < survey->entries[node.mix].kind_count; i++) {
+        has_hollow |= (kinds >> i & 1) != 0 && survey->entries[node.mix].kinds[i].is_hollow;
+    }
+    if (has_hollow || (kinds != 0 && survey->change_count == 0)) {
+        add_odd_node(survey, kinds, &node);
+    } else if (measure_answers_find_emptied(survey, &survey->changes[survey->change_count])) {
+        survey->change_count++;
+    }
+}
+
 void measure_answers_compare(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -354,7 +376,7 @@ void measure_answers_compare(struct measure_state *m)
     struct answer_survey survey = {
         .m = m,
         .entries = ARENA_ARRAY(m->scratch, struct entry_answers, mixes + 2),
-        .changes = ARENA_ARRAY(m->arena, struct answer_change, 3 * mixes + 2),
+        .changes = ARENA_ARRAY(m->arena, struct answer_change, 3 * mixes + 3),
     };
 
     choose_compared_statuses(m);
@@ -388,11 +410,7 @@ void measure_answers_compare(struct measure_state *m)
         }
     }
     add_if_no_write_is_served(&survey, (uint16_t)(mixes + 1));
-    struct answer_change empty;
-    uint32_t kinds = measure_answers_find_empty_node(m, survey.entries, &empty);
-    if (kinds != 0 && survey.change_count == 0) {
-        add_odd_node(&survey, kinds, &empty);
-    }
+    add_lack_of_data(&survey);
     m->ret->answer_changes = survey.changes;
     m->ret->answer_change_count = survey.change_count;
 }

@@ -25,6 +25,9 @@ static inline bool answers_are_to_writes(const struct measure_state *m, size_t m
 void measure_answers_describe(const struct answer_survey *survey, uint16_t mix, uint32_t kinds,
                               struct answer_change *change);
 
+/* emptied.c: fills ret only if it returns true. */
+bool measure_answers_find_emptied(const struct answer_survey *survey, struct answer_change *ret);
+
 /* certain.c */
 bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uint16_t mix);
 bool measure_answers_is_injected(const struct measure_state *m, const struct answer_kind *kind);
