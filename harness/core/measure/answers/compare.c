@@ -20,8 +20,6 @@
 
 #include "base/text.h"
 
-enum { HOLLOW_FROM = 10 };
-
 /* If the scenario names several 2xx, any of them may come. But that says nothing about bodies, so
    these are compared within one status: the lowest that callers used to get, or without a past the
    first that they got. */
@@ -291,62 +289,6 @@ static void compare_nodes(struct answer_survey *survey, uint16_t mix)
     }
 }
 
-static bool was_ever_served(const struct entry_answers *entry)
-{
-    return entry->kind_count == 0 || answer_is_2xx(entry->kinds[entry->usual].status);
-}
-
-static void add_unserved(struct answer_survey *survey, uint16_t mix)
-{
-    const struct entry_answers *entry = &survey->entries[mix];
-
-    if (entry->ends.count < NEVER_SERVED_FROM) {
-        return;
-    }
-    survey->changes[survey->change_count++] = (struct answer_change){
-        .mix = mix,
-        .status = entry->kinds[entry->usual].status,
-        .found = arena_printf(survey->m->arena, "%u", entry->kinds[entry->usual].status),
-        .count = entry->ends.count,
-        .answers = entry->ends.count,
-    };
-}
-
-/* Each of many writes may be too rare to tell, and yet the token is missing from all of them. */
-static void add_if_no_write_is_served(struct answer_survey *survey, uint16_t writes)
-{
-    if (survey->change_count > 0 || was_ever_served(&survey->entries[writes])) {
-        return;
-    }
-    add_unserved(survey, writes);
-    for (uint16_t mix = 0;
-         survey->change_count > 0 && mix < survey->m->scenario->traffic.request_count; mix++) {
-        if (answers_are_to_writes(survey->m, mix) && survey->entries[mix].ends.count > 0) {
-            survey->changes[0].others += survey->changes[0].mix != writes;
-            survey->changes[0].mix = mix;
-        }
-    }
-}
-
-/* Nobody knows whether a list is meant to be empty that was not asked for before the fault. */
-static void add_if_hollow_without_past(struct answer_survey *survey, uint16_t mix)
-{
-    const struct entry_answers *entry = &survey->entries[mix];
-
-    if (entry->before == 0 && entry->kind_count == 1 && entry->ends.count >= HOLLOW_FROM &&
-        entry->is_told && entry->kinds[0].is_hollow && entry->kinds[0].status == 200 &&
-        survey->m->scenario->traffic.requests[mix].method == METHOD_GET &&
-        survey->m->scenario->traffic.requests[mix].role == REGISTER_NO_ROLE) {
-        survey->changes[survey->change_count++] =
-            (struct answer_change){.mix = mix,
-                                   .status = 200,
-                                   .usual_status = 200,
-                                   .count = entry->ends.count,
-                                   .answers = entry->ends.count,
-                                   .has_no_past = true};
-    }
-}
-
 /* What is allowed, as 404s may be, must not hide these. */
 static void add_lack_of_data(struct answer_survey *survey)
 {
@@ -394,22 +336,22 @@ void measure_answers_compare(struct measure_state *m)
         read_entry(&survey, mixes + 1, measure_group_events(m, *ends, 1, write_group)[0]);
     }
     for (size_t mix = 0; mix < mixes; mix++) {
-        if (!was_ever_served(&survey.entries[mix])) {
-            add_unserved(&survey, (uint16_t)mix);
+        if (answers_are_all_refusals(&survey.entries[mix])) {
+            measure_answers_add_unserved(&survey, (uint16_t)mix);
         } else if (survey.questions > 0) {
             survey.entries[mix].usual = measure_answers_find_displaced(
                 &survey.entries[mix], FALSE_DOUBT_LEVEL / (double)survey.questions);
             compare_entry(&survey, (uint16_t)mix);
             compare_nodes(&survey, (uint16_t)mix);
         }
-        add_if_hollow_without_past(&survey, (uint16_t)mix);
+        measure_answers_add_ever_hollow(&survey, (uint16_t)mix);
     }
     for (size_t all = mixes; mixes > 1 && all <= mixes + 1 && survey.change_count == 0; all++) {
-        if (was_ever_served(&survey.entries[all])) {
+        if (!answers_are_all_refusals(&survey.entries[all])) {
             compare_entry(&survey, (uint16_t)all);
         }
     }
-    add_if_no_write_is_served(&survey, (uint16_t)(mixes + 1));
+    measure_answers_add_unserved_writes(&survey, (uint16_t)(mixes + 1));
     add_lack_of_data(&survey);
     m->ret->answer_changes = survey.changes;
     m->ret->answer_change_count = survey.change_count;

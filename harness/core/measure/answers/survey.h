@@ -21,6 +21,16 @@ static inline bool answers_are_to_writes(const struct measure_state *m, size_t m
            method_is_write(m->scenario->traffic.requests[mix].method);
 }
 
+static inline bool answers_are_all_refusals(const struct entry_answers *entry)
+{
+    return entry->kind_count > 0 && !answer_is_2xx(entry->kinds[entry->usual].status);
+}
+
+/* unserved.c: each adds a change, if the answers are enough. */
+void measure_answers_add_unserved(struct answer_survey *survey, uint16_t mix);
+void measure_answers_add_unserved_writes(struct answer_survey *survey, uint16_t writes);
+void measure_answers_add_ever_hollow(struct answer_survey *survey, uint16_t mix);
+
 /* describe.c: the bits of kinds are the unusual ones of that entry. */
 void measure_answers_describe(const struct answer_survey *survey, uint16_t mix, uint32_t kinds,
                               struct answer_change *change);
