@@ -1,6 +1,5 @@
-// Tells what is odd about a page with all nodes well, such as a router's status 404 or an `alert()` of success, from
-// what has gone wrong. One rehearsal may have met a server that was still starting, so a habit is only what every
-// repetition has had, in all tabs.
+// Tells the habits of a page from its errors. A habit is what every repetition has had, in all tabs: a router's status
+// 404, say, or an `alert()` of success. The rehearsal alone cannot tell, as a server may still have been starting.
 
 /** @type {Set<string> | undefined} */
 let habits;

@@ -289,7 +289,8 @@ static void compare_nodes(struct answer_survey *survey, uint16_t mix)
     }
 }
 
-/* What is allowed, as 404s may be, must not hide these. */
+/* Looks for a node or standby without data. A change to 4xx does not end the search, since the
+   scenario may have a budget for it. */
 static void add_lack_of_data(struct answer_survey *survey)
 {
     struct answer_change node;

@@ -6,8 +6,7 @@
 
 #define ANSWER_KINDS_MAX 32
 
-/* So many answers are no chance if they have a flaw that is never honest, and none had it before.
- */
+/* From so many on, unreadable bodies or broken redirects are not put down to chance. */
 enum { NEW_FLAWS_FROM = 4 };
 
 struct answer_kind {
@@ -62,9 +61,8 @@ bool measure_answers_find_odd_node(const struct measure_state *m, const struct e
 uint32_t measure_answers_find_empty_node(const struct measure_state *m,
                                          const struct entry_answers *entries,
                                          struct answer_change *ret);
-/* nodes.c: where load is spread, the share of a node that never gave a sound answer need not grow.
-   Is there one, beside one that always did? Each node has two counts: sound answers, then flawed.
- */
+/* nodes.c: did one node give only flawed answers, and another only sound ones? counts has two
+   numbers for each node: its sound answers, then its flawed ones. */
 bool measure_answers_has_flawed_node(const struct measure_state *m, const size_t *counts);
 
 #endif

@@ -46,10 +46,10 @@ struct flaw_tally {
     size_t new_without_past; /* ... and to those that had none at all */
     bool was_ever_usual;
     bool any_strict;
-    const struct traffic_request *mixed, *spoiled; /* an example of the first, and of the new */
+    const struct traffic_request *mixed, *spoiled; /* examples: with both kinds; with new flaws */
 };
 
-/* An empty body may be an honest 204, so only those with the flaw itself are never chance. */
+/* Unlike has_flaw this leaves empty bodies out, which may be honest 204s. */
 static void tally_new_flaws(const struct measure_state *m, const struct event_list *served,
                             unsigned flaw, struct flaw_tally *tally)
 {

@@ -206,7 +206,7 @@ static bool leads(const struct measure_state *m, const struct event *end, enum a
 /* Nobody sees what callers find at an address that the scenario does not have, under another path,
    or back at the load balancer, which may send them to the same node again. That is no news where
    all were sent there before the fault, or nearly as many in a row. Where none was, any share is
-   news that chance does not explain. Only then does it mean anything of several entries.
+   news that chance does not explain. Several entries together are judged only in that case.
    Returns one such answer, or NULL. */
 static const struct event *find_new_lead(const struct measure_state *m,
                                          const struct event_list *served, bool is_one_entry,
