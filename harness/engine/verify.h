@@ -9,17 +9,20 @@
 
 /* A write that is looked for after the run. */
 struct verification {
-    uint32_t request;  /* REQUEST_NONE: the place is free */
-    uint16_t asked;    /* so often */
-    uint16_t first;    /* the node that was asked first */
-    uint16_t lacking;  /* so many nodes said at once that they do not have it */
-    bool unheard;      /* a node gave no answer at all */
-    bool stays;        /* the first node serves callers and made an error: no other may answer */
-    bool is_in_doubt;  /* the likely home lacks it, so it proves nothing that another has it */
-    bool waits;        /* to be put once more: to the same node, or anew if it is early */
-    bool is_early;     /* it is asked before the write is made */
-    bool is_for_nodes; /* it goes past a load balancer, which would not lead it to a standby */
-    bool is_trial;     /* only whether it is answered counts */
+    uint32_t request;   /* REQUEST_NONE: the place is free */
+    uint16_t asked;     /* so often */
+    uint16_t first;     /* the node that was asked first */
+    uint16_t lacking;   /* so many nodes said at once that they do not have it */
+    bool unheard;       /* a node gave no answer at all */
+    bool stays;         /* the first node serves callers and made an error: no other may answer */
+    bool is_in_doubt;   /* the likely home lacks it, so it proves nothing that another has it */
+    bool waits;         /* to be put once more: to the same node, or anew if it is early */
+    bool is_early;      /* it is asked before the write is made */
+    bool is_for_nodes;  /* it goes past a load balancer, which would not lead it to a standby */
+    bool is_trial;      /* only whether it is answered counts */
+    uint8_t repeats;    /* so often an early question was put again */
+    nanos repeat_from;  /* it is not put again before ... */
+    nanos repeat_until; /* ... and then it is too late */
 };
 
 /* The node that was seen to accept a request. */
@@ -44,9 +47,7 @@ struct verify_run {
     uint32_t pauses;               /* since that was busy */
     struct world_event *zero;      /* the answer for write 0 if it was "0", or NULL */
     struct world_event last_trial; /* the last that was answered at all, without its value */
-    nanos repeat_from;             /* the early questions are not put again before */
-    uint32_t repeats;              /* so often they were */
-    bool is_early_over;            /* none of them waits any more */
+    bool is_early_over;            /* no early question waits any more */
     bool is_second_look;           /* these were found once, so only their absence is news */
     bool echoes;                   /* the answer for another write was its number */
 };

@@ -3,7 +3,8 @@
 
    A server that is still starting may say anything, also that it lacks what it has yet to load. So
    a question keeps its place until the answer is yes. It is put again at the first write that is
-   acknowledged, and at the first after two thirds of the time that was then left for it. */
+   acknowledged, and at the first after two thirds of the time that was then left until its own
+   write or the first fault. */
 #include "engine/verify.h"
 
 #define LOOKUPS_EARLY 4
@@ -15,13 +16,13 @@ void engine_verify_choose_early(struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
     struct pacer ahead = engine->pacer;
+    nanos first_fault = engine->plan.step_count > 0 ? engine->plan.steps[0].at : NANOS_NEVER;
 
-    engine->verify->repeat_from = INT64_MIN;
     /* Stubs begin empty, but other servers may have the writes of an earlier run. */
     while (!scenario_has_only_stubs(scenario) && engine->verify->out < LOOKUPS_EARLY &&
            pacer_due(&ahead) != NANOS_NEVER) {
-        bool is_due =
-            pacer_due(&ahead) >= scenario->duration >> (LOOKUPS_EARLY - engine->verify->out);
+        nanos due = pacer_due(&ahead);
+        bool is_due = due >= scenario->duration >> (LOOKUPS_EARLY - engine->verify->out);
         uint32_t request = 0;
         uint16_t mix = 0;
         pacer_take(&ahead, &request, &mix);
@@ -29,7 +30,9 @@ void engine_verify_choose_early(struct engine *engine)
             engine->verify->places[engine->verify->out] = (struct verification){
                 .request = request,
                 .first = (uint16_t)(engine->verify->out % scenario->node_count),
-                .is_early = true};
+                .is_early = true,
+                .repeat_from = INT64_MIN,
+                .repeat_until = nanos_min(due, first_fault)};
             engine->verify->out++;
         }
     }
@@ -59,30 +62,20 @@ void engine_verify_begin(struct engine *engine)
 /* Under a fault the questions would count among its hits. */
 void engine_verify_repeat_early(struct engine *engine, uint32_t ended)
 {
-    struct verify_run *verify = engine->verify;
-    bool any = false;
-
-    if (verify == NULL || !engine_verify_is_to_be_found(engine, ended) ||
-        verify->repeats == REPEATS_MAX || engine->now < verify->repeat_from ||
+    if (engine->verify == NULL || !engine_verify_is_to_be_found(engine, ended) ||
         engine->now >= engine->fault_at) {
         return;
     }
     for (uint32_t place = 0; place < LOOKUPS_AT_ONCE; place++) {
-        struct verification *early = &verify->places[place];
-        if (early->waits && engine->requests[early->request].state == REQUEST_STATE_TO_COME) {
+        struct verification *early = &engine->verify->places[place];
+        if (early->waits && early->repeats < REPEATS_MAX && engine->now >= early->repeat_from &&
+            engine->requests[early->request].state == REQUEST_STATE_TO_COME) {
             early->waits = early->unheard = false;
             early->asked = early->lacking = 0;
+            early->repeats++;
+            early->repeat_from = engine->now + (early->repeat_until - engine->now) / 3 * 2;
             engine_verify_ask(engine, place);
-            any = true;
         }
-    }
-    if (any) {
-        nanos until = engine->scenario->duration / 2;
-        if (engine->plan.step_count > 0) {
-            until = nanos_min(until, engine->plan.steps[0].at);
-        }
-        verify->repeats++;
-        verify->repeat_from = engine->now + (until - engine->now) / 3 * 2;
     }
 }
 
