@@ -608,6 +608,17 @@ YAML
     [[ $output != *note:* ]]
 }
 
+@test "lies: a pass tells of refusals that are spread over many entries" {
+    scenario wide <<YAML
+nodes: [{name: a, stub: {missing: 50%}}, {name: b, stub: {missing: 50%}}]
+traffic: {rate: 20/s, requests: [$(seq -s, -f '{path: "/api/providers?page=%g"}' 60)]}
+faults: [{at: 3s, kill: a}]
+expect: {failed_requests: 0}
+YAML
+    run -0 bascule simulate --seed 1 wide.yaml
+    [[ $output == *"note: "*"several entries together were 4xx"* ]]
+}
+
 @test "lies: a pass tells that half of the callers were refused all along" {
     scenario half <<'YAML'
 nodes: [{name: a, stub: {missing: 50%}}, {name: b, stub: {missing: 50%}}]
