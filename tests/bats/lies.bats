@@ -259,6 +259,13 @@ YAML
     has_note "out/$name.json" 'left another name'
 }
 
+@test "lies: a stream that changes after too few messages to judge by is noted" {
+    sed "s|\.\./|$situations/|; s/at: 2s, kill/at: 400ms, kill/" \
+        "$situations/lying/stream-that-turns-to-waiting-after-a-cold-start.yaml" >it.yaml
+    bascule run --isolate=auto --seed 1 -o out it.yaml || true
+    has_note out/stream-that-turns-to-waiting-after-a-cold-start.json 'other kinds of messages than before'
+}
+
 @test "lies: a pass names the fault that met no stream" {
     scenario stays <<'YAML'
 duration: 14s

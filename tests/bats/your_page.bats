@@ -361,6 +361,11 @@ YAML
     node "$root/tests/page/own-calls.mjs"
 }
 
+@test "page: a page for people stands in for a picture, also if a starting server had sent one first" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/stand-ins.mjs"
+}
+
 @test "page: it gets the cookies of the host where its session was saved" {
     [ -z "$lacks" ] || skip "$lacks"
     node "$root/tests/page/cookies.mjs"
