@@ -27,7 +27,8 @@ const VALUES_KEPT = 50;
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
  * @property {boolean} isStream
- * @property {boolean} isPart no data, but the page needs it: a picture, font, style, script, or what a service sends
+ * @property {boolean} isPart no data, but the page needs it: a picture, font, style or script, or what comes from a
+ *     service or from a port that the scenario does not name
  * @property {boolean} isBeacon such a part, of which only the status matters
  * @property {boolean} isPicture
  * @property {boolean} isRecording `<audio>` or `<video>` asks
@@ -48,6 +49,11 @@ const VALUES_KEPT = 50;
 
 /** @param {URL} url */
 const placeOf = (url) => url.host.replace(/^(127\.0\.0\.1|\[::1\])/, 'localhost');
+
+/** A page may have the addresses of production inside, so it reaches only this machine and the nodes.
+ * @param {{ url: string }[]} nodes */
+export const hostsWithinReach = (nodes) =>
+    [...new Set(['localhost', '127.0.0.1', '::1', ...nodes.map(({ url }) => new URL(url).hostname)])];
 
 /** Did it fail on the way or at its node, and not by the will of the page? @param {Call} call */
 export const hasBroken = ({ status = 0, failure }) => status >= 500 || Boolean(failure?.startsWith('net::'));
@@ -90,6 +96,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
     const url = new URL(request.url);
     const node = nodes.find((one) => placeOf(new URL(one.url)) === placeOf(url))?.name;
     const isService = services.some((port) => placeOf(url) === `localhost:${port}`);
+    const isWithinReach = hostsWithinReach(nodes).some((host) => [host, `[${host}]`].includes(url.hostname));
     const name = `${request.method} ${url.pathname}`;
     const isStream = type === 'EventSource' || type === 'WebSocket';
     // Pictures often have names of their own.
@@ -114,8 +121,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
         isStray: isScripted && node === undefined && !isService,
         begunAt: at,
         bytes: 0,
-        isPart: from === undefined &&
-            (PARTS.has(type) ? node !== undefined || isService : isWanted && isService),
+        isPart: from === undefined && isWithinReach && (PARTS.has(type) || (isWanted && node === undefined)),
         isBeacon: type === 'Ping',
         isPicture: type === 'Image',
         isRecording: type === 'Media',

@@ -21,6 +21,7 @@ import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { say } from '../common/bascule.mjs';
+import { hostsWithinReach } from './call.mjs';
 import { EarlyVisitor, countEarlyPages } from './early-visitor.mjs';
 import { Person, canLieOpen } from './person.mjs';
 import { watchStarving } from './starving.mjs';
@@ -55,11 +56,9 @@ function die(error) {
     giveUp({ reason: 'browser_died', text: `the browser could not go on: ${oneLine(error)}` });
 }
 
-/** A page may have the addresses of production inside, so it reaches only this machine and the nodes.
- * @param {{ url: string }[]} nodes */
+/** @param {{ url: string }[]} nodes */
 function launch(nodes) {
-    const hosts = new Set(['localhost', '127.0.0.1', '::1', ...nodes.map(({ url }) => new URL(url).hostname)]);
-    const rules = ['MAP * ~NOTFOUND', ...[...hosts].map((host) => `EXCLUDE ${host}`)];
+    const rules = ['MAP * ~NOTFOUND', ...hostsWithinReach(nodes).map((host) => `EXCLUDE ${host}`)];
     return chromium.launch({
         executablePath,
         args: [`--host-resolver-rules=${rules.join()}`, '--no-proxy-server', '--disable-gpu',

@@ -92,6 +92,16 @@ misses() {
     misses /kept-alive /opaque /later /xhr
 }
 
+@test "page: so is a call to a second port of the node, which the scenario does not name" {
+    beside annex annex=9081
+    sed -i '/name: primary/s/]}$/, annex=9080]}/' it.yaml
+    misses /annex
+    sed -i 's/beside=annex/&\&follows/' it.yaml
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: so is a call whose answer the browser refuses for its origin" {
     beside 'xhr&follows' private=/xhr
     misses /xhr
