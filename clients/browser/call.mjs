@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 
 const CALLS = new Set(['Fetch', 'XHR', 'EventSource', 'WebSocket']);
-const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script', 'Font', 'Ping']);
+const PARTS = new Set(['Image', 'Media', 'Stylesheet', 'Script', 'Font', 'TextTrack', 'Ping']);
 const PROBE_WORDS = 'health([zy]|[-_]?check)?|ping|readyz|readiness|livez|liveness';
 const PROBE_PARTS = 'ready|live|alive|started|startup|status|check'; // Without such a word these may be data.
 // After an id it is somebody's.

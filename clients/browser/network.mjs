@@ -3,6 +3,7 @@
 import { Batches } from './batches.mjs';
 import { describeCall, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
 import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
+import { Detours } from './detours.mjs';
 import { Dropped } from './dropped.mjs';
 import { Loops } from './loops.mjs';
 import { noteRound } from './own-calls.mjs';
@@ -46,6 +47,7 @@ export class Network {
     #standIns;
     #dropped;
     #batches;
+    #detours = new Detours();
     #jsonAnswers = new JsonAnswers();
     /** @type {Map<string, Feed>} */ #feeds = new Map();
     #pagesLeft = 0;
@@ -132,8 +134,10 @@ export class Network {
             const pagesLeft = this.#pagesLeft;
             const body = hidesItsQuestion(request) &&
                 await within(BODY_WITHIN, session.send('Network.getRequestPostData', { requestId }).catch(() => ({})));
+            // A `fetch` of what was preloaded makes no request of its own.
+            const kind = type === 'Other' && request.isLinkPreload ? 'Fetch' : type;
             if (pagesLeft === this.#pagesLeft) {
-                this.#begin(requestId, { ...request, ...body }, type, timestamp * 1000);
+                this.#begin(requestId, { ...request, ...body }, kind, timestamp * 1000);
             }
         });
         on('Network.webSocketCreated', ({ requestId, url }) =>
@@ -188,6 +192,9 @@ export class Network {
         if (redirected?.isData && redirected.pattern !== call.pattern) {
             this.#tellHead('refused', redirected, at); // to a login page, say
             this.#tellData(redirected, at, 0);
+        }
+        if (redirected) {
+            this.#detours.follow(redirected, call);
         }
         this.open.set(id, call);
         this.hasPlayed ||= call.isRecording;
@@ -254,6 +261,7 @@ export class Network {
             this.owed.learn(call); // it may have no body, or one that the page never reads
             this.owed.tellApart(call, this.#serving);
         }
+        this.#detours.arrive(call, mimeType, this.owed);
         const isTrusted = call.isStream && (this.#eventful.get(call.name) ?? 0) < MUTE_FROM;
         if (!call.failure && (isTrusted || (call.isPart && call.isWanted && !call.isStream && !call.mustEnd))) {
             this.owed.settle(call); // its next event may be far off, or the page may not read its body

@@ -68,6 +68,11 @@ export class Owed {
         this.#rows.clear();
     }
 
+    /** @param {Call} call */
+    knows({ pattern }) {
+        return this.#habits.has(pattern);
+    }
+
     /** From now on an answer to that call is owed. @param {Call} call */
     learn(call) {
         if (this.#learned.has(call)) {

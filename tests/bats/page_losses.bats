@@ -92,11 +92,11 @@ misses() {
     misses /kept-alive /opaque /later /xhr
 }
 
-@test "page: so is a call to a second port of the node, which the scenario does not name" {
-    beside annex annex=9081
-    sed -i '/name: primary/s/]}$/, annex=9080]}/' it.yaml
-    misses /annex
-    sed -i 's/beside=annex/&\&follows/' it.yaml
+@test "page: so are calls to a port that the scenario does not name, by way of a redirect, and preloaded ones" {
+    beside annex,detour,preloaded 'annex=9081 moved=/detour'
+    sed -i '/name: primary/s|]}$|, annex=9080, moved=/detour]}|' it.yaml
+    misses /annex /detour /preloaded
+    sed -i 's/,preloaded/&\&follows/' it.yaml
     judge it.yaml
     skip_if_busy
     report "$result" '.verdict == "pass"'

@@ -366,6 +366,11 @@ YAML
     node "$root/tests/page/stand-ins.mjs"
 }
 
+@test "page: a new redirect makes no part good, nor does one that ends in another type" {
+    [ -z "$lacks" ] || skip "$lacks"
+    node "$root/tests/page/detours.mjs"
+}
+
 @test "page: it gets the cookies of the host where its session was saved" {
     [ -z "$lacks" ] || skip "$lacks"
     node "$root/tests/page/cookies.mjs"
