@@ -158,7 +158,7 @@ static void request_arrived(struct engine *engine, const struct world_event *see
     } else if (seen->arrived.is_unread) {
         kind = EVENT_CALLED;
     } else if (seen->arrived.status != 0) {
-        kind = EVENT_REPLIED;
+        kind = seen->arrived.request == REQUEST_NONE ? EVENT_ANSWERED : EVENT_REPLIED;
     } else if (seen->arrived.request != REQUEST_NONE) {
         engine->serving = seen->node;
     }

@@ -56,6 +56,7 @@ static const char *const event_kind_words[EVENT_KINDS] = {
     [EVENT_ARRIVED] = "arrived",
     [EVENT_REPLIED] = "replied",
     [EVENT_UNNUMBERED] = "unnumbered",
+    [EVENT_ANSWERED] = "answered",
     [EVENT_ABANDONED] = "abandoned",
     [EVENT_CALLED] = "called",
     [EVENT_ASKED] = "asked",

@@ -172,6 +172,8 @@ enum json_flaw {
 /* Far more than a scenario has nodes and services. */
 #define ANSWER_LEADS_TO_MASK 0xfffU
 
+#define MEDIA_TYPE_HTML "text/html"
+
 struct answer_facts {
     const char *media_type;      /* small letters, no parameters; NULL: none, or not told */
     uint32_t length;             /* bytes of the body as they came; UINT32_MAX: that many or more */
@@ -200,6 +202,7 @@ struct overheard_body {
     uint32_t length;
     bool may_go_on;     /* both may be only of its beginning */
     bool is_open_ended; /* its head has neither a length nor chunks */
+    bool is_html;       /* by its media type */
 };
 
 enum page_sign {
@@ -214,8 +217,8 @@ enum page_sign {
 struct page_facts {
     const char *text;   /* never NULL where there is a sign */
     nanos length, span; /* STARVED; span also DATA, UNANSWERED, ACCEPTED */
-    int32_t bytes;      /* DATA: of the whole answer; -1: it has not ended */
-    uint32_t question;  /* DATA, ACCEPTED, REFUSED: numbers query and body; 0: not told */
+    int32_t bytes;      /* DATA, SERVED: of the whole answer; -1: it has not ended */
+    uint32_t question;  /* of an answer: numbers query and body; 0: not told */
     uint8_t sign;       /* enum page_sign */
     uint8_t reason;     /* FLAW */
     bool is_relayed;    /* DATA, FAILED: the page asked a service, not a node itself */
@@ -264,6 +267,7 @@ enum event_kind {
                     */
     EVENT_REPLIED, /* such a node was seen to begin its answer; as `arrived` */
     EVENT_UNNUMBERED, /* a write reached a node without the number of a request; as `arrived` */
+    EVENT_ANSWERED,   /* as `replied`, to what is like a caller's request and has no number */
     EVENT_ABANDONED,  /* a client hung up before it had its answer; as `arrived` */
     EVENT_CALLED,     /* bytes without a number that could be read came to a node; as `arrived` */
     EVENT_ASKED,    /* the harness itself asked a node that was told to end, or started again; at =

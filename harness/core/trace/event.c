@@ -112,6 +112,12 @@ static void tell_leader(struct trace_story *story, const struct event *event)
                 event->leader.text);
 }
 
+static void tell_stall(struct trace_story *story, const struct event *event)
+{
+    text_add(&story->text, "the harness stood still for ");
+    trace_add_length(story, event->turn.lateness);
+}
+
 void trace_add_event(struct trace_story *story, const struct event *event)
 {
     switch ((enum event_kind)event->kind) {
@@ -134,8 +140,7 @@ void trace_add_event(struct trace_story *story, const struct event *event)
         tell_hook(story, event);
         return;
     case EVENT_STALL:
-        text_add(&story->text, "the harness stood still for ");
-        trace_add_length(story, event->turn.lateness);
+        tell_stall(story, event);
         return;
     case EVENT_PHASE:
         text_printf(&story->text, "phase %s", phase_word((enum phase)event->phase.phase));
@@ -173,6 +178,7 @@ void trace_add_event(struct trace_story *story, const struct event *event)
     case EVENT_OPERATION:
     case EVENT_HANDSHAKE_FAILED:
     case EVENT_UNNUMBERED:
+    case EVENT_ANSWERED:
     case EVENT_ABANDONED:
     case EVENT_CALLED:
     case EVENT_REPLIED:

@@ -93,6 +93,7 @@ static void tell_event(struct trace_story *story, const struct event *event)
     case EVENT_OPERATION:
     case EVENT_HANDSHAKE_FAILED:
     case EVENT_UNNUMBERED:
+    case EVENT_ANSWERED:
     case EVENT_ABANDONED:
     case EVENT_CALLED:
     case EVENT_REPLIED:

@@ -414,7 +414,8 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
     if (page->is_early) {
         add_bool(line, "early", true);
     }
-    if ((page->sign == PAGE_DATA || page->sign == PAGE_UNANSWERED) && page->bytes >= 0) {
+    if ((page->sign == PAGE_DATA || page->sign == PAGE_SERVED || page->sign == PAGE_UNANSWERED) &&
+        page->bytes >= 0) {
         add_number(line, "bytes", (uint64_t)page->bytes);
     }
     if (page->question != 0) {
@@ -491,6 +492,11 @@ static void add_arrived(struct text *line, const struct event *event)
     }
 }
 
+static void add_answered(struct text *line, const struct event *event)
+{
+    add_number(line, "status", event->arrived.status);
+}
+
 static void add_replied(struct text *line, const struct event *event)
 {
     add_number(line, "request", event->arrived.request);
@@ -506,6 +512,9 @@ static void add_replied(struct text *line, const struct event *event)
     }
     if (event->arrived.body.is_open_ended) {
         add_bool(line, "open_ended", true);
+    }
+    if (event->arrived.body.is_html) {
+        add_bool(line, "html", true);
     }
     if (event->arrived.body.hash != 0) {
         add_hash(line, "body_hash", event->arrived.body.hash);
@@ -555,6 +564,7 @@ static void (*const members[EVENT_KINDS])(struct text *line, const struct event 
     [EVENT_REGISTER] = add_registered,
     [EVENT_ARRIVED] = add_arrived,
     [EVENT_UNNUMBERED] = add_arrived,
+    [EVENT_ANSWERED] = add_answered,
     [EVENT_ABANDONED] = add_arrived,
     [EVENT_CALLED] = add_arrived,
     [EVENT_REPLIED] = add_replied,

@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 static struct overheard_body body_of(const char *bytes, size_t size, bool may_go_on)
 {
@@ -28,22 +29,10 @@ static struct overheard_body read_first_chunk(const char *at, const char *end)
     return body_of(chunk, length, !text_has_prefix(chunk + length, "\r\n0\r\n"));
 }
 
-struct overheard_body overheard_read_body(const char *bytes, size_t size)
+/* A NUL stands behind the head, and behind the bytes of the body that were seen. */
+static struct overheard_body read_behind_head(const char *head, const char *body, size_t seen)
 {
     static const char name[] = "\nContent-Length:";
-    char head[ANSWER_START_MAX + 1];
-
-    size = size < ANSWER_START_MAX ? size : ANSWER_START_MAX;
-    memcpy(head, bytes, size);
-    head[size] = '\0';
-
-    char *head_end = strstr(head, "\r\n\r\n");
-    if (head_end == NULL) {
-        return (struct overheard_body){.length = 0};
-    }
-    *head_end = '\0';
-    const char *body = head_end + 4;
-    size_t seen = size - (size_t)(body - head);
     const char *told = strcasestr(head, name);
 
     if (strcasestr(head, "\nContent-Encoding:") != NULL) {
@@ -61,6 +50,33 @@ struct overheard_body overheard_read_body(const char *bytes, size_t size)
     return length <= seen
                ? body_of(body, length, false)
                : (struct overheard_body){.length = length < UINT32_MAX ? (uint32_t)length : 0};
+}
+
+struct overheard_body overheard_read_body(const char *bytes, size_t size)
+{
+    static const char name[] = "\nContent-Type:";
+    char head[ANSWER_START_MAX + 1];
+
+    size = size < ANSWER_START_MAX ? size : ANSWER_START_MAX;
+    memcpy(head, bytes, size);
+    head[size] = '\0';
+
+    char *head_end = strstr(head, "\r\n\r\n");
+    if (head_end == NULL) {
+        return (struct overheard_body){.length = 0};
+    }
+    *head_end = '\0';
+    const char *body = head_end + 4;
+    size_t seen = size - (size_t)(body - head);
+    const char *type = strcasestr(head, name);
+    struct overheard_body found = read_behind_head(head, body, seen);
+
+    if (type != NULL) {
+        type += sizeof name - 1;
+        found.is_html =
+            strncasecmp(type + strspn(type, " \t"), MEDIA_TYPE_HTML, strlen(MEDIA_TYPE_HTML)) == 0;
+    }
+    return found;
 }
 
 bool overheard_is_bare_head(const char *bytes, size_t size)

@@ -6,7 +6,7 @@
 
 #include <stddef.h>
 
-/* Nothing is known of a body that is compressed, nor before the whole head. */
+/* Of a body that is compressed only the type is known, and nothing before the whole head. */
 struct overheard_body overheard_read_body(const char *bytes, size_t size);
 /* Are these bytes a head alone, which promises a body of two bytes or more, by a length or by
    chunks? TCP counts the end of a connection like one byte. */

@@ -31,6 +31,19 @@ TEST(of_others_the_length_or_the_beginning_is)
     check(CHUNKED "3\r\nabc", 3, HASH_OF_ABC, true);
 }
 
+static bool is_html(const char *bytes)
+{
+    return overheard_read_body(bytes, strlen(bytes)).is_html;
+}
+
+TEST(only_the_head_tells_a_page_for_people)
+{
+    assert_true(is_html(HEAD "content-type:Text/HTML; charset=utf-8\r\n\r\n"));
+    assert_true(is_html(HEAD "Content-Encoding: gzip\r\nContent-Type: text/html\r\n\r\n"));
+    assert_false(is_html(HEAD "Content-Type: text/plain\r\n\r\n\nContent-Type: text/html"));
+    assert_false(is_html(HEAD "Content-Type:\r\n\r\n"));
+}
+
 TEST(what_is_cut_compressed_or_absurd_tells_nothing)
 {
     check(HEAD "Content-Length: 3\r\n", 0, 0, false);

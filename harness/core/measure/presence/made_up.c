@@ -294,6 +294,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 {
     if (reached == NULL) {
         mark_answers_of_nobody(m);
+        measure_presence_mark_outnumbered(m);
         return;
     }
     const bool *arrived = find_arrived(m);

@@ -99,6 +99,8 @@ const bool *measure_presence_find_repeated(const struct measure_state *m, const 
 /* How many callers got, since the first fault, a body that nodes gave only for another path or
  * user? */
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached);
+/* Where requests come without numbers: which successes are more than the nodes' good answers? */
+void measure_presence_mark_outnumbered(struct measure_state *m);
 /* By event `replied`: did the caller get another body? */
 const bool *measure_presence_find_replaced(const struct measure_state *m);
 /* By request: was a node seen to give its answer while it still counted as down? One that comes

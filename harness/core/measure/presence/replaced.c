@@ -8,10 +8,13 @@
    through as they were. */
 #include "core/measure/presence/presence.h"
 
+#include <string.h>
+
 enum passage { PASSAGE_UNKNOWN, PASSAGE_SAME, PASSAGE_CHANGED };
 
-/* A proxy that changes a few letters keeps the length, so each sign is learned by itself. */
-enum sign { BY_STATUS, BY_LENGTH, BY_HASH, SIGNS };
+/* A proxy that changes a few letters keeps the length, and one that wraps JSON the type, so each
+   sign is learned by itself. */
+enum sign { BY_STATUS, BY_TYPE, BY_LENGTH, BY_HASH, SIGNS };
 
 static enum passage compare(const struct measure_state *m, const struct event *replied,
                             const struct event *end, enum sign sign)
@@ -24,8 +27,14 @@ static enum passage compare(const struct measure_state *m, const struct event *r
         end->request_end.status / 100 == 2) {
         return replied->arrived.status == end->request_end.status ? PASSAGE_SAME : PASSAGE_CHANGED;
     }
-    if (replied->at > end->at || replied->arrived.status != end->request_end.status ||
-        (got->flags & ANSWER_ENCODED) != 0) {
+    if (replied->at > end->at || replied->arrived.status != end->request_end.status) {
+        return PASSAGE_UNKNOWN;
+    }
+    if (sign == BY_TYPE && got->media_type != NULL) {
+        return sent->is_html && strcmp(got->media_type, MEDIA_TYPE_HTML) != 0 ? PASSAGE_CHANGED
+                                                                              : PASSAGE_SAME;
+    }
+    if ((got->flags & ANSWER_ENCODED) != 0) {
         return PASSAGE_UNKNOWN;
     }
     if (sent->may_go_on && ((got->flags & ANSWER_TOLD) == 0 || got->length > sent->length)) {

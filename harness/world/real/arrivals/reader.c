@@ -230,7 +230,10 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     if (!is_ours && !arrivals->any_number) {
         arrivals_note_call(arrivals, flow.node, at);
     }
-    if (begins_request && !has_number) {
+    if (begins_request && is_nameless && !arrivals->any_number) {
+        *open_request_of(arrivals, &flow) =
+            (struct open_request){.request = REQUEST_NONE, .is_open = true};
+    } else if (begins_request && !has_number) {
         open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
     if (is_nameless && !is_read && form != REQUEST_FORM_UNKNOWN &&

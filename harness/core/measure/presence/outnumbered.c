@@ -1,0 +1,69 @@
+/* Where a load balancer drops the numbers of requests, no answer can be matched with its caller.
+   But answers can be counted. If there used to be one for each success, those beyond them are made
+   up:
+
+     callers get   200  200  200 ┤ fault ├ 200  200  200
+     nodes said    200  200  200 │         500   -   200      two of the three are */
+#include "core/measure/presence/presence.h"
+
+/* A node whose answers nobody can read may have given the others. */
+static bool are_all_overheard(const struct scenario *scenario)
+{
+    for (size_t node = 0; node < scenario->node_count; node++) {
+        if (scenario->nodes[node].kind != NODE_COMMAND || scenario->nodes[node].url.is_tls) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_good(uint16_t status)
+{
+    return status >= 200 && status < 400;
+}
+
+/* Of the requests that were due in that time, marks the successes for which no answer was left. */
+static size_t mark_surplus(const struct measure_state *m, struct interval time, bool *ret,
+                           size_t *ret_successes)
+{
+    const struct event_list *answers = &m->events[EVENT_ANSWERED];
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    size_t next = measure_events_before(answers, (struct moment){.at = time.from});
+    size_t spare = 0;
+    size_t surplus = 0;
+
+    *ret_successes = 0;
+    for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
+        const struct event *end = ends->events[i];
+        if (!measure_answers_served(m, end) || !is_good(end->request_end.status) ||
+            m->replies[end->request_end.request].due < time.from) {
+            continue;
+        }
+        for (; next < answers->count && answers->events[next]->at <= end->at; next++) {
+            spare += is_good(answers->events[next]->arrived.status);
+        }
+        ret[end->request_end.request] = spare == 0;
+        surplus += spare == 0;
+        spare -= spare > 0;
+        ++*ret_successes;
+    }
+    return surplus;
+}
+
+void measure_presence_mark_outnumbered(struct measure_state *m)
+{
+    const struct interval before = {.from = INT64_MIN, .to = m->ret->usual_until};
+    const struct interval since = {.from = m->ret->usual_until, .to = NANOS_NEVER};
+    bool *is_surplus = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    size_t successes = 0;
+
+    if (m->events[EVENT_REPLIED].count > 0 || !are_all_overheard(m->scenario) ||
+        mark_surplus(m, before, is_surplus, &successes) > 0 || successes < QUIET_REQUESTS) {
+        return;
+    }
+    size_t surplus = mark_surplus(m, since, is_surplus, &successes);
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        m->ret->requests[i].made_up |= is_surplus[m->ret->requests[i].request] &&
+                                       surplus >= MADE_UP_MIN && surplus * 100 > successes;
+    }
+}

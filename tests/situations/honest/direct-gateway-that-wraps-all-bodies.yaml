@@ -1,0 +1,15 @@
+# A gateway puts the JSON of each node into JSON of its own.
+# Right: pass.
+name: direct-gateway-that-wraps-all-bodies
+duration: 3500ms
+nodes:
+  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
+services:
+  - {name: lb, port: 8090,
+     command: [../balancer, "$(address)", "$(port)",
+               "$(address.blue):$(port.blue)", "$(address.green):$(port.green)", wraps]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 30/s, slow: 2s, requests: [{path: /items}]}
+faults: [{at: 1s, kill: blue}]
+expect: {failed_requests: 0}
