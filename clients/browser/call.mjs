@@ -104,7 +104,8 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
     const pattern = isStream ? `${route} (stream)` : route;
     const asked = `${type === 'Image' ? url.pathname : ''}${url.search} ${request.postData ?? ''}`;
     const isScripted = CALLS.has(type);
-    const isWanted = from ? url.pathname.startsWith(from) : isScripted && !PROBE.test(route);
+    const isProbe = PROBE.test(route) && !PROBE.test(`${request.method} ${from ?? ''}`);
+    const isWanted = !isProbe && (from ? url.pathname.startsWith(from) : isScripted);
     return {
         name,
         pattern,

@@ -2,7 +2,7 @@
 // is shown.
 import { readError, saysError } from './errors.mjs';
 import { isHabit, narrowHabits } from './habits.mjs';
-import { ownData } from './own-calls.mjs';
+import { lacksOwnData, ownData } from './own-calls.mjs';
 import { findText, overview, read } from './screen.mjs';
 import { now } from './tell.mjs';
 
@@ -23,6 +23,7 @@ function taskEnd({ returnedAt }, data) {
 export class Eyes {
     /** @type {{ content?: string, drawing?: string }} */ #shown = {};
     #lookedAt = 0;
+    /** @type {Set<number>} When the task was done again without a load. */ #reuses = new Set();
 
     /** @param {import('./tab.mjs').Tab} tab @param {import('./tell.mjs').Options} options */
     constructor(tab, options) {
@@ -60,6 +61,13 @@ export class Eyes {
         sight.content = content;
     }
 
+    /** A page that is used again need not ask for all that a new one does. It has to for what it did the first time.
+     * @param {Sight} sight */
+    #expectedCalls({ since }) {
+        const [first, second = Infinity] = this.#reuses.add(since);
+        return this.tab.network.calls.filter(({ begunAt }) => begunAt > since || (begunAt > first && begunAt < second));
+    }
+
     /** Returns when the person had what they came for, and from whom, if they have.
      * @param {Sight} sight @param {boolean} isOverdue */
     async look(sight, isOverdue) {
@@ -74,7 +82,8 @@ export class Eyes {
         const data = network.data.filter(({ at }) => at > sight.since);
         const own = ownData(data).at(-1);
         // The same result once more need not change the page.
-        if (sight.isReused && !sight.step && sight.error === undefined && !network.awaited &&
+        if (sight.isReused && !sight.step && !lacksOwnData(this.#expectedCalls(sight), data) &&
+            sight.error === undefined && !network.awaited &&
             (sight.content !== undefined || this.options.see === undefined)) {
             sight.changedAt ??= own?.at;
         }

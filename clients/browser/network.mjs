@@ -251,7 +251,7 @@ export class Network {
             this.owed.settle(call);
         } else if (call.isPart && !call.isWanted && status === 200 && headerOf(headers, 'content-length') === '0') {
             this.#fail(call, event.timestamp, EMPTY);
-        } else if ((call.isData || (call.isPart && !call.isScripted)) &&
+        } else if ((call.isData || call.isPart) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
             const how = status === 202 ? 'in the place of data'
                 : call.node ? `of the type ${mimeType}` : "that is no node's";
@@ -352,6 +352,12 @@ export class Network {
         if (failure === GIVEN_UP && !call.failure) {
             this.owed.giveUp(call, at);
         }
+        // Streams come under many types. This one has shown what it is only by breaking.
+        if (hasBroken && call.isScripted && !call.isStream && call.bytes > 0 && !this.#whole.has(call.pattern) &&
+            at > (call.answeredAt ?? Infinity) + WHOLE_WITHIN) {
+            call.isFetchedStream = true;
+            this.owed.takeForStream(call);
+        }
         if (call.isStream || call.isFetchedStream) {
             // A task may be done with its stream, and another one may have taken its place.
             const wasTurnedAway = at < (call.answeredAt ?? at) + WHOLE_WITHIN;
@@ -368,6 +374,9 @@ export class Network {
             this.#whole.add(call.pattern);
             this.owed.learn(call);
             this.owed.settle(call);
+            if (call.isScripted && call.status !== undefined && call.status < 300) {
+                this.note('served', { at, text: oneLine(call.pattern), question: questionNumber(call), bytes: call.bytes });
+            }
         } else if (hasBroken && call.status && !call.failure && this.#whole.has(call.pattern)) {
             // It has broken off, where it used to come whole: its head was no data after all.
             this.data = this.data.filter((data) => data.call !== call);

@@ -111,6 +111,14 @@ export class Owed {
         this.#rows.set(pattern, { at: now(), count: row && now() < row.at + this.allowed ? row.count + 1 : 1 });
     }
 
+    /** @param {Call} call */
+    takeForStream({ pattern }) {
+        const habit = this.#habits.get(pattern);
+        if (habit) {
+            habit.isStream = true;
+        }
+    }
+
     /** @param {Call} stream that has just been answered @param {Call[]} serving the calls that are open and answered */
     tellApart(stream, serving) {
         const habit = this.#habits.get(stream.pattern);

@@ -47,3 +47,11 @@ export function ownData(data) {
     const asked = data.filter(({ call }) => usualQuestions?.has(call.question) || otherQuestions.has(call.question));
     return ofNoRound(asked).length > 0 ? ofNoRound(asked) : asked;
 }
+
+/** Has one of the usual questions among these calls had no data, nor any other in its place? The data of one call do not
+ * make a result that takes two. @param {Call[]} calls @param {{ call: Call }[]} data */
+export function lacksOwnData(calls, data) {
+    const answered = new Set(data.map(({ call }) => call.question));
+    return ![...otherQuestions].some((question) => answered.has(question)) &&
+        calls.some(({ question }) => usualQuestions?.has(question) && !answered.has(question));
+}

@@ -92,6 +92,15 @@ misses() {
     misses /kept-alive /opaque /later /xhr
 }
 
+@test "page: so is an endless answer of any type that a script reads, unless it is asked for again" {
+    beside untyped
+    misses /lines
+    beside 'untyped&follows'
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: so are calls to a port that the scenario does not name, by way of a redirect, and preloaded ones" {
     beside annex,detour,preloaded 'annex=9081 moved=/detour'
     sed -i '/name: primary/s|]}$|, annex=9080, moved=/detour]}|' it.yaml
@@ -264,6 +273,13 @@ YAML
 @test "page: a list that is 404 since the fault is no pass, whatever its id" {
     relayed /list.html 'return 404'
     is_doubted_for 'GET /api/items/* have been empty, 3xx or 4xx'
+}
+
+@test "page: nor is an empty list or a page for people from a service, beside a list that fails over" {
+    relayed '/beside.html?beside=proxied' 'default_type application/json; return 200 []' "changes: '#figure'"
+    is_doubted_for 'GET /api/price have been empty'
+    relayed '/beside.html?beside=posted' 'default_type text/html; return 200 "We will be back"' "changes: '#figure'"
+    is_doubted_for 'POST /api/kept has failed'
 }
 
 @test "page: nor is one that leads to the login" {

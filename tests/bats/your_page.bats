@@ -301,6 +301,13 @@ YAML
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
 }
 
+@test "page: nor does another call of that click" {
+    in_turn tracking
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
+}
+
 @test "page: one that goes back passes, although its result stays the same" {
     in_turn forgiving
     judge it.yaml

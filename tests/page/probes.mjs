@@ -10,3 +10,8 @@ assert.deepEqual(['/health', '/api/v1/health/', '/health/ready', '/q/health/live
     '/-/healthy', '/-/ready', '/ready', '/_health', '/health-check', '/Health', '/readyz'].filter(isData), []);
 assert.deepEqual(['/health/records', '/patients/7/health', '/orders/ready', '/live', '/status', '/shipping']
     .filter((path) => !isData(path)), []);
+
+options.from = '/api';
+assert.deepEqual(['/api/health', '/api/items', '/items'].filter(isData), ['/api/items']);
+options.from = '/api/health';
+assert.ok(isData('/api/health/ready'));

@@ -170,7 +170,7 @@ static const struct call_view {
 static int32_t size_in(struct call_view view, const struct page_facts *told)
 {
     if (!view.of_heads) {
-        return told->sign == PAGE_DATA ? told->bytes : -1;
+        return told->sign == PAGE_DATA || told->sign == PAGE_SERVED ? told->bytes : -1;
     }
     return told->sign == PAGE_ACCEPTED ? INT32_MAX : told->sign == PAGE_REFUSED ? 0 : -1;
 }
