@@ -1,123 +1,16 @@
-/* One function for each kind of event writes its members. Each member begins with its comma; `at`
-   comes before all of them. */
+/* One function for each kind of event writes its members. */
 #include "report/json/journal_event.h"
 
 #include "base/check.h"
 #include "base/fnv.h"
 #include "base/request_form.h"
-#include "base/utf8.h"
 #include "report/json/report_register.h"
-
-#include <inttypes.h>
-#include <string.h>
-
-/* ---- Members ---- */
-
-static void add_digits(struct text *line, uint64_t number)
-{
-    char digits[20];
-    size_t at = sizeof(digits);
-
-    do {
-        digits[--at] = (char)('0' + number % 10);
-        number /= 10;
-    } while (number > 0);
-    text_add_bytes(line, digits + at, sizeof(digits) - at);
-}
-
-static void add_name(struct text *line, const char *name)
-{
-    text_add_bytes(line, ",\"", 2);
-    text_add(line, name);
-    text_add_bytes(line, "\":", 2);
-}
-
-static void add_number(struct text *line, const char *name, uint64_t number)
-{
-    add_name(line, name);
-    add_digits(line, number);
-}
-
-/* `none` is the value that stands for "not there". */
-static void add_index(struct text *line, const char *name, uint32_t index, uint32_t none)
-{
-    add_name(line, name);
-    if (index == none) {
-        text_add(line, "null");
-    } else {
-        add_digits(line, index);
-    }
-}
-
-static void add_signed(struct text *line, nanos number)
-{
-    if (number < 0) {
-        text_add_bytes(line, "-", 1);
-    }
-    add_digits(line, number < 0 ? 0 - (uint64_t)number : (uint64_t)number);
-}
-
-static void add_time(struct text *line, const char *name, nanos time)
-{
-    add_name(line, name);
-    if (time == NANOS_NEVER) {
-        text_add(line, "null");
-    } else {
-        add_signed(line, time);
-    }
-}
-
-static void add_bool(struct text *line, const char *name, bool value)
-{
-    add_name(line, name);
-    text_add(line, value ? "true" : "false");
-}
-
-/* For the words of our own lists, which need no escaping. */
-static void add_word(struct text *line, const char *name, const char *word)
-{
-    add_name(line, name);
-    text_add_bytes(line, "\"", 1);
-    text_add(line, word);
-    text_add_bytes(line, "\"", 1);
-}
-
-static void add_string(struct text *line, const char *name, const char *string)
-{
-    char cut[JOURNAL_EVENT_STRING_MAX + 1];
-
-    add_name(line, name);
-    if (string == NULL) {
-        text_add(line, "null");
-        return;
-    }
-    size_t length = strnlen(string, JOURNAL_EVENT_STRING_MAX);
-    memcpy(cut, string, length);
-    cut[length] = '\0';
-    utf8_add_json(line, cut);
-}
-
-static void add_hash(struct text *line, const char *name, uint64_t hash)
-{
-    static const char hexadecimal[] = "0123456789abcdef";
-    char digits[16];
-
-    for (size_t i = sizeof(digits); i-- > 0; hash >>= 4) {
-        digits[i] = hexadecimal[hash & 0xF];
-    }
-    add_name(line, name);
-    text_add_bytes(line, "\"", 1);
-    text_add_bytes(line, digits, sizeof(digits));
-    text_add_bytes(line, "\"", 1);
-}
-
-/* ---- What each kind of event tells ---- */
 
 static void add_features(struct text *line, unsigned features)
 {
     const char *separator = "[";
 
-    add_name(line, "features");
+    member_add_name(line, "features");
     for (unsigned bit = 0; bit < CLIENT_FEATURES; bit++) {
         if ((features & 1U << bit) != 0) {
             text_printf(line, "%s\"%s\"", separator, client_feature_word(bit));
@@ -129,35 +22,36 @@ static void add_features(struct text *line, unsigned features)
 
 static void add_request(struct text *line, const struct event *event)
 {
-    add_number(line, "request", event->request.request);
-    add_time(line, "started", event->request.started);
-    add_number(line, "client", event->request.client);
-    add_number(line, "mix", event->request.mix);
+    member_add_number(line, "request", event->request.request);
+    member_add_time(line, "started", event->request.started);
+    member_add_number(line, "client", event->request.client);
+    member_add_number(line, "mix", event->request.mix);
 }
 
 static void add_attempt(struct text *line, const struct event *event)
 {
-    add_number(line, "attempt", event->attempt.attempt);
-    add_index(line, "request", event->attempt.request, REQUEST_NONE);
-    add_number(line, "client", event->attempt.client);
-    add_word(line, "purpose", attempt_purpose_word((enum attempt_purpose)event->attempt.purpose));
+    member_add_number(line, "attempt", event->attempt.attempt);
+    member_add_index(line, "request", event->attempt.request, REQUEST_NONE);
+    member_add_number(line, "client", event->attempt.client);
+    member_add_word(line, "purpose",
+                    attempt_purpose_word((enum attempt_purpose)event->attempt.purpose));
 }
 
 static void add_attempt_end(struct text *line, const struct event *event)
 {
     enum outcome outcome = (enum outcome)event->attempt_end.outcome;
 
-    add_number(line, "attempt", event->attempt_end.attempt);
-    add_index(line, "request", event->attempt_end.request, REQUEST_NONE);
-    add_number(line, "client", event->attempt_end.client);
-    add_word(line, "outcome", outcome_word(outcome));
-    add_number(line, "status", event->attempt_end.status);
-    add_bool(line, "sent", event->attempt_end.sent);
-    add_bool(line, "reused", event->attempt_end.reused);
+    member_add_number(line, "attempt", event->attempt_end.attempt);
+    member_add_index(line, "request", event->attempt_end.request, REQUEST_NONE);
+    member_add_number(line, "client", event->attempt_end.client);
+    member_add_word(line, "outcome", outcome_word(outcome));
+    member_add_number(line, "status", event->attempt_end.status);
+    member_add_bool(line, "sent", event->attempt_end.sent);
+    member_add_bool(line, "reused", event->attempt_end.reused);
     if (outcome == OUTCOME_ANSWER) {
-        add_hash(line, "body_hash", event->attempt_end.body_hash);
+        member_add_hash(line, "body_hash", event->attempt_end.body_hash);
     } else {
-        add_string(line, "body_hash", NULL);
+        member_add_string(line, "body_hash", NULL);
     }
 }
 
@@ -173,50 +67,50 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     bool is_encoded = (answer->flags & ANSWER_ENCODED) != 0;
 
     if (is_told) {
-        add_string(line, "media_type", answer->media_type);
-        add_number(line, "length", answer->length);
+        member_add_string(line, "media_type", answer->media_type);
+        member_add_number(line, "length", answer->length);
     }
     if (is_told || is_hollow) {
-        add_bool(line, "hollow", is_hollow);
+        member_add_bool(line, "hollow", is_hollow);
     }
     if (is_told) {
-        add_bool(line, "open_ended", (answer->flags & ANSWER_OPEN_ENDED) != 0);
+        member_add_bool(line, "open_ended", (answer->flags & ANSWER_OPEN_ENDED) != 0);
     }
     if (is_told || is_encoded) {
-        add_bool(line, "encoded", is_encoded);
+        member_add_bool(line, "encoded", is_encoded);
     }
     if (answer->is_circle) {
-        add_bool(line, "circle", true);
+        member_add_bool(line, "circle", true);
     }
     for (unsigned flaw = 0; flaw < JSON_FLAWS; flaw++) {
         if (answer_has_flaw(answer, flaw)) {
-            add_bool(line, flaws[flaw], true);
+            member_add_bool(line, flaws[flaw], true);
         }
     }
     if (answer->shows_end) {
-        add_bool(line, "shows_end", true);
+        member_add_bool(line, "shows_end", true);
     }
     if (answer->is_unclosed) {
-        add_bool(line, "unclosed", true);
+        member_add_bool(line, "unclosed", true);
     }
     if (answer->body != BODY_UNJUDGED) {
-        add_bool(line, "body_right", answer->body == BODY_RIGHT);
+        member_add_bool(line, "body_right", answer->body == BODY_RIGHT);
     }
 }
 
 static void add_request_end(struct text *line, const struct event *event)
 {
-    add_number(line, "request", event->request_end.request);
-    add_index(line, "attempt", event->request_end.attempt, ATTEMPT_NONE);
-    add_number(line, "client", event->request_end.client);
-    add_word(line, "outcome", outcome_word((enum outcome)event->request_end.outcome));
-    add_number(line, "status", event->request_end.status);
-    add_number(line, "attempts", event->request_end.attempts);
+    member_add_number(line, "request", event->request_end.request);
+    member_add_index(line, "attempt", event->request_end.attempt, ATTEMPT_NONE);
+    member_add_number(line, "client", event->request_end.client);
+    member_add_word(line, "outcome", outcome_word((enum outcome)event->request_end.outcome));
+    member_add_number(line, "status", event->request_end.status);
+    member_add_number(line, "attempts", event->request_end.attempts);
     if (event->request_end.has_body_hash) {
-        add_hash(line, "body_hash", event->request_end.body_hash);
+        member_add_hash(line, "body_hash", event->request_end.body_hash);
     }
     if (event->request_end.why != NULL) {
-        add_string(line, "why", event->request_end.why);
+        member_add_string(line, "why", event->request_end.why);
     }
     add_answer_facts(line, &event->request_end.answer);
 }
@@ -225,168 +119,168 @@ static void add_fault(struct text *line, const struct event *event)
 {
     enum confirmed_by confirmed_by = (enum confirmed_by)event->fault.confirmed_by;
 
-    add_number(line, "fault", event->fault.fault);
+    member_add_number(line, "fault", event->fault.fault);
     if (event->kind == EVENT_FAULT_APPLIED) {
-        add_bool(line, "was_up", event->fault.was_up);
+        member_add_bool(line, "was_up", event->fault.was_up);
         if (event->fault.was_used) {
-            add_bool(line, "was_used", true);
+            member_add_bool(line, "was_used", true);
         }
     }
     if (event->kind == EVENT_FAULT_EFFECTIVE || event->kind == EVENT_FAULT_CLEARED) {
-        add_word(line, "confirmed_by", confirmed_by_word(confirmed_by));
+        member_add_word(line, "confirmed_by", confirmed_by_word(confirmed_by));
     }
     if (event->kind == EVENT_FAULT_CLEARED) {
-        add_number(line, "hits", event->fault.hits);
+        member_add_number(line, "hits", event->fault.hits);
     }
     if (event->kind == EVENT_FAULT_FAILED) {
         if (confirmed_by != CONFIRMED_BY_NOTHING) {
-            add_word(line, "confirmed_by", confirmed_by_word(confirmed_by));
+            member_add_word(line, "confirmed_by", confirmed_by_word(confirmed_by));
         }
-        add_string(line, "text", event->fault.text);
+        member_add_string(line, "text", event->fault.text);
     }
 }
 
 static void add_node_change(struct text *line, const struct event *event)
 {
-    add_word(line, "state", node_state_word((enum node_state)event->node_change.state));
-    add_bool(line, "planned", event->node_change.planned);
-    add_string(line, "why", event->node_change.why);
+    member_add_word(line, "state", node_state_word((enum node_state)event->node_change.state));
+    member_add_bool(line, "planned", event->node_change.planned);
+    member_add_string(line, "why", event->node_change.why);
     if (event->node_change.open_for > 0) {
-        add_number(line, "open_for", (uint64_t)event->node_change.open_for);
+        member_add_number(line, "open_for", (uint64_t)event->node_change.open_for);
     }
     if (event->node_change.signal != 0) {
-        add_number(line, "signal", event->node_change.signal);
-        add_bool(line, "out_of_memory", event->node_change.out_of_memory);
+        member_add_number(line, "signal", event->node_change.signal);
+        member_add_bool(line, "out_of_memory", event->node_change.out_of_memory);
     }
 }
 
 static void add_belief(struct text *line, const struct event *event)
 {
-    add_number(line, "client", event->belief.client);
-    add_word(line, "belief", belief_word((enum belief)event->belief.belief));
-    add_string(line, "why", event->belief.why);
+    member_add_number(line, "client", event->belief.client);
+    member_add_word(line, "belief", belief_word((enum belief)event->belief.belief));
+    member_add_string(line, "why", event->belief.why);
 }
 
 static void add_status(struct text *line, const struct event *event)
 {
     nanos latency = event->status.latency;
 
-    add_number(line, "client", event->status.client);
-    add_time(line, "asked", event->status.asked);
-    add_word(line, "belief", belief_word((enum belief)event->status.belief));
-    add_time(line, "latency", latency == 0 ? NANOS_NEVER : latency);
-    add_bool(line, "active", event->status.active);
+    member_add_number(line, "client", event->status.client);
+    member_add_time(line, "asked", event->status.asked);
+    member_add_word(line, "belief", belief_word((enum belief)event->status.belief));
+    member_add_time(line, "latency", latency == 0 ? NANOS_NEVER : latency);
+    member_add_bool(line, "active", event->status.active);
 }
 
 static void add_alert(struct text *line, const struct event *event)
 {
-    add_number(line, "alert", event->alert.alert);
-    add_bool(line, "raised", event->alert.raised);
-    add_string(line, "why", event->alert.why);
+    member_add_number(line, "alert", event->alert.alert);
+    member_add_bool(line, "raised", event->alert.raised);
+    member_add_string(line, "why", event->alert.why);
 }
 
 static void add_hook(struct text *line, const struct event *event)
 {
     bool exited = event->hook.end == HOOK_EXITED;
 
-    add_number(line, "alert", event->hook.alert);
-    add_word(line, "end", hook_end_word((enum hook_end)event->hook.end));
-    add_index(line, "status", exited ? event->hook.exit_status : UINT32_MAX, UINT32_MAX);
+    member_add_number(line, "alert", event->hook.alert);
+    member_add_word(line, "end", hook_end_word((enum hook_end)event->hook.end));
+    member_add_index(line, "status", exited ? event->hook.exit_status : UINT32_MAX, UINT32_MAX);
 }
 
 static void add_form(struct text *line, uint64_t form)
 {
     if (form != REQUEST_FORM_UNKNOWN) {
-        add_number(line, "form", form);
+        member_add_number(line, "form", form);
     }
 }
 
 static void add_executed(struct text *line, const struct event *event)
 {
-    add_time(line, "end", event->executed.end);
-    add_index(line, "request", event->executed.request, REQUEST_NONE);
-    add_word(line, "method", http_method_word((enum http_method)event->executed.method));
-    add_number(line, "status", event->executed.status);
-    add_number(line, "incarnation", event->executed.incarnation);
-    add_bool(line, "executed", event->executed.executed);
-    add_bool(line, "cut", event->executed.cut);
-    add_hash(line, "body_hash", event->executed.body_hash);
-    add_hash(line, "answer_hash", event->executed.answer_hash);
+    member_add_time(line, "end", event->executed.end);
+    member_add_index(line, "request", event->executed.request, REQUEST_NONE);
+    member_add_word(line, "method", http_method_word((enum http_method)event->executed.method));
+    member_add_number(line, "status", event->executed.status);
+    member_add_number(line, "incarnation", event->executed.incarnation);
+    member_add_bool(line, "executed", event->executed.executed);
+    member_add_bool(line, "cut", event->executed.cut);
+    member_add_hash(line, "body_hash", event->executed.body_hash);
+    member_add_hash(line, "answer_hash", event->executed.answer_hash);
     add_form(line, event->executed.form);
 }
 
 static void add_command(struct text *line, const struct event *event)
 {
-    add_number(line, "fault", event->command.fault);
-    add_number(line, "client", event->command.client);
-    add_bool(line, "done", event->command.done);
-    add_string(line, "why", event->command.why);
+    member_add_number(line, "fault", event->command.fault);
+    member_add_number(line, "client", event->command.client);
+    member_add_bool(line, "done", event->command.done);
+    member_add_string(line, "why", event->command.why);
 }
 
 static void add_stream(struct text *line, const struct event *event)
 {
-    add_number(line, "stream", event->stream.stream);
-    add_number(line, "opening", event->stream.opening);
-    add_number(line, "client", event->stream.client);
+    member_add_number(line, "stream", event->stream.stream);
+    member_add_number(line, "opening", event->stream.opening);
+    member_add_number(line, "client", event->stream.client);
     if (event->kind == EVENT_STREAM_OPEN) {
-        add_number(line, "last_event", event->stream.number);
+        member_add_number(line, "last_event", event->stream.number);
     } else if (event->kind == EVENT_STREAM_EVENT) {
-        add_number(line, "number", event->stream.number);
-        add_bool(line, "dropped", event->stream.dropped);
+        member_add_number(line, "number", event->stream.number);
+        member_add_bool(line, "dropped", event->stream.dropped);
         if (event->stream.traits != 0) {
-            add_number(line, "traits", event->stream.traits);
-            add_number(line, "family", event->stream.family);
-            add_number(line, "members", event->stream.members);
+            member_add_number(line, "traits", event->stream.traits);
+            member_add_number(line, "family", event->stream.family);
+            member_add_number(line, "members", event->stream.members);
         }
         if (event->stream.is_error) {
-            add_bool(line, "error", true);
+            member_add_bool(line, "error", true);
         }
         if (event->stream.hint != ERROR_HINT_NONE) {
-            add_bool(line, "hint", true);
-            add_bool(line, "vague", event->stream.hint == ERROR_HINT_VAGUE);
+            member_add_bool(line, "hint", true);
+            member_add_bool(line, "vague", event->stream.hint == ERROR_HINT_VAGUE);
         }
         if (event->stream.is_heartbeat) {
-            add_bool(line, "heartbeat", true);
+            member_add_bool(line, "heartbeat", true);
         }
     } else if (event->kind == EVENT_STREAM_OPENED) {
-        add_number(line, "status", event->stream.status);
+        member_add_number(line, "status", event->stream.status);
     } else {
-        add_word(line, "outcome", outcome_word((enum outcome)event->stream.outcome));
-        add_number(line, "status", event->stream.status);
-        add_string(line, "why", event->stream.why);
+        member_add_word(line, "outcome", outcome_word((enum outcome)event->stream.outcome));
+        member_add_number(line, "status", event->stream.status);
+        member_add_string(line, "why", event->stream.why);
     }
 }
 
 static void add_client(struct text *line, const struct event *event)
 {
-    add_number(line, "client", event->client.client);
+    member_add_number(line, "client", event->client.client);
 }
 
 static void add_panic(struct text *line, const struct event *event)
 {
-    add_number(line, "client", event->client.client);
-    add_bool(line, "on", event->client.on);
+    member_add_number(line, "client", event->client.client);
+    member_add_bool(line, "on", event->client.on);
 }
 
 static void add_lateness(struct text *line, const struct event *event)
 {
-    add_time(line, "lateness", event->turn.lateness);
+    member_add_time(line, "lateness", event->turn.lateness);
 }
 
 static void add_phase(struct text *line, const struct event *event)
 {
-    add_word(line, "phase", phase_word((enum phase)event->phase.phase));
+    member_add_word(line, "phase", phase_word((enum phase)event->phase.phase));
 }
 
 static void add_handshake(struct text *line, const struct event *event)
 {
-    add_string(line, "why", event->handshake.why);
+    member_add_string(line, "why", event->handshake.why);
 }
 
 static void add_problem(struct text *line, const struct event *event)
 {
-    add_word(line, "reason", reason_code((enum reason)event->problem.reason));
-    add_string(line, "text", event->problem.text);
+    member_add_word(line, "reason", reason_code((enum reason)event->problem.reason));
+    member_add_string(line, "text", event->problem.text);
 }
 
 /* Pictures stand in the report alone. */
@@ -398,37 +292,37 @@ static void add_page_facts(struct text *line, const struct page_facts *page)
 #undef PAGE_SIGN
     };
 
-    add_word(line, "page", page_sign_word((enum page_sign)page->sign));
+    member_add_word(line, "page", page_sign_word((enum page_sign)page->sign));
     if (page->sign == PAGE_FLAW) {
-        add_word(line, "reason", reason_code((enum reason)page->reason));
+        member_add_word(line, "reason", reason_code((enum reason)page->reason));
     }
     if (page->sign == PAGE_STARVED) {
-        add_time(line, "length", page->length);
+        member_add_time(line, "length", page->length);
     }
     if (spanned[page->sign]) {
-        add_time(line, "span", page->span);
+        member_add_time(line, "span", page->span);
     }
     if (page->sign == PAGE_DATA || page->sign == PAGE_FAILED) {
-        add_bool(line, "relayed", page->is_relayed);
+        member_add_bool(line, "relayed", page->is_relayed);
     }
     if (page->is_early) {
-        add_bool(line, "early", true);
+        member_add_bool(line, "early", true);
     }
     if ((page->sign == PAGE_DATA || page->sign == PAGE_SERVED || page->sign == PAGE_UNANSWERED) &&
         page->bytes >= 0) {
-        add_number(line, "bytes", (uint64_t)page->bytes);
+        member_add_number(line, "bytes", (uint64_t)page->bytes);
     }
     if (page->question != 0) {
-        add_number(line, "question", page->question);
+        member_add_number(line, "question", page->question);
     }
     if (page->sign < PAGE_BEFORE && page->text[0] != '\0') {
-        add_string(line, "text", page->text);
+        member_add_string(line, "text", page->text);
     }
 }
 
 static void add_program(struct text *line, const struct event *event)
 {
-    add_number(line, "client", event->program.client);
+    member_add_number(line, "client", event->program.client);
     if (event->program.page.sign != PAGE_NO_SIGN) {
         add_page_facts(line, &event->program.page);
     } else {
@@ -438,8 +332,8 @@ static void add_program(struct text *line, const struct event *event)
 
 static void add_leader(struct text *line, const struct event *event)
 {
-    add_number(line, "fault", event->leader.fault);
-    add_string(line, "text", event->leader.text);
+    member_add_number(line, "fault", event->leader.fault);
+    member_add_string(line, "text", event->leader.text);
 }
 
 static void add_operation(struct text *line, const struct event *event)
@@ -452,17 +346,17 @@ static void add_operation(struct text *line, const struct event *event)
                                                          [OPERATION_DONE] = "done",
                                                          [OPERATION_UNDONE] = "undone"};
 
-    add_number(line, "fault", event->operation.fault);
-    add_string(line, "stage", stages[event->operation.stage]);
-    add_number(line, "status", event->operation.status);
-    add_string(line, "last_words", event->operation.last_words);
+    member_add_number(line, "fault", event->operation.fault);
+    member_add_string(line, "stage", stages[event->operation.stage]);
+    member_add_number(line, "status", event->operation.status);
+    member_add_string(line, "last_words", event->operation.last_words);
 }
 
 static void add_verified(struct text *line, const struct event *event)
 {
-    add_number(line, "request", event->verified.request);
-    add_number(line, "status", event->verified.status);
-    add_bool(line, "found", event->verified.found);
+    member_add_number(line, "request", event->verified.request);
+    member_add_number(line, "status", event->verified.status);
+    member_add_bool(line, "found", event->verified.found);
 }
 
 static void add_registered(struct text *line, const struct event *event)
@@ -470,63 +364,63 @@ static void add_registered(struct text *line, const struct event *event)
     static const char *const steps[] = {"write", "read", "kept", "copy"};
     const char *word = report_register_word(event->registered.value);
 
-    add_string(line, "step", steps[event->registered.step]);
-    add_number(line, "request", event->registered.request);
-    add_number(line, "key", event->registered.key);
+    member_add_string(line, "step", steps[event->registered.step]);
+    member_add_number(line, "request", event->registered.request);
+    member_add_number(line, "key", event->registered.key);
     if (word != NULL) {
-        add_string(line, "value", word);
+        member_add_string(line, "value", word);
     } else {
-        add_number(line, "value", event->registered.value);
+        member_add_number(line, "value", event->registered.value);
     }
     if (event->registered.is_owed) {
-        add_bool(line, "owed", true);
+        member_add_bool(line, "owed", true);
     }
 }
 
 static void add_arrived(struct text *line, const struct event *event)
 {
-    add_index(line, "request", event->arrived.request, REQUEST_NONE);
+    member_add_index(line, "request", event->arrived.request, REQUEST_NONE);
     add_form(line, event->arrived.form);
     if (event->arrived.is_get) {
-        add_bool(line, "get", true);
+        member_add_bool(line, "get", true);
     }
 }
 
 static void add_answered(struct text *line, const struct event *event)
 {
-    add_number(line, "status", event->arrived.status);
+    member_add_number(line, "status", event->arrived.status);
 }
 
 static void add_replied(struct text *line, const struct event *event)
 {
-    add_number(line, "request", event->arrived.request);
-    add_number(line, "status", event->arrived.status);
+    member_add_number(line, "request", event->arrived.request);
+    member_add_number(line, "status", event->arrived.status);
     if (event->arrived.is_get) {
-        add_bool(line, "get", true);
+        member_add_bool(line, "get", true);
     }
     if (event->arrived.body.length != 0) {
-        add_number(line, "length", event->arrived.body.length);
+        member_add_number(line, "length", event->arrived.body.length);
     }
     if (event->arrived.body.may_go_on) {
-        add_bool(line, "may_go_on", true);
+        member_add_bool(line, "may_go_on", true);
     }
     if (event->arrived.body.is_open_ended) {
-        add_bool(line, "open_ended", true);
+        member_add_bool(line, "open_ended", true);
     }
     if (event->arrived.body.is_html) {
-        add_bool(line, "html", true);
+        member_add_bool(line, "html", true);
     }
     if (event->arrived.body.hash != 0) {
-        add_hash(line, "body_hash", event->arrived.body.hash);
+        member_add_hash(line, "body_hash", event->arrived.body.hash);
     }
 }
 
 static void add_asked(struct text *line, const struct event *event)
 {
-    add_time(line, "end", event->asked.end);
-    add_word(line, "outcome", outcome_word((enum outcome)event->asked.outcome));
-    add_number(line, "status", event->asked.status);
-    add_bool(line, "right", event->asked.right);
+    member_add_time(line, "end", event->asked.end);
+    member_add_word(line, "outcome", outcome_word((enum outcome)event->asked.outcome));
+    member_add_number(line, "status", event->asked.status);
+    member_add_bool(line, "right", event->asked.right);
 }
 
 static void (*const members[EVENT_KINDS])(struct text *line, const struct event *event) = {
@@ -576,16 +470,16 @@ static void add_destination(struct text *line, const struct scenario *scenario,
                             const struct answer_facts *answer)
 {
     if ((answer->flags & ANSWER_LEADS_ON) != 0) {
-        add_word(line, "leads_to", scenario->nodes[answer->leads_to].name);
+        member_add_word(line, "leads_to", scenario->nodes[answer->leads_to].name);
     }
     if ((answer->flags & ANSWER_LEADS_AWAY) != 0) {
-        add_bool(line, "leads_away", true);
+        member_add_bool(line, "leads_away", true);
     }
     if ((answer->flags & ANSWER_LEADS_INWARD) != 0) {
-        add_bool(line, "leads_inward", true);
+        member_add_bool(line, "leads_inward", true);
     }
     if ((answer->flags & ANSWER_LEADS_BACK) != 0) {
-        add_bool(line, "leads_back", true);
+        member_add_bool(line, "leads_back", true);
     }
 }
 
@@ -593,13 +487,12 @@ void journal_event_add(struct text *line, const struct scenario *scenario,
                        const struct event *event)
 {
     CHECK(event->kind < EVENT_KINDS && members[event->kind] != NULL);
-    text_add(line, "{\"at\":");
-    add_signed(line, event->at);
-    add_number(line, "seq", event->sequence);
-    add_word(line, "event", event_kind_word((enum event_kind)event->kind));
+    member_begin_line(line, event->at);
+    member_add_number(line, "seq", event->sequence);
+    member_add_word(line, "event", event_kind_word((enum event_kind)event->kind));
     if (event->node != NODE_NONE) {
         CHECK(event->node < scenario->process_count);
-        add_word(line, "node", scenario->nodes[event->node].name);
+        member_add_word(line, "node", scenario->nodes[event->node].name);
     }
     members[event->kind](line, event);
     if (event->kind == EVENT_REQUEST_END) {

@@ -6,10 +6,10 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "core/journal/journal.h"
+#include "report/json/member.h"
 #include "scenario/scenario.h"
 
-#define JOURNAL_EVENT_STRING_MAX 4096 /* bytes; longer ones are cut */
-#define JOURNAL_EVENT_BYTES_MAX  (6 * JOURNAL_EVENT_STRING_MAX + 1024) /* of a line at most */
+#define JOURNAL_EVENT_BYTES_MAX (6 * MEMBER_STRING_MAX + 1024) /* of a line at most */
 
 /* Adds the line, its line break included. */
 void journal_event_add(struct text *line, const struct scenario *scenario,

@@ -279,7 +279,7 @@ TEST(a_very_long_text_is_cut)
     memset(text, '\x01', 99999);
     json_t *line =
         line_of(fixture, (struct event){.kind = EVENT_PROBLEM, .problem = {.text = text}});
-    assert_int_equal(json_string_length(json_object_get(line, "text")), JOURNAL_EVENT_STRING_MAX);
+    assert_int_equal(json_string_length(json_object_get(line, "text")), MEMBER_STRING_MAX);
     json_decref(line);
 }
 
