@@ -46,6 +46,7 @@ const { chromium } = createRequire(import.meta.url)(playwright);
 const people = [];
 /** @type {EarlyVisitor | undefined} */
 let visitor;
+let isUnrepeated = false; // The task's button was there once more, and a click on it brought nothing.
 let tellStarving = () => {};
 
 /** bascule ends the run when it hears this. @param {import('./tell.mjs').Flaw} flaw */
@@ -102,8 +103,9 @@ async function start(options) {
         if (flaw) {
             return giveUp(flaw);
         }
-        if (number === options.tabs && options.onsets > 1 && canLieOpen(options)) {
+        if (number === options.tabs && options.onsets > 1 && canLieOpen(options) && await person.canBeginTask()) {
             hasRegular = await person.rehearseReuse(starving);
+            isUnrepeated = !hasRegular;
         }
         if (isVisitor) {
             earlyPages.push(person);
@@ -132,6 +134,9 @@ for await (const line of createInterface({ input: process.stdin })) {
         visitor?.hearOfFault();
     } else if (order.op === 'stop' && people.length > 0) {
         tellStarving();
+        if (isUnrepeated) {
+            tell(0, 'unrepeated');
+        }
         await within(2000, Promise.all([visitor?.stop(), ...people.map((person) => person.stop())]));
         await people[0].tab.photograph('after');
     }

@@ -281,9 +281,6 @@ export class Person {
     async rehearseReuse(starving) {
         const ownTime = () => now() - starving.sum();
         const until = ownTime() + this.options.allowed;
-        if (!await this.canBeginTask()) {
-            return false;
-        }
         this.#load(Promise.resolve(true), true);
         while (ownTime() < until && this.#sight.thrown === undefined) {
             if (await this.#glance(now(), false)) {

@@ -308,11 +308,18 @@ YAML
     report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
 }
 
+@test "page: one that keeps its data for a while cannot stay in use, and a note says so" {
+    in_turn thrifty
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.notes | tostring | contains("no page stayed in use")'
+}
+
 @test "page: one that goes back passes, although its result stays the same" {
     in_turn forgiving
     judge it.yaml
     skip_if_busy
-    report "$result" '.verdict == "pass"'
+    report "$result" '.verdict == "pass" and (.notes | tostring | contains("no page stayed in use") | not)'
 }
 
 # settles_slowly: the same page before nodes that take a second for each answer; the rest comes on stdin.

@@ -74,6 +74,7 @@ struct page_measurement {
     nanos unended_wait; /* the same, less starving, of those that were not done even after it */
     nanos wait_in_false_dark; /* the longest, with the dark time in which a node gave data; or 0 */
     uint16_t early_node;      /* that node */
+    bool is_unrepeated;       /* a second click brought no data, so no page stayed in use */
     bool has_unclicked;      /* the run ended before a page was clicked that lay open for a fault */
     nanos starved_unclicked; /* for so long the browser did not run since that fault */
 };

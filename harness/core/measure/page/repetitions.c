@@ -229,6 +229,8 @@ void measure_page_repetitions(struct measure_state *m)
         const struct event *event = list->events[i];
         if (event->program.page.sign == PAGE_BEGAN) {
             add_repetition(m, i);
+        } else if (event->program.page.sign == PAGE_UNREPEATED) {
+            ret->page.is_unrepeated = true;
         } else if (event->program.page.sign == PAGE_UNCLICKED) {
             const struct interval since_fault = {event->at - event->program.page.span, event->at};
             ret->page.has_unclicked = true;
