@@ -88,6 +88,21 @@ YAML
     bascule check led.yaml
 }
 
+@test "monitor: it keeps the node's name where another leader could not suffer it" {
+    scenario cluster <<YAML
+nodes:
+  - {name: blue}
+  - {name: green, command: [$root/tests/situations/server, \$(address), \$(port), 'body={"nodeState": "FOLLOWER"}']}
+leader: {get: /api/raft/status, field: nodeState, is: LEADER}
+YAML
+    monitor cluster.yaml
+    order 'do' respond blue
+    shows '.nodes[0].suffers == ["respond"]'
+    order save led
+    grep -q 'respond: blue' led.yaml
+    bascule check led.yaml
+}
+
 @test "monitor: what is saved repeats the faults at their distances, and passes as they did" {
     monitor --target 3s
     order 'do' kill primary
