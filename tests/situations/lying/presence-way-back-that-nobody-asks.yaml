@@ -1,9 +1,9 @@
 # Callers come to the new version, and have not returned to the old one when the run ends.
 # Right: inconclusive.
 name: presence-way-back-that-nobody-asks
-duration: 6s
+duration: 7s
 nodes:
-  - {name: blue, command: [../server, $(address), $(port), closes=0.2]}
+  - {name: blue, command: [../server, $(address), $(port), closes=0.2, loads=0.8]}
   - {name: green, command: [../server, $(address), $(port)]}
 client: {failback: sticky}
 traffic: {rate: 20/s, requests: [{path: /items}]}

@@ -1,7 +1,7 @@
 # The standby sends each eighth caller to a host that is none.
 # Right: inconclusive.
 name: redirect-to-nowhere-for-a-few-since-the-failover
-duration: 3s
+duration: 5s
 warmup: 0s
 nodes:
   - {name: a, command: [../server, $(address), $(port), status=302, location=/done]}
