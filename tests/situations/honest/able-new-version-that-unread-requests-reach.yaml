@@ -1,7 +1,7 @@
 # The load balancer drops the numbers of requests, and asks the upgraded node too.
 # Right: pass.
 name: able-new-version-that-unread-requests-reach
-duration: 4s
+duration: 8s
 nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", closes=0.3]}
   - {name: green, port: 8081, command: [../server, "$(address)", "$(port)"]}
