@@ -1,6 +1,6 @@
 // Knows the parts of a page that have always come by way of a redirect. What the page asks for is the first address,
 // and that is the one to fail once its node is gone. A redirect that is new, or ends in another type, may lead to a
-// login page or a placeholder, and makes nothing good.
+// login page or a substitute picture, so it does not count as an answer.
 
 /** @typedef {import('./call.mjs').Call} Call */
 

@@ -61,7 +61,7 @@ export class Eyes {
         sight.content = content;
     }
 
-    /** A page that is used again need not ask for all that a new one does. It has to for what it did the first time.
+    /** Returns the calls of this click and of the first one without a load. A fresh page may make more than these.
      * @param {Sight} sight */
     #expectedCalls({ since }) {
         const [first, second = Infinity] = this.#reuses.add(since);

@@ -21,8 +21,8 @@ struct verification {
     bool is_for_nodes;  /* it goes past a load balancer, which would not lead it to a standby */
     bool is_trial;      /* only whether it is answered counts */
     uint8_t repeats;    /* so often an early question was put again */
-    nanos repeat_from;  /* it is not put again before ... */
-    nanos repeat_until; /* ... and then it is too late */
+    nanos repeat_from;  /* the earliest time for its next repeat */
+    nanos repeat_until; /* when its write is due, or the first fault */
 };
 
 /* The node that was seen to accept a request. */

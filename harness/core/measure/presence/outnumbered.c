@@ -3,10 +3,10 @@
    up:
 
      callers get   200  200  200 ┤ fault ├ 200  200  200
-     nodes said    200  200  200 │         500   -   200      two of the three are */
+     nodes said    200  200  200 │         500   -   200      two successes are made up */
 #include "core/measure/presence/presence.h"
 
-/* A node whose answers nobody can read may have given the others. */
+/* One node whose answers cannot be read would make the count too low. */
 static bool are_all_overheard(const struct scenario *scenario)
 {
     for (size_t node = 0; node < scenario->node_count; node++) {

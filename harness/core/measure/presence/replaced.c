@@ -12,8 +12,8 @@
 
 enum passage { PASSAGE_UNKNOWN, PASSAGE_SAME, PASSAGE_CHANGED };
 
-/* A proxy that changes a few letters keeps the length, and one that wraps JSON the type, so each
-   sign is learned by itself. */
+/* Each sign is learned by itself: a proxy that changes a few letters keeps the length, and one that
+   wraps JSON in JSON keeps the type. */
 enum sign { BY_STATUS, BY_TYPE, BY_LENGTH, BY_HASH, SIGNS };
 
 static enum passage compare(const struct measure_state *m, const struct event *replied,
