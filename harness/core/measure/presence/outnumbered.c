@@ -22,16 +22,30 @@ static bool is_good(uint16_t status)
     return status >= 200 && status < 400;
 }
 
-/* Of the requests that were due in that time, marks the successes for which no answer was left. */
+/* Returns the first good answer from that one on which no caller has got, or the count of all.
+   `skips` tells for each how many answers to pass over, and grows on the way. */
+static size_t find_unclaimed(size_t *skips, size_t answer)
+{
+    while (skips[answer] > 0) {
+        skips[answer] += skips[answer + skips[answer]];
+        answer += skips[answer];
+    }
+    return answer;
+}
+
+/* Of the requests that were due in that time, marks the successes for which no answer was left. One
+   that came before a request was due cannot be its own, or those to health checks would pile up. */
 static size_t mark_surplus(const struct measure_state *m, struct interval time, bool *ret,
                            size_t *ret_successes)
 {
     const struct event_list *answers = &m->events[EVENT_ANSWERED];
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    size_t next = measure_events_before(answers, (struct moment){.at = time.from});
-    size_t spare = 0;
+    size_t *skips = ARENA_ARRAY(m->scratch, size_t, answers->count + 1);
     size_t surplus = 0;
 
+    for (size_t i = 0; i < answers->count; i++) {
+        skips[i] = !is_good(answers->events[i]->arrived.status);
+    }
     *ret_successes = 0;
     for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
         const struct event *end = ends->events[i];
@@ -39,12 +53,14 @@ static size_t mark_surplus(const struct measure_state *m, struct interval time, 
             m->replies[end->request_end.request].due < time.from) {
             continue;
         }
-        for (; next < answers->count && answers->events[next]->at <= end->at; next++) {
-            spare += is_good(answers->events[next]->arrived.status);
+        struct moment due = {.at = m->replies[end->request_end.request].due};
+        size_t own = find_unclaimed(skips, measure_events_before(answers, due));
+        if (own < answers->count && answers->events[own]->at <= end->at) {
+            skips[own] = 1;
+        } else {
+            ret[end->request_end.request] = true;
+            surplus++;
         }
-        ret[end->request_end.request] = spare == 0;
-        surplus += spare == 0;
-        spare -= spare > 0;
         ++*ret_successes;
     }
     return surplus;
