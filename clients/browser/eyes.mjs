@@ -64,7 +64,7 @@ export class Eyes {
     /** Returns the calls of this click and of the first one without a load. A fresh page may make more than these.
      * @param {Sight} sight */
     #expectedCalls({ since }) {
-        const [first, second = Infinity] = this.#reuses.add(since);
+        const [first, second = Infinity] = this.#reuses;
         return this.tab.network.calls.filter(({ begunAt }) => begunAt > since || (begunAt > first && begunAt < second));
     }
 
@@ -81,6 +81,9 @@ export class Eyes {
         await network.caughtUp;
         const data = network.data.filter(({ at }) => at > sight.since);
         const own = ownData(data).at(-1);
+        if (sight.isReused && !sight.step) {
+            this.#reuses.add(sight.since);
+        }
         // The same result once more need not change the page.
         if (sight.isReused && !sight.step && !lacksOwnData(this.#expectedCalls(sight), data) &&
             sight.error === undefined && !network.awaited &&

@@ -6,7 +6,7 @@
 #include "base/arena.h"
 #include "base/text.h"
 #include "core/journal/journal.h"
-#include "report/json/member.h"
+#include "report/json/journal_member.h"
 #include "scenario/scenario.h"
 
 #define JOURNAL_EVENT_BYTES_MAX (6 * MEMBER_STRING_MAX + 1024) /* of a line at most */

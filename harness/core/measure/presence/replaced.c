@@ -30,7 +30,10 @@ static enum passage compare(const struct measure_state *m, const struct event *r
     if (replied->at > end->at || replied->arrived.status != end->request_end.status) {
         return PASSAGE_UNKNOWN;
     }
-    if (sign == BY_TYPE && got->media_type != NULL) {
+    if (sign == BY_TYPE) {
+        if (got->media_type == NULL) {
+            return PASSAGE_UNKNOWN;
+        }
         return sent->is_html && strcmp(got->media_type, MEDIA_TYPE_HTML) != 0 ? PASSAGE_CHANGED
                                                                               : PASSAGE_SAME;
     }

@@ -1,4 +1,4 @@
-#include "report/json/member.h"
+#include "report/json/journal_member.h"
 
 #include "base/utf8.h"
 

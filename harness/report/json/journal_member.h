@@ -1,7 +1,7 @@
 /* The members of a line of the journal. The time comes first, so each other one begins with its
    comma. */
-#ifndef BASCULE_REPORT_JSON_MEMBER_H
-#define BASCULE_REPORT_JSON_MEMBER_H
+#ifndef BASCULE_REPORT_JSON_JOURNAL_MEMBER_H
+#define BASCULE_REPORT_JSON_JOURNAL_MEMBER_H
 
 #include "base/nanos.h"
 #include "base/text.h"
