@@ -2,6 +2,7 @@
 #include "backends-stub/http_parts.h"
 
 #include "backends-stub/clock.h"
+#include "backends-stub/rules/cors.h"
 #include "base/check.h"
 #include "base/text.h"
 #include "ipc/websocket_key.h"
@@ -95,12 +96,6 @@ static void header(struct MHD_Response *response, const char *name, const char *
     CHECK(MHD_add_response_header(response, name, value) == MHD_YES);
 }
 
-/* libmicrohttpd may refuse what a client sent as the value of a header; then it is left out. */
-static void header_echo(struct MHD_Response *response, const char *name, const char *value)
-{
-    (void)MHD_add_response_header(response, name, value);
-}
-
 static void allow_header(struct MHD_Response *response, unsigned methods)
 {
     char words[64];
@@ -116,31 +111,17 @@ static void allow_header(struct MHD_Response *response, unsigned methods)
     header(response, "Allow", words);
 }
 
-/* Lets pages from another port read the answer, with or without credentials. */
 static void cors_headers(struct request *request, struct MHD_Response *response)
 {
-    const char *origin =
-        MHD_lookup_connection_value(request->connection, MHD_HEADER_KIND, "Origin");
-    const char *wanted = MHD_lookup_connection_value(request->connection, MHD_HEADER_KIND,
-                                                     "Access-Control-Request-Headers");
+    struct MHD_Connection *connection = request->connection;
+    const struct cors_headers cors = cors_headers_for((struct cors_request){
+        .method = request->exchange.method,
+        .origin = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, CORS_ORIGIN_HEADER),
+        .wanted = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, CORS_WANTED_HEADER)});
 
-    if (origin == NULL || origin[0] == '\0') {
-        return;
-    }
-    header_echo(response, "Access-Control-Allow-Origin", origin);
-    header(response, "Access-Control-Allow-Credentials", "true");
-    header(response, "Access-Control-Expose-Headers",
-           "X-Bascule-Node, X-Raft-Leader, Retry-After, Allow");
-    header(response, "Vary", "Origin");
-    if (request->exchange.method == METHOD_OPTIONS) {
-        header(response, "Access-Control-Allow-Methods",
-               "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS");
-        header_echo(
-            response, "Access-Control-Allow-Headers",
-            wanted != NULL && wanted[0] != '\0'
-                ? wanted
-                : "Authorization, Content-Type, X-Request-Id, Idempotency-Key, Last-Event-ID");
-        header(response, "Access-Control-Max-Age", "600");
+    /* libmicrohttpd may refuse what a client sent as the value of a header; then it is left out. */
+    for (size_t i = 0; i < cors.count; i++) {
+        (void)MHD_add_response_header(response, cors.items[i].name, cors.items[i].value);
     }
 }
 

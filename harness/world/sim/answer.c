@@ -20,6 +20,7 @@ struct sim_head sim_answer_head(const struct sim_connection *connection)
         .body_bytes = exchange->body_bytes,
         .retry_after = exchange->decision.retry_after,
         .type = exchange->type,
+        .cors_lines = exchange->message->cors_lines,
     };
 }
 

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HEAD_MAX        512
+#define HEAD_MAX        16384 /* The head may repeat headers of its request. */
 #define TYPE_LINE_MAX   128
 #define STATUS_LINE     "HTTP/1.1 "
 #define DATE_LINE       "Date: Thu, 01 Jan 2026 00:00:00 GMT\r\n"
@@ -62,7 +62,7 @@ uint32_t sim_head_bytes(const struct sim_head *head)
     size_t bytes = LENGTH_OF(STATUS_LINE) + 3 + 1 + strlen(reason_phrase(head->status)) +
                    LENGTH_OF(DATE_LINE) + LENGTH_OF(NODE_LINE) + strlen(head->node) +
                    LENGTH_OF(CACHE_LINE) + LENGTH_OF(LENGTH_LINE) + sim_digits(head->body_bytes) +
-                   4 * LENGTH_OF(LINE_END);
+                   4 * LENGTH_OF(LINE_END) + strlen(head->cors_lines);
     if (head->type != NULL) {
         bytes += LENGTH_OF(TYPE_LINE) + strlen(head->type) + LENGTH_OF(LINE_END);
     }
@@ -92,9 +92,9 @@ static size_t head_write(const struct sim_head *head, char buffer[static HEAD_MA
     }
     int length = snprintf(buffer, HEAD_MAX,
                           STATUS_LINE "%u %s" LINE_END DATE_LINE NODE_LINE "%s" LINE_END CACHE_LINE
-                                      "%s%s" LENGTH_LINE "%u" LINE_END LINE_END,
+                                      "%s%s%s" LENGTH_LINE "%u" LINE_END LINE_END,
                           (unsigned)head->status, reason_phrase(head->status), head->node,
-                          type_line(head, type), retry, head->body_bytes);
+                          type_line(head, type), retry, head->cors_lines, head->body_bytes);
     CHECK(length > 0 && length < HEAD_MAX);
     return (size_t)length;
 }

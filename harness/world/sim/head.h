@@ -15,6 +15,7 @@ struct sim_head {
     uint32_t body_bytes;
     nanos retry_after;
     const char *type; /* of the body; NULL: it has none */
+    const char *cors_lines;
 };
 uint32_t sim_head_bytes(const struct sim_head *head);
 

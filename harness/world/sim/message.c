@@ -1,15 +1,17 @@
 /* How long requests are, and which of them are alike. */
+#include "backends-stub/rules/cors.h"
 #include "base/text.h"
 #include "world/sim/parts.h"
 
 #include <string.h>
 
 /* A request line and libcurl's own headers, besides method and path. */
-#define REQUEST_BYTES  64
-#define ID_LINE_BYTES  24
-#define KEY_LINE_BYTES 27
-#define HEADER_BYTES   4 /* ": " and the end of the line */
-#define NUMBER_MARK    "$(request)"
+#define REQUEST_BYTES    49
+#define ID_LINES_BYTES   48
+#define BODY_LINES_BYTES 50 /* type and length, without the digits */
+#define KEY_LINE_BYTES   27
+#define HEADER_BYTES     4 /* ": " and the end of the line */
+#define NUMBER_MARK      "$(request)"
 
 /* splitmix64's finish over both. */
 uint64_t sim_mix(uint64_t a, uint64_t b)
@@ -47,13 +49,14 @@ static bool is_object(const char *body)
     return body != NULL && body[strspn(body, API_BLANKS)] == '{';
 }
 
-static uint32_t request_bytes(const struct sim_message *message,
+static uint32_t request_bytes(enum http_method method, const char *target,
                               const struct traffic_request *request)
 {
-    size_t bytes =
-        REQUEST_BYTES + strlen(http_method_word(message->asks.method)) + strlen(message->asks.path);
-    if (request != NULL) {
-        bytes += ID_LINE_BYTES + (request->body != NULL ? strlen(request->body) : 0);
+    size_t bytes = REQUEST_BYTES + strlen(http_method_word(method)) + strlen(target);
+
+    bytes += request != NULL ? ID_LINES_BYTES : 0;
+    if (request != NULL && request->body != NULL) {
+        bytes += BODY_LINES_BYTES + sim_digits(strlen(request->body)) + strlen(request->body);
     }
     for (size_t i = 0; request != NULL && i < request->header_count; i++) {
         bytes +=
@@ -62,19 +65,43 @@ static uint32_t request_bytes(const struct sim_message *message,
     return (uint32_t)bytes;
 }
 
-static void message_init(struct sim_message *message, const char *path,
+/* The stub looks at paths without the query. */
+static const char *without_query(struct arena *arena, const char *path)
+{
+    size_t length = strcspn(path, "?");
+    return path[length] == '\0' ? path : arena_copy(arena, path, length);
+}
+
+static const char *cors_lines(struct arena *arena, const struct traffic_request *request)
+{
+    const struct cors_headers cors = cors_headers_for(
+        (struct cors_request){.method = request->method,
+                              .origin = scenario_header(request, CORS_ORIGIN_HEADER),
+                              .wanted = scenario_header(request, CORS_WANTED_HEADER)});
+    const char *lines = "";
+
+    for (size_t i = 0; i < cors.count; i++) {
+        lines = arena_printf(arena, "%s%s: %s\r\n", lines, cors.items[i].name, cors.items[i].value);
+    }
+    return lines;
+}
+
+static void message_init(struct arena *arena, struct sim_message *message, const char *target,
                          const struct traffic_request *request)
 {
+    const char *path = without_query(arena, target);
+
     *message = (struct sim_message){
         .asks = {.path = path, .method = request != NULL ? request->method : METHOD_GET},
         .logged = request != NULL,
         .path_hash = text_hash(path),
+        .cors_lines = request != NULL ? cors_lines(arena, request) : "",
     };
     if (request != NULL && request->body != NULL) {
         message->body_hash = text_hash(request->body);
         message->numbered = strstr(request->body, NUMBER_MARK) != NULL;
     }
-    message->request_bytes = request_bytes(message, request);
+    message->request_bytes = request_bytes(message->asks.method, target, request);
     if (request != NULL) {
         message->asks.object = piece_of(is_object(request->body) ? request->body : NULL);
         message->asks.user = scenario_header(request, "X-User-Id");
@@ -107,13 +134,6 @@ static void set_key(struct sim *sim, size_t index)
     message->key = first;
 }
 
-/* The stub looks at paths without the query. */
-static const char *without_query(struct arena *arena, const char *path)
-{
-    size_t length = strcspn(path, "?");
-    return path[length] == '\0' ? path : arena_copy(arena, path, length);
-}
-
 void sim_messages_init(struct sim *sim)
 {
     const struct traffic *traffic = &sim->scenario->traffic;
@@ -121,13 +141,13 @@ void sim_messages_init(struct sim *sim)
     sim->messages = ARENA_ARRAY(sim->arena, struct sim_message, traffic->request_count + 1);
     for (size_t i = 0; i < traffic->request_count; i++) {
         const struct traffic_request *request = &traffic->requests[i];
-        message_init(&sim->messages[i], without_query(sim->arena, request->path), request);
+        message_init(sim->arena, &sim->messages[i], request->path, request);
         sim->messages[i].own_connection = !scenario_keeps_connection(sim->scenario, request);
         set_key(sim, i);
     }
     struct sim_message *probe = &sim->messages[traffic->request_count];
     const char *path = client->health_check.path;
-    message_init(probe, path != NULL ? without_query(sim->arena, path) : "/", NULL);
+    message_init(sim->arena, probe, path != NULL ? path : "/", NULL);
     probe->own_connection = !scenario_keeps_connection(sim->scenario, NULL);
 }
 

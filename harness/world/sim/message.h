@@ -19,7 +19,8 @@ struct sim_message {
     bool own_key;  /* ... that the scenario wrote, the same each time */
     bool numbered; /* the body differs from request to request */
     uint32_t request_bytes;
-    uint32_t key; /* own_key: the number of the first kind of request that carries it */
+    uint32_t key;           /* own_key: the number of the first kind of request that carries it */
+    const char *cors_lines; /* what its `Origin` adds to the head of the answer */
     uint64_t path_hash;
     uint64_t body_hash; /* of the request */
 };
