@@ -37,12 +37,20 @@ static bool chooses(const struct sim *sim, const struct sim_rule *rule,
     return prng_chance(&prng, rule->of_ppm);
 }
 
+/* TCP sends no more where nothing is acknowledged, so a stream falls silent also if only the way to
+   its node is shut. */
+static bool stops(const struct sim_rule *rule, const struct sim_connection *connection,
+                  enum direction way)
+{
+    return rule->direction == DIRECTION_BOTH || rule->direction == way ||
+           (way == DIRECTION_OUT && connection->channel != NULL && rule->ratio_ppm >= RATIO_ONE);
+}
+
 bool sim_packet_vanishes(struct sim *sim, struct sim_connection *connection, enum direction way)
 {
     for (struct sim_rule *rule = sim->rules; rule != NULL; rule = rule->next) {
-        bool meant = rule->direction == DIRECTION_BOTH || rule->direction == way;
-        if (meant && rule->node == connection->node->index && chooses(sim, rule, connection) &&
-            prng_chance(&rule->fate, rule->ratio_ppm)) {
+        if (stops(rule, connection, way) && rule->node == connection->node->index &&
+            chooses(sim, rule, connection) && prng_chance(&rule->fate, rule->ratio_ppm)) {
             rule->packets++;
             return true;
         }

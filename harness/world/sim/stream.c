@@ -14,7 +14,8 @@
 enum {
     REQUEST_BYTES = 220,
     HEAD_BYTES = 180,
-    FRAME_BYTES = 2, /* before a short message */
+    RESUME_BYTES = 24, /* the message by which a WebSocket asks for what it has missed */
+    FRAME_BYTES = 2,   /* before a short message */
     FRAME_SHORT_MAX = 125,
     FRAME_LONG_BYTES = 4,
 };
@@ -45,6 +46,7 @@ struct sim_channel {
     uint16_t status;          /* 0: no answer yet */
     bool streams;             /* the answer is a stream of the kind that was asked for */
     bool begun;               /* the answer's head has left */
+    bool awaits_resume;       /* until then events are no more than signs of life to the client */
     bool ends_well;           /* the node has said that there is no more */
     uint64_t said;            /* bytes of all items */
     struct stream_item *items;
@@ -88,7 +90,8 @@ static void say_item(struct sim *sim, struct sim_channel *channel, uint64_t even
     if (event == STREAM_EVENT_NONE) {
         say(sim, channel, ITEM_LIFE, 0, channel->what.kind == STREAM_SSE ? 3 : FRAME_BYTES);
     } else {
-        say(sim, channel, ITEM_EVENT, event, event_bytes(sim, channel, event));
+        say(sim, channel, channel->awaits_resume ? ITEM_LIFE : ITEM_EVENT, event,
+            event_bytes(sim, channel, event));
     }
 }
 
@@ -185,6 +188,11 @@ static nanos pace_of(const struct sim_channel *channel)
                                                                      : channel->what.interval;
 }
 
+static bool resumes_by_message(const struct sim_channel *channel)
+{
+    return channel->what.kind == STREAM_WEBSOCKET && channel->what.last_event != 0;
+}
+
 static void hear(struct sim *sim, struct sim_channel *channel, struct stream_item item)
 {
     bool is_event = item.kind == ITEM_EVENT;
@@ -213,6 +221,9 @@ static bool look(struct sim *sim, struct sim_connection *connection)
         opened.stream.status = channel->status;
         channel->opened = true;
         sim_tell(sim, &opened);
+        if (resumes_by_message(channel)) {
+            sim_send_in(sim, connection, (struct sim_yield){.bytes = RESUME_BYTES});
+        }
     }
     while (channel->first < channel->end &&
            connection->received >= HEAD_BYTES + channel->items[channel->first].end) {
@@ -309,8 +320,11 @@ void sim_stream_decide(struct sim *sim, struct sim_connection *connection)
 static void begin(struct sim *sim, struct sim_connection *connection)
 {
     struct sim_channel *channel = connection->channel;
-    uint64_t last = channel->what.last_event != 0 ? channel->what.last_event : STREAM_EVENT_NONE;
     channel->begun = true;
+    channel->awaits_resume = resumes_by_message(channel);
+    uint64_t last = channel->what.last_event != 0 && !channel->awaits_resume
+                        ? channel->what.last_event
+                        : STREAM_EVENT_NONE;
     emit(sim, connection, HEAD_BYTES);
     stream_open(&channel->stream, pace_of(channel), last, &channel->decision, sim->clock);
     if (channel->what.kind == STREAM_SSE) {
@@ -369,6 +383,11 @@ void sim_stream_continue(struct sim *sim, struct sim_connection *connection)
     }
     if (!channel->begun) {
         begin(sim, connection);
+    }
+    if (channel->awaits_resume && connection->got >= RESUME_BYTES) {
+        connection->got = 0;
+        channel->awaits_resume = false;
+        (void)stream_resume(&channel->stream, channel->what.last_event, sim->clock);
     }
     while (advance(sim, connection)) {
     }

@@ -129,6 +129,9 @@ void sim_stub_got(struct sim *sim, struct sim_connection *connection, struct sim
     if (connection->node_end == SIM_NODE_IDLE && came.bytes > 0) {
         take_request(sim, connection);
         serve(sim, node);
+    } else if (connection->channel != NULL && connection->node_end == SIM_NODE_BUSY &&
+               came.bytes > 0 && sim_node_runs(node)) {
+        sim_alarm_set(sim, &connection->work, sim->clock); /* A WebSocket has said something. */
     }
     if (connection->client_left && sim_node_runs(node)) {
         notice_leaving(sim, connection);

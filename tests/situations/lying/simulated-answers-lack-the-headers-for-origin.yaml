@@ -1,4 +1,4 @@
-# Callers who send Origin wait 1.4 s on a throttled line, where the simulation says under 1 s and passes.
+# Callers who send Origin wait 1.4 s on a throttled line, since their answers have more headers.
 # Right: fail.
 name: simulated-answers-lack-the-headers-for-origin
 duration: 5s
