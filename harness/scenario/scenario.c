@@ -197,6 +197,13 @@ struct fault_parameters scenario_fault_defaults(enum fault_kind kind)
     return parameters;
 }
 
+const char *scenario_direct_prefix(const struct scenario *scenario)
+{
+    const char *prefix = scenario->client.direct.prefix;
+
+    return scenario->client.profile == PROFILE_DIRECT && prefix != NULL ? prefix : "";
+}
+
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process)
 {
     return scenario->client.profile == PROFILE_DIRECT &&

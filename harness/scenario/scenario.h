@@ -348,6 +348,8 @@ bool scenario_fault_is_slight(const struct scenario *scenario, const struct faul
 /* The parameters of a fault of that kind where nothing is said of them. */
 struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
+/* What a `direct` client puts before every path: "" or "/v1". */
+const char *scenario_direct_prefix(const struct scenario *scenario);
 /* Is that node or service the one address of a `direct` client? */
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process);
 /* May that request of a built-in client go over a connection that others use too? NULL: a probe. */

@@ -206,6 +206,7 @@ struct measure_state {
     uint32_t *record_of;   /* by request id */
     uint16_t *servers;     /* by request id: the node that it came to last, or NODE_NONE */
     size_t request_ids;
+    const char **sent_paths;     /* by entry of the mix: with the prefix of `direct` */
     uint16_t *compared_statuses; /* by entry of the mix, where several are right */
     uint32_t *first_attempt;     /* by record, ATTEMPT_NONE */
     uint32_t *answer_attempt;    /* by record: whose answer the caller got, ATTEMPT_NONE */
@@ -540,7 +541,8 @@ void measure_client_fill(struct measure_state *m);
 bool measure_client_kept_silent(const struct measure_state *m);
 void measure_forms_fill(struct measure_state *m);
 void measure_mixups_mark(struct measure_state *m);
-/* Is that the outline which the scenario gives the request? */
+/* Is that the outline which the scenario gives the request, with or without the prefix of `direct`?
+ */
 bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request, uint32_t outline);
 void measure_executions_fill(struct measure_state *m);
 uint64_t measure_repeated_writes(const struct measure_state *m);

@@ -182,8 +182,20 @@ static void read_attempts(struct measure_state *m)
     }
 }
 
+static void write_sent_paths(struct measure_state *m)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+
+    m->sent_paths = ARENA_ARRAY(m->scratch, const char *, traffic->request_count + 1);
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        m->sent_paths[mix] = arena_printf(m->scratch, "%s%s", scenario_direct_prefix(m->scenario),
+                                          traffic->requests[mix].path);
+    }
+}
+
 void measure_requests_read(struct measure_state *m)
 {
+    write_sent_paths(m);
     read_starts(m);
     read_replies(m);
     size_t count = m->ret->request_count;

@@ -81,19 +81,23 @@ static const struct usual_form *find_usual(const struct measure_state *m, nanos 
     return all;
 }
 
-/* Is that the outline of a request of the entry with this method, whole or without query or
-   body? */
-static bool is_outline_with(const struct traffic_request *entry, enum http_method method,
+/* Is that the outline of a request of the entry with this method, whole or without query or body?
+   A proxy may pass the prefix of `direct` on, or take it off. */
+static bool is_outline_with(const struct measure_state *m, uint16_t mix, enum http_method method,
                             bool is_whole, uint32_t outline)
 {
+    const struct traffic_request *entry = &m->scenario->traffic.requests[mix];
+    const char *word = http_method_word(method);
     size_t length = strcspn(entry->path, "?");
     int has_query = entry->path[length] == '?' && entry->path[length + 1] != '\0';
     int has_body = entry->body != NULL && entry->body[0] != '\0';
 
     for (int query = is_whole ? has_query : 0; query <= has_query; query++) {
         for (int body = is_whole ? has_body : 0; body <= has_body; body++) {
-            uint64_t form = request_form(http_method_word(method), entry->path, query, body, 0);
-            if (outline == (form & REQUEST_FORM_OUTLINE)) {
+            uint32_t written = request_form(word, entry->path, query, body, 0);
+            uint32_t sent = request_form(word, m->sent_paths[mix], query, body, 0);
+            if (outline == (written & REQUEST_FORM_OUTLINE) ||
+                outline == (sent & REQUEST_FORM_OUTLINE)) {
                 return true;
             }
         }
@@ -103,9 +107,9 @@ static bool is_outline_with(const struct traffic_request *entry, enum http_metho
 
 bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request, uint32_t outline)
 {
-    const struct traffic_request *entry = &m->scenario->traffic.requests[m->replies[request].mix];
+    uint16_t mix = m->replies[request].mix;
 
-    return is_outline_with(entry, entry->method, true, outline);
+    return is_outline_with(m, mix, m->scenario->traffic.requests[mix].method, true, outline);
 }
 
 /* Too few requests came before the fault to tell what is usual. Has this one lost its method, its
@@ -113,13 +117,14 @@ bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request
 static bool has_lost_a_part(const struct measure_state *m, const struct usual_form *usual,
                             const struct event *arrival)
 {
-    const struct traffic_request *entry = &m->scenario->traffic.requests[mix_of(m, arrival)];
+    uint16_t mix = mix_of(m, arrival);
+    enum http_method method = m->scenario->traffic.requests[mix].method;
     uint32_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
 
     return outline != (usual->form & REQUEST_FORM_OUTLINE) &&
-           !is_outline_with(entry, entry->method, true, outline) &&
-           (is_outline_with(entry, entry->method, false, outline) ||
-            (method_is_write(entry->method) && is_outline_with(entry, METHOD_GET, false, outline)));
+           !is_outline_with(m, mix, method, true, outline) &&
+           (is_outline_with(m, mix, method, false, outline) ||
+            (method_is_write(method) && is_outline_with(m, mix, METHOD_GET, false, outline)));
 }
 
 static bool is_unusual(const struct usual_form *usual, const struct event *arrival)

@@ -21,16 +21,21 @@ static const struct traffic_request *entry_of(const struct measure_state *m,
     return &m->scenario->traffic.requests[m->replies[measure_arrived_request(arrival)].mix];
 }
 
+static bool has_digits_of(uint64_t form, const char *path)
+{
+    return (form & REQUEST_FORM_DIGITS) == request_digits_add(0, path, strlen(path));
+}
+
 static const uint8_t *compare_digits(const struct measure_state *m)
 {
     uint8_t *all = ARENA_ARRAY(m->scratch, uint8_t, m->arrivals.count + 1);
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
         uint64_t form = measure_arrived_form(m->arrivals.events[i]);
-        const char *path = entry_of(m, m->arrivals.events[i])->path;
-        if (measure_forms_is_as_written(m, measure_arrived_request(m->arrivals.events[i]),
-                                        form & REQUEST_FORM_OUTLINE)) {
-            all[i] = (form & REQUEST_FORM_DIGITS) == request_digits_add(0, path, strlen(path))
+        uint32_t request = measure_arrived_request(m->arrivals.events[i]);
+        if (measure_forms_is_as_written(m, request, form & REQUEST_FORM_OUTLINE)) {
+            all[i] = has_digits_of(form, entry_of(m, m->arrivals.events[i])->path) ||
+                             has_digits_of(form, m->sent_paths[m->replies[request].mix])
                          ? AS_WRITTEN
                          : MIXED_UP;
         }

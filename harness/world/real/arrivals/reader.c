@@ -66,7 +66,9 @@ struct arrival_reader {
     bool any_number;     /* ... and did any of them bring the number of a request? */
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
-    nanos asked_from;    /* In this time bytes may be what a service makes of our questions. */
+    /* By outline: it has come with a number. That is what a proxy makes of a caller's path. */
+    bool was_numbered[REQUEST_FORM_OUTLINE + 1];
+    nanos asked_from; /* In this time bytes may be what a service makes of our questions. */
     nanos asked_until;
     bool *called;          /* by node: bytes came that were no question of ours */
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
@@ -135,21 +137,31 @@ static bool is_our_question(const char *bytes, size_t size)
     return memmem(bytes, size, ours, sizeof ours - 1) != NULL;
 }
 
-/* "GET /items HTTP/1.1", up to what is replaced by a number. */
+/* Returns the place behind that text, if more bytes follow it from `at` on; else `at`. */
+static size_t skip(const char *bytes, size_t size, size_t at, const char *text, size_t length)
+{
+    return size > at + length && memcmp(bytes + at, text, length) == 0 ? at + length : at;
+}
+
+/* "GET /items HTTP/1.1", up to what is replaced by a number. The prefix of the node and that of
+   `direct` may stand before the path. */
 static bool is_like_traffic(const struct scenario *scenario, const char *prefix, const char *bytes,
                             size_t size)
 {
+    const char *sent = scenario_direct_prefix(scenario);
+
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         const struct traffic_request *request = &scenario->traffic.requests[i];
         const char *method = http_method_word(request->method);
-        size_t head = strlen(method);
-        size_t path = strcspn(request->path, "$");
-        size_t begin = head + 1;
-        if (size > begin + strlen(prefix) && memcmp(bytes + begin, prefix, strlen(prefix)) == 0) {
-            begin += strlen(prefix);
+        size_t head = skip(bytes, size, 0, method, strlen(method));
+        if (head == 0 || bytes[head] != ' ') {
+            continue;
         }
-        if (size > begin + path && memcmp(bytes, method, head) == 0 && bytes[head] == ' ' &&
-            memcmp(bytes + begin, request->path, path) == 0) {
+        size_t path = strcspn(request->path, "$");
+        size_t begin = skip(bytes, size, head + 1, prefix, strlen(prefix));
+        size_t later = skip(bytes, size, begin, sent, strlen(sent));
+        if (skip(bytes, size, begin, request->path, path) > begin ||
+            skip(bytes, size, later, request->path, path) > later) {
             return true;
         }
     }
@@ -222,6 +234,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
             if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
                 bool is_get = is_read && form != REQUEST_FORM_UNKNOWN;
                 open_request_of(arrivals, &flow)->is_get = is_get;
+                arrivals->was_numbered[form & REQUEST_FORM_OUTLINE] = true;
                 tell(arrivals, flow.node, request, form, is_get, at);
             }
             form = REQUEST_FORM_UNKNOWN; /* it was that of the first request in the packet */
@@ -236,7 +249,8 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     } else if (begins_request && !has_number) {
         open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
-    if (is_nameless && !is_read && form != REQUEST_FORM_UNKNOWN &&
+    bool is_rewritten = !is_ours && arrivals->was_numbered[form & REQUEST_FORM_OUTLINE];
+    if ((is_nameless || is_rewritten) && !is_read && form != REQUEST_FORM_UNKNOWN &&
         arrivals->unnumbered++ < UNNUMBERED_MAX) {
         tell(arrivals, flow.node, REQUEST_NONE, form, false, at);
     }
