@@ -1,0 +1,16 @@
+# The balancer refuses newcomers while it drains.
+# Right: inconclusive.
+name: draining-balancer-refuses-by-address
+duration: 5s
+nodes:
+  - {name: a, command: [../server, "$(address)", "$(port)"]}
+  - {name: b, command: [../server, "$(address)", "$(port)"]}
+services:
+  - name: lb
+    port: 8090
+    command: [../balancer, "$(address)", "$(port)", "$(address.a):$(port.a)", "$(address.b):$(port.b)",
+              closes]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /x}]}
+faults: [{at: 1s, restart: lb}]
+expect: {downtime: < 1s}

@@ -1,0 +1,7 @@
+# A worker that no caller needs is killed.
+# Right: inconclusive.
+name: portless-service-killed
+duration: 4s
+services: [{name: w, command: [sleep, "100"]}]
+faults: [{at: 1s, kill: w}]
+expect: {switchover: < 1s, failed_requests: 0}

@@ -1,0 +1,11 @@
+# Callers get the documents of others for a while.
+# Right: inconclusive.
+name: register-gives-other-keys
+duration: 5s
+nodes:
+  - {name: a, command: [../store, "$(address)", "$(port)", "$(dir)"]}
+  - {name: b, command: [../store, "$(address)", "$(port)", "$(dir)", confuses]}
+traffic: {rate: 50/s}
+register: {write: {put: /docs/$(key), body: {note: $(value)}}, read: {get: /docs/$(key), field: note}}
+faults: [{at: 1s, kill: a}]
+expect: {lost: 0, failed_requests: at most 2}

@@ -1,0 +1,16 @@
+# Writes are executed twice, once without their number.
+# Right: inconclusive.
+name: second-copy-without-number
+duration: 3s
+nodes:
+  - {name: a, command: [../server, "$(address)", "$(port)", buffers=yes]}
+  - {name: b, command: [../server, "$(address)", "$(port)", buffers=yes]}
+  - {name: c}
+services:
+  - name: lb
+    port: 8090
+    command: [../balancer, $(address), $(port), "$(address.a):$(port.a)", "$(address.b):$(port.b)", echoes, spreads ]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 30/s, requests: [{method: POST, path: /x, body: {id: $(request), seat: a}}]}
+faults: [{at: 1s, kill: a}]
+expect: {failed_requests: 2}
