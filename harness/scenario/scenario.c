@@ -197,6 +197,17 @@ struct fault_parameters scenario_fault_defaults(enum fault_kind kind)
     return parameters;
 }
 
+bool scenario_minds_inner_calls(const struct scenario *scenario)
+{
+    for (size_t i = 0; i < scenario->fault_count; i++) {
+        if (scenario->faults[i].kind == FAULT_NAME ||
+            scenario->faults[i].parameters.data == DATA_LOST) {
+            return scenario_has_node(scenario, NODE_COMMAND);
+        }
+    }
+    return false;
+}
+
 const char *scenario_direct_prefix(const struct scenario *scenario)
 {
     const char *prefix = scenario->client.direct.prefix;

@@ -348,6 +348,8 @@ bool scenario_fault_is_slight(const struct scenario *scenario, const struct faul
 /* The parameters of a fault of that kind where nothing is said of them. */
 struct fault_parameters scenario_fault_defaults(enum fault_kind kind);
 
+/* Does it matter whether programs come to a node that no caller asks, as to a database? */
+bool scenario_minds_inner_calls(const struct scenario *scenario);
 /* What a `direct` client puts before every path: "" or "/v1". */
 const char *scenario_direct_prefix(const struct scenario *scenario);
 /* Is that node or service the one address of a `direct` client? */

@@ -151,11 +151,12 @@ struct fault_record {
     bool is_unfinished;   /* and that was at the end of the run */
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name
                          or order; a page wrote nothing to the disk */
-    bool hit_only_spares;     /* all of its hits were at targets to which no caller had come */
-    bool met_no_body;         /* it spoils bodies, and the answers to callers had none */
-    bool fell_between_events; /* no stream that it met had an event due meanwhile, or ended */
-    bool spared_writes;       /* a page writes to its targets, but did not while it held */
-    bool was_driven_back;     /* Callers returned only when their node, or a service, was hit. */
+    bool was_shunned_by_programs; /* they did not follow the name, or return to the emptied node */
+    bool hit_only_spares;         /* all of its hits were at targets to which no caller had come */
+    bool met_no_body;             /* it spoils bodies, and the answers to callers had none */
+    bool fell_between_events;     /* no stream that it met had an event due meanwhile, or ended */
+    bool spared_writes;           /* a page writes to its targets, but did not while it held */
+    bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
     const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */
     const char *survivor; /* a target that served on, though it was dead or frozen; NULL */

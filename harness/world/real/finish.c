@@ -262,7 +262,9 @@ static void tell_held(struct real *real, const struct journal *journal)
 void real_finish(struct world *world, struct journal *journal)
 {
     struct real *real = (struct real *)(void *)world;
-    bool sees_arrivals = real->arrivals != NULL && !real_were_relays_bypassed(real);
+    bool sees_arrivals = real->arrivals != NULL &&
+                         !scenario_client_is_seen(&real->settings.scenario->client) &&
+                         !real_were_relays_bypassed(real);
     real_release(world);
     /* Before `verify` this wait would give replicas more time than `settle`. */
     if (real->prepared && await_retransmissions(real)) {

@@ -59,7 +59,8 @@ static void open_arrivals(struct real *real)
         .report = real_tell,
         .context = real,
     };
-    if (!scenario_client_is_seen(&settings->scenario->client)) {
+    if (!scenario_client_is_seen(&settings->scenario->client) ||
+        scenario_minds_inner_calls(settings->scenario)) {
         real->arrivals = arrivals_new(&arrivals);
         real->packets = packet_tap_new(&arrivals, real->arrivals);
     }

@@ -230,6 +230,46 @@ static bool has_entry_stayed(const struct measure_state *m, const struct fault_r
     return false;
 }
 
+/* Was a node that the name has left still called in the last second, and its new home never? On the
+ * way back, and after a fault of that home, programs get time to follow. */
+static bool is_home_uncalled(const struct measure_state *m, const struct host *host, nanos moved,
+                             bool is_way_back)
+{
+    const struct interval time = {moved, next_move(m, host, moved)};
+    const struct interval lately = {nanos_max(moved, time.to - QUIET_NS), time.to};
+    uint16_t home = home_of(m, host, moved);
+
+    if (time.from >= time.to || home >= m->scenario->node_count ||
+        m->scenario->nodes[home].kind != NODE_COMMAND ||
+        measure_presence_was_called(m, home, time)) {
+        return false;
+    }
+    nanos able = confounded_until(m, home, time);
+    if ((is_way_back || able > moved) && able > time.to - host->ttl - 3 * QUIET_NS / 2) {
+        return false;
+    }
+    for (uint16_t node = 0; node < m->scenario->node_count; node++) {
+        if (led_there_until(m, host, node, moved) != LONG_AGO &&
+            measure_presence_was_called(m, node, lately)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Where callers are seen at the target, measure_presence_follow_move() asks more of them. */
+bool measure_presence_have_programs_stayed(const struct measure_state *m,
+                                           const struct fault_record *move)
+{
+    const struct host *host = m->scenario->faults[move->fault].parameters.host;
+    bool is_inner = !move->was_active && !move->was_met;
+    bool are_unnumbered = !scenario_client_is_seen(&m->scenario->client) && m->arrivals.count == 0;
+
+    return (is_inner && is_home_uncalled(m, host, move->applied, false)) ||
+           ((is_inner || are_unnumbered) && move->hold != NANOS_NEVER &&
+            is_home_uncalled(m, host, move->cleared, true));
+}
+
 void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move)
 {
     const struct fault *fault = &m->scenario->faults[move->fault];

@@ -11,6 +11,7 @@
      mixups.c    whether they arrive with the numbers of another
      substitutes.c whether another page is fetched in their place
      shunned.c   whether they come to a new version, or follow an order
+     well_served.c whether they get there what they used to get
      moves.c     whether they follow a name */
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
 #define BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
@@ -35,6 +36,14 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
                                   nanos to);
 bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t node,
                                      struct interval time);
+/* By request: did it get what most callers of its entry got before the first fault, or better? */
+const bool *measure_presence_find_well_served(const struct measure_state *m);
+/* Did any bytes come to the node in that time, be it from another node? */
+bool measure_presence_was_called(const struct measure_state *m, uint16_t node,
+                                 struct interval time);
+/* Did programs go on calling the node that the name left, and never the one that it led to? */
+bool measure_presence_have_programs_stayed(const struct measure_state *m,
+                                           const struct fault_record *move);
 /* Fills was_shunned, followed_after, streams_stayed and left_a_name. */
 void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move);
 /* Once requests belong to them: fills was_active and unreached, and met_nobody of the run. */

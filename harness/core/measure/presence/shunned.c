@@ -15,6 +15,11 @@ static bool has_arrival(const struct event_list *arrivals, uint16_t node, nanos 
     return false;
 }
 
+bool measure_presence_was_called(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    return has_arrival(&m->events[EVENT_CALLED], node, time.from, time.to);
+}
+
 bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, nanos from,
                                   nanos to)
 {
@@ -188,6 +193,7 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     uint16_t node = turn->targets[0];
     bool is_service = node >= m->scenario->node_count;
     bool has_fed = is_service || measure_presence_has_fed_stream(m, node, time);
+    const bool *is_well = measure_presence_find_well_served(m);
     bool has_kept_one = is_service || m->ret->request_count == 0;
 
     m->ret->new_version_fed_stream |= !turn->is_way_back && has_fed;
@@ -197,8 +203,8 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (!record->failed && record->ended > time.from && record->due < time.to &&
-            record->mix < m->scenario->traffic.request_count &&
+        if (!record->failed && is_well[record->request] && record->ended > time.from &&
+            record->due < time.to && record->mix < m->scenario->traffic.request_count &&
             (is_service || record->place == node || record->place == NODE_NONE)) {
             m->ret->met_new_version[record->mix] |= !turn->is_way_back;
             has_kept_one = true;
@@ -245,10 +251,12 @@ static bool is_order_shunned(const struct measure_state *m, const struct fault_r
 /* Callers may come, and all go on to another node. */
 static bool has_kept_nobody(const struct measure_state *m, uint16_t node, nanos from)
 {
+    const bool *is_well = measure_presence_find_well_served(m);
+
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (record->ended > from &&
-            (record->place == node || (record->place == NODE_NONE && !record->failed))) {
+        if (record->ended > from && is_well[record->request] &&
+            (record->place == node || record->place == NODE_NONE)) {
             return false;
         }
     }
@@ -280,6 +288,26 @@ static bool is_return_shunned(const struct measure_state *m, const struct fault_
     return are_all;
 }
 
+/* An application may have used the node up to the fault that took it away, which may be an earlier
+   one than that which emptied it. */
+static bool have_programs_left(const struct measure_state *m, const struct fault_record *record)
+{
+    if (m->scenario->faults[record->fault].parameters.data != DATA_LOST || record->was_active ||
+        record->was_met || record->applied == NANOS_NEVER) {
+        return false;
+    }
+    for (size_t i = 0; i < record->target_count; i++) {
+        uint16_t node = record->targets[i];
+        nanos gone = nanos_min(record->applied, measure_well_until(m->ret, node));
+        if (measure_presence_was_called(m, node, (struct interval){gone - QUIET_NS, gone}) &&
+            !measure_presence_was_called(m, node,
+                                         (struct interval){record->cleared, NANOS_NEVER})) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Health checks give a spare its hits. */
 static bool has_hit_only_spares(const struct measure_state *m, const struct fault_record *record)
 {
@@ -305,6 +333,9 @@ void measure_presence_find_shunned(struct measure_state *m)
         const struct fault *fault = &m->scenario->faults[record->fault];
         record->hit_only_spares = record->target_count > 1 && record->hits > 0 &&
                                   !fault->by_chance && has_hit_only_spares(m, record);
+        record->was_shunned_by_programs = fault->kind == FAULT_NAME
+                                              ? measure_presence_have_programs_stayed(m, record)
+                                              : have_programs_left(m, record);
         if (fault->kind == FAULT_UPGRADE && record->target_count > 0) {
             find_callers_of_version(m, record);
         } else if (!fault->by_chance &&

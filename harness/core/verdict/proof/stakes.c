@@ -3,6 +3,12 @@
    docs/metrics.md, "The run". */
 #include "core/verdict/proof/proof.h"
 
+static bool takes_away(enum fault_kind kind)
+{
+    return fault_kind_class(kind) == FAULT_CLASS_PROCESS || kind == FAULT_BLACKHOLE ||
+           kind == FAULT_CUT_OFF || kind == FAULT_RESET || kind == FAULT_DISCONNECT;
+}
+
 /* The use of a service is not seen without a port, nor just after its start. */
 static bool takes_a_server_away(const struct scenario *scenario, const struct fault_record *record)
 {
@@ -10,9 +16,7 @@ static bool takes_a_server_away(const struct scenario *scenario, const struct fa
     bool hits_service = scenario_count_nodes(scenario, record->targets, record->target_count) <
                         record->target_count;
 
-    return (record->was_active || hits_service) &&
-           (fault_kind_class(kind) == FAULT_CLASS_PROCESS || kind == FAULT_BLACKHOLE ||
-            kind == FAULT_CUT_OFF || kind == FAULT_RESET || kind == FAULT_DISCONNECT);
+    return (record->was_active || hits_service) && takes_away(kind);
 }
 
 /* Callers may leave their writes behind at a node that lives. What holds from the start only sets
@@ -28,6 +32,19 @@ static bool may_move_callers(const struct scenario *scenario, const struct fault
             (verdict_is_move_by_order(scenario, record) || (repels && record->was_active)));
 }
 
+/* A program that no caller asks may be the store behind another one. If all faults are of that
+   kind and came before the first write, nothing was at stake under any. */
+static bool are_all_idle_and_early(const struct scenario *scenario,
+                                   const struct measurement *measurement)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        if (measurement->faults[i].onset >= measurement->first_stake) {
+            return false;
+        }
+    }
+    return measurement->met_nobody && !scenario_has_only_stubs(scenario);
+}
+
 const char *verdict_nothing_to_lose(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -37,9 +54,11 @@ const char *verdict_nothing_to_lose(const struct review *review)
         scenario->expectation_count == 0) {
         return NULL;
     }
+    bool is_all_early = are_all_idle_and_early(scenario, measurement);
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
-        if ((takes_a_server_away(scenario, record) && record->onset < measurement->first_stake) ||
+        if ((is_all_early && takes_away(scenario->faults[record->fault].kind)) ||
+            (takes_a_server_away(scenario, record) && record->onset < measurement->first_stake) ||
             (may_move_callers(scenario, record) && record->applied < measurement->first_stake)) {
             return arena_printf(review->arena,
                                 "no write whose loss would show was acknowledged before fault "

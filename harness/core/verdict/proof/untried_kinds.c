@@ -58,22 +58,40 @@ static bool has_failed_health_checks(const struct review *review, const struct f
            !scenario->leader.enabled;
 }
 
+/* The server's own syncs may have confirmed the bad disk long before a caller needed it. */
+static nanos first_bite(const struct review *review, const struct fault_record *record)
+{
+    const struct traffic *traffic = &review->scenario->traffic;
+
+    for (size_t i = 0; i < review->measurement->request_count; i++) {
+        const struct request_record *request = &review->measurement->requests[i];
+        bool is_write = request->mix < traffic->request_count &&
+                        method_is_write(traffic->requests[request->mix].method);
+        if (request->ended >= record->applied && request->due < record->cleared &&
+            (is_write || request->disturbed)) {
+            return nanos_max(request->due, record->effective);
+        }
+    }
+    return record->effective;
+}
+
 /* A server that seldom syncs may meet its bad disk so late that a bound cannot be missed any
    more. */
 static bool has_bitten_too_late(const struct review *review, const struct fault_record *record)
 {
     nanos end = nanos_min(record->cleared, review->measurement->traffic_end);
+    nanos bitten = first_bite(review, record);
 
-    if (record->effective == NANOS_NEVER || record->effective < record->applied + QUIET_NS) {
+    if (bitten == NANOS_NEVER || bitten < record->applied + QUIET_NS) {
         return false;
     }
-    bool is_too_late = end - record->effective < QUIET_NS;
+    bool is_too_late = end - bitten < QUIET_NS;
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
-        is_too_late |=
-            metric_unit(bound->metric) == UNIT_NANOS && bound->metric != METRIC_FAILBACK &&
-            verdict_is_upper_bound_on(review, bound, record->disturbance) &&
-            bound->limit >= end - record->effective && bound->limit < end - record->applied;
+        is_too_late |= metric_unit(bound->metric) == UNIT_NANOS &&
+                       bound->metric != METRIC_FAILBACK &&
+                       verdict_is_upper_bound_on(review, bound, record->disturbance) &&
+                       bound->limit >= end - bitten && bound->limit < end - record->applied;
     }
     return is_too_late;
 }
@@ -85,7 +103,8 @@ static const char *why_disk_is_unfelt(const struct review *review,
     struct requests_met met = verdict_met_by(review, record);
 
     if (has_bitten_too_late(review, record)) {
-        return "its node met it only when it was nearly over; hold it longer";
+        return "its node, or the first write, met it only when it was nearly over; hold it longer, "
+               "or give writes more weight";
     }
     if (met.disturbed) {
         return NULL;
@@ -183,6 +202,10 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
         return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
                "stop the old node too";
     }
+    if (fault->kind == FAULT_NAME && record->was_shunned_by_programs) {
+        return "the name was looked up, but your programs stayed with the old node, and none came "
+               "to the new one; stop the old one too, to see whether they can follow";
+    }
     if (fault->kind == FAULT_NAME && record->was_shunned &&
         (record->was_met || (record->was_active && !verdict_met_by(review, record).disturbed))) {
         return "the name was looked up, but some or all callers stayed with the old node, or none "
@@ -195,7 +218,8 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     if (fault->kind == FAULT_DISK) {
         return why_disk_is_unfelt(review, record);
     }
-    if (fault->parameters.data == DATA_LOST && record->was_shunned && has_served(review, record) &&
+    if (fault->parameters.data == DATA_LOST &&
+        ((record->was_shunned && has_served(review, record)) || record->was_shunned_by_programs) &&
         !review->scenario->verify.enabled && !review->scenario->registers.enabled) {
         return "the node that lost its data served no caller again, or no stream; see in its log "
                "whether it failed them; if none came, stop the other nodes afterwards, lengthen "

@@ -77,7 +77,8 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                "or raise 'each'";
     }
     if (record->is_way_back && are_all_turns_shunned(review, record)) {
-        return "no caller came to the old version after the way back, but perhaps for a trial; "
+        return "the old version served no caller after the way back, but perhaps for a trial; see "
+               "in its log whether it failed them; if none came, "
                "lengthen 'duration', or upgrade all nodes";
     }
     if (are_all_turns_shunned(review, record)) {

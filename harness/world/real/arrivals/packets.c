@@ -58,6 +58,18 @@ struct packet_tap {
     struct mmsghdr messages[PACKETS_A_CALL];
 };
 
+/* A proxy that closes an idle connection sends one, and that is no call. TLS 1.3 hides the type of
+   the record, but no request is as short. */
+static bool is_tls_alert(const unsigned char *bytes, size_t size)
+{
+    static const unsigned char plain[] = {21, 3};
+    static const unsigned char hidden[] = {23, 3, 3, 0, 19};
+
+    return size > sizeof hidden &&
+           (memcmp(bytes, plain, sizeof plain) == 0 ||
+            (memcmp(bytes, hidden, sizeof hidden) == 0 && size == sizeof hidden + hidden[4]));
+}
+
 static bool is_watched(const struct arrivals_settings *settings, uint16_t node)
 {
     if (settings->scenario->nodes[node].kind == NODE_CONTAINER) {
@@ -168,7 +180,7 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
                                      .node = node,
                                      .sequence = ntohl(tcp.seq),
                                      .acknowledged = ntohl(tcp.ack_seq)};
-    if (size > head && tap->hidden[node] == 0) {
+    if (size > head && tap->hidden[node] == 0 && !is_tls_alert(packet + head, size - head)) {
         if (!tap->settings.places->own[node].is_tls) {
             arrivals_read_bytes(tap->reader, flow, (const char *)packet + head, size - head, at);
         } else if (ip.ttl != HTTP_CLIENT_TTL) {

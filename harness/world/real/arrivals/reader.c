@@ -73,8 +73,9 @@ struct arrival_reader {
     bool *called;          /* by node: bytes came that were no question of ours */
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
     bool tells_abandoned;
-    bool tells_calls; /* it matters whether anybody comes to a node that is back */
-    nanos *next_call; /* by node: when one is told again */
+    bool tells_inner_calls; /* so it does beside numbered requests, or those of a built-in client */
+    bool tells_calls;       /* it matters whether anybody comes to a node that is back */
+    nanos *next_call;       /* by node: when one is told again */
 };
 
 void arrivals_watch(struct arrival_reader *arrivals, uint16_t node)
@@ -168,6 +169,16 @@ static bool is_like_traffic(const struct scenario *scenario, const char *prefix,
     return false;
 }
 
+static bool is_health_check(const struct scenario *scenario, const char *prefix, const char *bytes,
+                            size_t size)
+{
+    const char *path = scenario->client.health_check.path;
+    size_t begin = skip(bytes, size, strlen("GET "), prefix, strlen(prefix));
+    size_t end = path == NULL ? begin : skip(bytes, size, begin, path, strlen(path));
+
+    return end > begin && bytes[end] == ' ';
+}
+
 /* One port of a client may be connected to several nodes at once. */
 static struct open_request *open_request_of(struct arrival_reader *arrivals,
                                             const struct packet_flow *flow)
@@ -219,6 +230,13 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     struct request_id_search search = take_search(arrivals, &flow);
     const char *prefix = arrivals->settings.places->own[flow.node].prefix;
     bool is_ours = is_our_question(bytes, size);
+    if (arrivals->tells_inner_calls && !is_ours &&
+        !is_health_check(arrivals->settings.scenario, prefix, bytes, size)) {
+        arrivals_note_call(arrivals, flow.node, at);
+    }
+    if (scenario_client_is_seen(&arrivals->settings.scenario->client)) {
+        return; /* Its attempts tell where callers are. */
+    }
     bool is_nameless =
         !is_ours && is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
@@ -348,7 +366,9 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
     arrivals->nameless = ARENA_ARRAY(settings->arena, uint64_t, settings->scenario->node_count);
     arrivals->called = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
     arrivals->next_call = ARENA_ARRAY(settings->arena, nanos, settings->scenario->node_count);
-    arrivals->tells_calls = scenario_has_fault(settings->scenario, FAULT_NAME) ||
+    arrivals->tells_inner_calls = scenario_minds_inner_calls(settings->scenario);
+    arrivals->tells_calls = arrivals->tells_inner_calls ||
+                            scenario_has_fault(settings->scenario, FAULT_NAME) ||
                             scenario_has_fault(settings->scenario, FAULT_UPGRADE) ||
                             scenario_has_fault(settings->scenario, FAULT_RESTART);
     arrivals->may_lose_answers = scenario_may_suffer(settings->scenario, FAULT_LOSS) ||

@@ -77,7 +77,7 @@ const uint16_t *real_tap_relays(struct real *real)
     uint16_t *tells = ARENA_ARRAY(real->settings.arena, uint16_t, scenario->node_count);
 
     for (uint16_t node = 0; real->arrivals != NULL && node < scenario->node_count; node++) {
-        if (scenario->nodes[node].url.is_tls) {
+        if (scenario->nodes[node].url.is_tls || scenario_client_is_seen(&scenario->client)) {
             continue;
         }
         tells[node] = arrivals_may_be_held(scenario) ? PROXY_TELLS_ABANDONED : 0;
