@@ -1,0 +1,18 @@
+# The name is moved back after the freeze, and the application stays with the stand-in database for good.
+# Right: inconclusive.
+name: name-moved-back-pool-stays-with-stand-in
+duration: 7s
+names: {db.local: old}
+nodes:
+  - {name: old, command: [../database, "$(address)", "$(port)", forks]}
+  - {name: new, command: [../database, "$(address)", "$(port)", forks]}
+services:
+  - {name: app, port: 8090,
+     command: [../application, "$(address)", "$(port)", "db.local:8080", pools]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, slow: 1s, requests: [{path: /items}]}
+faults:
+  - {at: 1s, name: db.local, to: new}
+  - {at: 1s, for: 2s, pause: old}
+  - {at: 3500ms, name: db.local, to: old}
+expect: {switchover: < 1s, failed_requests: at most 2}

@@ -1,0 +1,13 @@
+# The name moves, and reads stay at the old node for good, which loses a packet now and then.
+# Right: inconclusive.
+name: name-reads-stay-old-node-loses-packets
+duration: 6s
+nodes: 2
+names: {db.local: primary}
+client: {exec: [../../clients/by-name, writes]}
+traffic: {rate: 20/s, slow: 1s, requests: [{path: /api/providers}, {method: POST, path: /api/reservations,
+       body: {a: 1}}]}
+faults:
+  - {at: 1s, name: db.local, to: backup-1, expect: {first_success: < 1s}}
+  - {at: 2.5s, loss: primary, ratio: 3%}
+expect: {failed_requests: 0}
