@@ -72,13 +72,14 @@ beside() {
 }
 
 # misses PATH...: exactly these were missed twice since the fault, and none of them in that way before.
+# The path in `perhaps` may have been, too.
 misses() {
     judge it.yaml
     skip_if_busy
     is_doubted_for 'has failed or hung'
     jq -rs 'map(select(.page == "unanswered")) | group_by(.text)[] |
         select([., map(select(.bytes == 0))] | any(length >= 2 and all(.at > 3e9))) | .[0].text | split(" ")[1]' \
-        "$journal" | LC_ALL=C sort | diff - <(printf '%s\n' "$@" | LC_ALL=C sort)
+        "$journal" | grep -vxF "${perhaps:-}" | LC_ALL=C sort | diff - <(printf '%s\n' "$@" | LC_ALL=C sort)
 }
 
 @test "page: pictures, streams and polls that stay with the dead node are missed, although the list fails over" {
@@ -104,7 +105,7 @@ misses() {
 @test "page: so are calls to a port that the scenario does not name, by way of a redirect, and preloaded ones" {
     beside annex,detour,preloaded 'annex=9081 moved=/detour'
     sed -i '/name: primary/s|]}$|, annex=9080, moved=/detour]}|' it.yaml
-    misses /annex /detour /preloaded
+    perhaps=/new misses /annex /detour /preloaded # The kill may fall between a redirect and the call that it causes.
     sed -i 's/,preloaded/&\&follows/' it.yaml
     judge it.yaml
     skip_if_busy
