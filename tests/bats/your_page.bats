@@ -279,10 +279,11 @@ YAML
 }
 
 # in_turn SLY: both nodes are killed, one after the other. The page leaves its last result standing.
+# The first fault has to last until the page that stays in use is clicked, which is late on a busy machine.
 in_turn() {
     page "open: '/sly.html?sly=$1', click: Load, see: Loaded, not: Sorry, every: 300ms, patience: 3s" <<'YAML'
-duration: 12s
-faults: [{at: 1s, for: 3s, kill: primary}, {at: 6s, for: 5s, kill: backup-1}]
+duration: 15s
+faults: [{at: 1s, for: 6s, kill: primary}, {at: 9s, for: 5s, kill: backup-1}]
 expect: {page_well: 100%}
 YAML
 }
