@@ -10,6 +10,7 @@ struct outnumbering {
     nanos excused_from;
     size_t excuses;  /* So many callers in a row get a 200 while their node says 500. */
     bool has_checks; /* A health check is answered between any two requests. */
+    bool prefetches; /* Each answer comes before its request is due. */
     bool has_stub, has_tls;
     size_t made_up;
 };
@@ -41,7 +42,7 @@ static void check_cases(const struct outnumbering *cases, size_t count)
             bool is_excused = due >= it->excused_from && excuses > 0;
             excuses -= is_excused;
             builder_request(due, MIX_GET, &success);
-            overhear(due + 2 * MS, is_excused ? 500 : 200);
+            overhear(due + (it->prefetches ? -2 : 2) * MS, is_excused ? 500 : 200);
             if (it->has_checks) {
                 overhear(due + 7 * MS, 200);
             }
@@ -70,6 +71,13 @@ TEST(an_answer_between_two_requests_is_for_neither)
 {
     check_cases(
         &(struct outnumbering){3 * S, 2 * S, .excuses = 9, .has_checks = true, .made_up = 9}, 1);
+}
+
+/* The first caller since the fault counts too, as its answer came before that. */
+TEST(answers_that_are_always_fetched_ahead_are_still_counted)
+{
+    check_cases(
+        &(struct outnumbering){3 * S, 2 * S, .excuses = 9, .prefetches = true, .made_up = 10}, 1);
 }
 
 TEST(nothing_is_counted_where_answers_may_have_gone_unheard)

@@ -22,8 +22,8 @@ static bool is_good(uint16_t status)
     return status >= 200 && status < 400;
 }
 
-/* Returns the first good answer from that one on which no caller has got, or the count of all.
-   `skips` tells for each how many answers to pass over, and grows on the way. */
+/* Returns the first free answer at or after that index, or the count of all. `skips` is 0 for a
+   free one, else a distance to jump; the jumps grow as in union-find. */
 static size_t find_unclaimed(size_t *skips, size_t answer)
 {
     while (skips[answer] > 0) {
@@ -33,10 +33,11 @@ static size_t find_unclaimed(size_t *skips, size_t answer)
     return answer;
 }
 
-/* Of the requests that were due in that time, marks the successes for which no answer was left. One
-   that came before a request was due cannot be its own, or those to health checks would pile up. */
-static size_t mark_surplus(const struct measure_state *m, struct interval time, bool *ret,
-                           size_t *ret_successes)
+/* Gives each success that was due in that time one answer, and marks those for which none is left.
+   Unless a proxy `prefetches`, it must have come while the caller waited, or the answers to health
+   checks would pile up. */
+static size_t mark_surplus(const struct measure_state *m, struct interval time, bool prefetches,
+                           bool *ret, size_t *ret_successes)
 {
     const struct event_list *answers = &m->events[EVENT_ANSWERED];
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -53,14 +54,13 @@ static size_t mark_surplus(const struct measure_state *m, struct interval time, 
             m->replies[end->request_end.request].due < time.from) {
             continue;
         }
-        struct moment due = {.at = m->replies[end->request_end.request].due};
-        size_t own = find_unclaimed(skips, measure_events_before(answers, due));
-        if (own < answers->count && answers->events[own]->at <= end->at) {
-            skips[own] = 1;
-        } else {
-            ret[end->request_end.request] = true;
-            surplus++;
-        }
+        struct moment earliest = {.at = prefetches ? time.from
+                                                   : m->replies[end->request_end.request].due};
+        size_t own = find_unclaimed(skips, measure_events_before(answers, earliest));
+        bool is_surplus = own == answers->count || answers->events[own]->at > end->at;
+        skips[own] = !is_surplus;
+        ret[end->request_end.request] = is_surplus;
+        surplus += is_surplus;
         ++*ret_successes;
     }
     return surplus;
@@ -73,11 +73,15 @@ void measure_presence_mark_outnumbered(struct measure_state *m)
     bool *is_surplus = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     size_t successes = 0;
 
-    if (m->events[EVENT_REPLIED].count > 0 || !are_all_overheard(m->scenario) ||
-        mark_surplus(m, before, is_surplus, &successes) > 0 || successes < QUIET_REQUESTS) {
+    if (m->events[EVENT_REPLIED].count > 0 || !are_all_overheard(m->scenario)) {
         return;
     }
-    size_t surplus = mark_surplus(m, since, is_surplus, &successes);
+    bool prefetches = mark_surplus(m, before, false, is_surplus, &successes) > 0;
+    if (successes < QUIET_REQUESTS ||
+        (prefetches && mark_surplus(m, before, true, is_surplus, &successes) > 0)) {
+        return;
+    }
+    size_t surplus = mark_surplus(m, since, prefetches, is_surplus, &successes);
     for (size_t i = 0; i < m->ret->request_count; i++) {
         m->ret->requests[i].made_up |= is_surplus[m->ret->requests[i].request] &&
                                        surplus >= MADE_UP_MIN && surplus * 100 > successes;
