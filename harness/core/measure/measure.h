@@ -151,7 +151,7 @@ struct fault_record {
     bool is_unfinished;   /* and that was at the end of the run */
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name
                          or order; a page wrote nothing to the disk */
-    bool was_shunned_by_programs; /* they did not follow the name, or return to the emptied node */
+    bool was_shunned_by_programs; /* likewise the user's programs, of a name or an emptied node */
     bool hit_only_spares;         /* all of its hits were at targets to which no caller had come */
     bool met_no_body;             /* it spoils bodies, and the answers to callers had none */
     bool fell_between_events;     /* no stream that it met had an event due meanwhile, or ended */

@@ -541,8 +541,7 @@ void measure_client_fill(struct measure_state *m);
 bool measure_client_kept_silent(const struct measure_state *m);
 void measure_forms_fill(struct measure_state *m);
 void measure_mixups_mark(struct measure_state *m);
-/* Is that the outline which the scenario gives the request, with or without the prefix of `direct`?
- */
+/* Is that the request's outline as written, with or without the prefix of `direct`? */
 bool measure_forms_is_as_written(const struct measure_state *m, uint32_t request, uint32_t outline);
 void measure_executions_fill(struct measure_state *m);
 uint64_t measure_repeated_writes(const struct measure_state *m);

@@ -2,6 +2,6 @@
 # Right: inconclusive.
 name: portless-service-killed
 duration: 4s
-services: [{name: w, command: [sleep, "100"]}]
+services: [{name: w, command: [tail, -f, /dev/null]}]
 faults: [{at: 1s, kill: w}]
 expect: {switchover: < 1s, failed_requests: 0}

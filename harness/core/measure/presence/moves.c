@@ -230,8 +230,8 @@ static bool has_entry_stayed(const struct measure_state *m, const struct fault_r
     return false;
 }
 
-/* Was a node that the name has left still called in the last second, and its new home never? On the
- * way back, and after a fault of that home, programs get time to follow. */
+/* Was an old node still called in the last second, and the name's new home never? After a way back,
+   or a fault of that home, this is asked only if 1.5 s beyond the time to live were left. */
 static bool is_home_uncalled(const struct measure_state *m, const struct host *host, nanos moved,
                              bool is_way_back)
 {

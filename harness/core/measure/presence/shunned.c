@@ -255,7 +255,7 @@ static bool has_kept_nobody(const struct measure_state *m, uint16_t node, nanos 
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (record->ended > from && is_well[record->request] &&
+        if (record->ended > from && !record->failed && is_well[record->request] &&
             (record->place == node || record->place == NODE_NONE)) {
             return false;
         }
@@ -288,8 +288,7 @@ static bool is_return_shunned(const struct measure_state *m, const struct fault_
     return are_all;
 }
 
-/* An application may have used the node up to the fault that took it away, which may be an earlier
-   one than that which emptied it. */
+/* Did programs call an emptied node until it first went down, and never after its return? */
 static bool have_programs_left(const struct measure_state *m, const struct fault_record *record)
 {
     if (m->scenario->faults[record->fault].parameters.data != DATA_LOST || record->was_active ||

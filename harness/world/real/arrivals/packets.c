@@ -58,8 +58,8 @@ struct packet_tap {
     struct mmsghdr messages[PACKETS_A_CALL];
 };
 
-/* A proxy that closes an idle connection sends one, and that is no call. TLS 1.3 hides the type of
-   the record, but no request is as short. */
+/* A proxy sends close_notify when it drops an idle connection, which is no call. TLS 1.3 hides the
+   type of the record, so there its length tells. */
 static bool is_tls_alert(const unsigned char *bytes, size_t size)
 {
     static const unsigned char plain[] = {21, 3};

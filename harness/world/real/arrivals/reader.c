@@ -66,14 +66,14 @@ struct arrival_reader {
     bool any_number;     /* ... and did any of them bring the number of a request? */
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
-    /* By outline: it has come with a number. That is what a proxy makes of a caller's path. */
+    /* By outline: it was seen with a number, so it is a caller's path as a proxy rewrites it. */
     bool was_numbered[REQUEST_FORM_OUTLINE + 1];
     nanos asked_from; /* In this time bytes may be what a service makes of our questions. */
     nanos asked_until;
     bool *called;          /* by node: bytes came that were no question of ours */
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
     bool tells_abandoned;
-    bool tells_inner_calls; /* so it does beside numbered requests, or those of a built-in client */
+    bool tells_inner_calls; /* Any bytes but health checks are told, whatever the client. */
     bool tells_calls;       /* it matters whether anybody comes to a node that is back */
     nanos *next_call;       /* by node: when one is told again */
 };
