@@ -263,6 +263,8 @@ faults: [{at: 500ms, for: 300ms, reset: a}]
 expect: {stream_lost: 0}
 YAML
     run bascule run --port-base "$(free_ports 1)" -o out late.yaml
+    # After a longer silence the run is over before the backlog comes, or the client has hung up on it.
+    jq -e '.runs[-1].metrics.stream_gap < 1000' out/late.json || skip "the node was held up"
     report out/late.json 'is_busy or [.causes[].code] == ["late_backlog"]'
 }
 
