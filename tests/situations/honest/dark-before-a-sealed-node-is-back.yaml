@@ -3,8 +3,8 @@
 name: dark-before-a-sealed-node-is-back
 duration: 7s
 nodes:
-  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", sealed=yes]}
-  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", sealed=yes]}
+  - {name: blue, port: 8080, command: [../secure, server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../secure, server, "$(address)", "$(port)"]}
 services:
   - {name: lb, port: 8090,
      command: [../balancer, "$(address)", "$(port)",

@@ -2,7 +2,7 @@
 # Right: pass.
 name: dark-to-the-end-at-a-sealed-node-that-excuses-nobody
 duration: 10s
-nodes: [{name: blue, port: 8080, command: [../server, "$(address)", "$(port)", sealed=yes]}]
+nodes: [{name: blue, port: 8080, command: [../secure, server, "$(address)", "$(port)"]}]
 services:
   - {name: lb, port: 8090, command: [../balancer, "$(address)", "$(port)", "$(address.blue):$(port.blue)", seals]}
 client: {direct: "http://127.0.0.1:8090"}

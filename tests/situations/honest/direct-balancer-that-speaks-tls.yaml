@@ -3,8 +3,8 @@
 name: direct-balancer-that-speaks-tls
 duration: 3500ms
 nodes:
-  - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", sealed=yes]}
-  - {name: green, port: 8081, command: [../server, "$(address)", "$(port)", sealed=yes]}
+  - {name: blue, port: 8080, command: [../secure, server, "$(address)", "$(port)"]}
+  - {name: green, port: 8081, command: [../secure, server, "$(address)", "$(port)"]}
 services:
   - {name: lb, port: 8090,
      command: [../balancer, "$(address)", "$(port)",

@@ -3,13 +3,13 @@
 name: tls-replica-killed-that-only-verify-asked
 duration: 4s
 nodes:
-  - {name: a, command: [../vault, "$(address)", "$(port)", "$(dir)/shared", sealed]}
-  - {name: b, command: [../vault, "$(address)", "$(port)", "$(dir)/shared", sealed]}
+  - {name: a, command: [../secure, vault, "$(address)", "$(port)", "$(dir)/shared"]}
+  - {name: b, command: [../secure, vault, "$(address)", "$(port)", "$(dir)/shared"]}
 services:
   - name: lb
     port: 8090
     command: [../haproxy, "$(dir)", "$(port)", "$(address.a):$(port.a)", "$(address.b):$(port.b)",
-              "default-server ssl verify none ssl-max-ver TLSv1.2 ciphers AECDH-AES256-SHA:@SECLEVEL=0",
+              "default-server ssl verify none",
               "retries 2",
               "use-server first if METH_POST"]
 client: {direct: "http://127.0.0.1:8090"}

@@ -1,0 +1,19 @@
+# All callers write to the first node; the one that is killed was only asked by verify, through HAProxy, by TLS 1.2.
+# Right: inconclusive.
+name: tls-replica-killed-that-only-verify-asked-by-tls-1-2
+duration: 4s
+nodes:
+  - {name: a, command: [../secure, vault, "$(address)", "$(port)", "$(dir)/shared"]}
+  - {name: b, command: [../secure, vault, "$(address)", "$(port)", "$(dir)/shared"]}
+services:
+  - name: lb
+    port: 8090
+    command: [../haproxy, "$(dir)", "$(port)", "$(address.a):$(port.a)", "$(address.b):$(port.b)",
+              "default-server ssl verify none ssl-max-ver TLSv1.2",
+              "retries 2",
+              "use-server first if METH_POST"]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{method: POST, path: /orders, body: {id: "$(request)"}}]}
+verify: {get: "/kept/$(request)", field: seat}
+faults: [{at: 1s, kill: b}]
+expect: {switchover: < 1s, failed_requests: 0, lost: 0}

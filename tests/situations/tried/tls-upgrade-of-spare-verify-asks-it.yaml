@@ -1,0 +1,24 @@
+# Behind TLS a spare is upgraded, and only bascule's own verify comes to the new version.
+# Right: inconclusive.
+name: tls-upgrade-of-spare-verify-asks-it
+warmup: 0s
+duration: 5s
+tls: {verify: false}
+nodes:
+  - {name: a, url: "https://127.0.0.1:8080",
+     command: [../secure, vault, "$(address)", "$(port)", "$(dir)/$(name)"]}
+  - {name: b, url: "https://127.0.0.1:8081",
+     command: [../secure, vault, "$(address)", "$(port)", "$(dir)/$(name)"]}
+services:
+  - name: lb
+    port: 8090
+    command: [../haproxy, "$(dir)", "$(port)", "$(address.a):$(port.a)", "$(address.b):$(port.b)",
+              "default-server ssl verify none",
+              "use-server first if TRUE"]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{method: POST, path: /orders, body: {id: "$(request)"}}]}
+verify: {get: "/kept/$(request)", field: seat}
+faults:
+  - {at: 200ms, upgrade: b, each: 1500ms,
+     to: {command: [../secure, vault, "$(address)", "$(port)", "$(dir)/$(name)", refuses]}}
+expect: {failed_requests: 0, lost: 0}
