@@ -156,34 +156,46 @@ static void mark_altered(struct measure_state *m)
     }
 }
 
-static bool is_form_of_single_write(const struct measure_state *m, uint64_t form)
-{
-    for (size_t i = 0; i < m->arrivals.count; i++) {
-        if (((measure_arrived_form(m->arrivals.events[i]) ^ form) & REQUEST_FORM_OUTLINE) == 0) {
-            return !m->scenario->traffic.requests[mix_of(m, m->arrivals.events[i])].idempotent;
-        }
-    }
-    return false;
-}
+/* What is known of the requests of one outline. */
+struct outline {
+    bool has_come;
+    bool is_single_write;
+    bool came_early;            /* before the first fault */
+    bool came_early_unnumbered; /* without a number, that is */
+};
 
-/* Nodes may pass writes on to each other without a number. They did so before the fault, too. */
+/* Nodes may pass writes on to each other without a number. They did so before the fault, too. Then
+   only those writes count that had come by then, and always with their number. */
 static uint64_t count_unnumbered(const struct measure_state *m)
 {
     const struct event_list *writes = &m->events[EVENT_UNNUMBERED];
-    uint64_t count = 0;
 
-    if (m->arrivals.count == 0) { /* No request kept its number, so these are the callers' own. */
+    if (m->arrivals.count == 0 || writes->count == 0) { /* Any that came are the callers' own. */
         return measure_has_single_writes(&m->scenario->traffic) ? writes->count : 0;
     }
+    struct outline *outlines = ARENA_ARRAY(m->scratch, struct outline, REQUEST_FORM_OUTLINE + 1);
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        const struct event *arrival = m->arrivals.events[i];
+        struct outline *outline = &outlines[measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE];
+        if (!outline->has_come) {
+            *outline = (struct outline){
+                .has_come = true,
+                .is_single_write = !m->scenario->traffic.requests[mix_of(m, arrival)].idempotent,
+                .came_early = arrival->at < m->ret->first_fault};
+        }
+    }
+    bool are_passed_on = false;
+    uint64_t count = 0;
     for (size_t i = 0; i < writes->count; i++) {
         const struct event *write = writes->events[i];
-        if (!is_form_of_single_write(m, write->arrived.form)) {
+        struct outline *outline = &outlines[write->arrived.form & REQUEST_FORM_OUTLINE];
+        if (!outline->is_single_write) {
             continue;
         }
         if (write->at < m->ret->first_fault && !measure_arrivals_testify(m)) {
-            return 0;
+            are_passed_on = outline->came_early_unnumbered = true;
         }
-        count++;
+        count += !are_passed_on || (outline->came_early && !outline->came_early_unnumbered);
     }
     return count;
 }
