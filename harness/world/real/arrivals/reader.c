@@ -14,8 +14,8 @@
 #include "base/request_form.h"
 #include "base/request_id.h"
 #include "base/status_line.h"
-#include "world/http/client.h"
 #include "world/http/overheard.h"
+#include "world/real/arrivals/senders.h"
 
 #include <string.h>
 
@@ -131,54 +131,6 @@ static void tell(const struct arrival_reader *arrivals, uint16_t node, uint32_t 
                               .arrived = {.request = request, .form = form, .is_get = is_get}});
 }
 
-static bool is_our_question(const char *bytes, size_t size)
-{
-    static const char ours[] = "\n" HTTP_CLIENT_MARK ":";
-
-    return memmem(bytes, size, ours, sizeof ours - 1) != NULL;
-}
-
-/* Returns the place behind that text, if more bytes follow it from `at` on; else `at`. */
-static size_t skip(const char *bytes, size_t size, size_t at, const char *text, size_t length)
-{
-    return size > at + length && memcmp(bytes + at, text, length) == 0 ? at + length : at;
-}
-
-/* "GET /items HTTP/1.1", up to what is replaced by a number. The prefix of the node and that of
-   `direct` may stand before the path. */
-static bool is_like_traffic(const struct scenario *scenario, const char *prefix, const char *bytes,
-                            size_t size)
-{
-    const char *sent = scenario_direct_prefix(scenario);
-
-    for (size_t i = 0; i < scenario->traffic.request_count; i++) {
-        const struct traffic_request *request = &scenario->traffic.requests[i];
-        const char *method = http_method_word(request->method);
-        size_t head = skip(bytes, size, 0, method, strlen(method));
-        if (head == 0 || bytes[head] != ' ') {
-            continue;
-        }
-        size_t path = strcspn(request->path, "$");
-        size_t begin = skip(bytes, size, head + 1, prefix, strlen(prefix));
-        size_t later = skip(bytes, size, begin, sent, strlen(sent));
-        if (skip(bytes, size, begin, request->path, path) > begin ||
-            skip(bytes, size, later, request->path, path) > later) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_health_check(const struct scenario *scenario, const char *prefix, const char *bytes,
-                            size_t size)
-{
-    const char *path = scenario->client.health_check.path;
-    size_t begin = skip(bytes, size, strlen("GET "), prefix, strlen(prefix));
-    size_t end = path == NULL ? begin : skip(bytes, size, begin, path, strlen(path));
-
-    return end > begin && bytes[end] == ' ';
-}
-
 /* One port of a client may be connected to several nodes at once. */
 static struct open_request *open_request_of(struct arrival_reader *arrivals,
                                             const struct packet_flow *flow)
@@ -229,16 +181,16 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     uint32_t request;
     struct request_id_search search = take_search(arrivals, &flow);
     const char *prefix = arrivals->settings.places->own[flow.node].prefix;
-    bool is_ours = is_our_question(bytes, size);
+    bool is_ours = arrivals_is_our_question(bytes, size);
     if (arrivals->tells_inner_calls && !is_ours &&
-        !is_health_check(arrivals->settings.scenario, prefix, bytes, size)) {
+        !arrivals_is_health_check(arrivals->settings.scenario, prefix, bytes, size)) {
         arrivals_note_call(arrivals, flow.node, at);
     }
     if (scenario_client_is_seen(&arrivals->settings.scenario->client)) {
         return; /* Its attempts tell where callers are. */
     }
     bool is_nameless =
-        !is_ours && is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);
+        !is_ours && arrivals_is_like_traffic(arrivals->settings.scenario, prefix, bytes, size);
     bool is_read = size > 4 && memcmp(bytes, "GET ", 4) == 0;
     uint64_t form = request_form_of_head(bytes, size, prefix);
     arrivals->packets++;
