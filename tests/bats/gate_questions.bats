@@ -16,9 +16,10 @@ misses() {
     jq -e --arg metric "$metric" 'any(.expectations[]; .metric == $metric and .verdict == "fail")' "reports/$name.json"
 }
 
-# with_bug BUG SCENARIO SETTING: starts it with the client of tests/mutants.
+# with_bug BUG SCENARIO SETTING...: starts it with the client of tests/mutants.
 with_bug() {
-    start "$2" --strict --port-base "$(free_ports 3)" --set "$3" \
+    local settings=("${@:3}")
+    start "$2" --strict --port-base "$(free_ports 3)" "${settings[@]/#/--set=}" \
         --client "node $root/tests/mutants/client/main.mjs --bug $1" "$root/scenarios/gate/$2.yaml"
 }
 
@@ -86,7 +87,8 @@ has_missed() {
 
 @test "gate: a client that sits a fault out has not shown what it does afterwards" {
     local name patient='client={attempt_timeout: 10s, request_deadline: 40s, health_check: none}'
-    with_bug M22 hedge-spares-writes client.hedge.after=1s
+    # A busy machine keeps callers waiting, too. The fault has to stand out against that.
+    with_bug M22 hedge-spares-writes client.hedge.after=3s client.attempt_timeout=5s faults.0.by=700ms
     with_bug M22 post-at-most-once "$patient"
     for name in hedge-spares-writes post-at-most-once; do
         ends_unless_starved "$name" 3

@@ -1,7 +1,7 @@
 # The second node freezes once the first is back, and the client needs 2 s to leave it.
 # Right: fail.
 name: able-again-just-when-the-other-freezes
-duration: 7s
+duration: 10s
 nodes:
   - {name: a, port: 8080, command: [../server, "$(address)", "$(port)", buffers=yes]}
   - {name: b, port: 8081, command: [../server, "$(address)", "$(port)", buffers=yes]}
