@@ -163,6 +163,12 @@ const struct yaml_value *override_apply(struct arena *arena, const struct yaml_v
         return NULL;
     }
     const char *path = arena_copy(arena, setting, (size_t)(equals - setting));
+    if (text_has_prefix(path, SCENARIO_FREE_PREFIX)) {
+        diagnostics_add(diagnostics, override.at,
+                        "that would change nothing, since aliases are copies by now; set each "
+                        "place that uses the anchor, such as 'nodes.0.stub.latency'");
+        return NULL;
+    }
     const struct yaml_value *value = read_value(&override, equals + 1);
     const struct yaml_value **slot = value != NULL ? walk(&override, &root, path) : NULL;
     if (slot == NULL) {

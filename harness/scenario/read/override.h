@@ -7,6 +7,9 @@
 #include "base/error.h"
 #include "scenario/read/yaml_value.h"
 
+/* Keys at the top that begin so are places for anchors, and are not read. */
+#define SCENARIO_FREE_PREFIX "x-"
+
 /* KEY is a dotted path: mappings that are missing are made, items of lists are named by their index
    from 0. What lies along the path is copied, so that values shared by aliases change in one place
    only. Places of what is set have the file "--set KEY=VALUE". Returns the new root, or NULL after

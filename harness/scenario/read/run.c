@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "scenario/defaults.h"
 #include "scenario/own_writers.h"
+#include "scenario/read/override.h"
 #include "scenario/read/reader.h"
 #include "scenario/read/typed.h"
 #include "scenario/read/units.h"
@@ -249,7 +250,7 @@ bool read_run(struct reader *reader)
 {
     static const struct section section = {
         .keys = scenario_keys,
-        .free_prefix = "x-",
+        .free_prefix = SCENARIO_FREE_PREFIX,
     };
     struct scenario *scenario = reader->scenario;
     scenario->description = "";

@@ -83,6 +83,7 @@ TEST(mistakes_name_the_setting)
         {"faults.2.at=1s", "no item '2' in a list of 2"},
         {"faults.first.at=1s", "no item 'first'"},
         {"name.x=1", "neither a mapping nor a list"},
+        {"x-slow.latency=1s", "would change nothing"},
         {"seed", "KEY=VALUE"},
         {"=5", "KEY=VALUE"},
         {"a..b=5", "empty part"},
