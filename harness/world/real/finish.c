@@ -32,7 +32,7 @@ void real_end_callers(struct world *world)
 
     injector_end_callers(real->injector);
     if (real->arrivals != NULL) {
-        arrivals_overlook_calls(real->arrivals, loop_clock(), NANOS_NEVER);
+        arrivals_begin_overlooking(real->arrivals, loop_clock());
     }
 }
 

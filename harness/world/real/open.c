@@ -240,6 +240,15 @@ void real_tell_watchers(void *context, const struct world_event *told)
     real_tell(real, told);
 }
 
+static void tell_looked_up(void *context, const struct world_event *told)
+{
+    struct real *real = context;
+    if (told->node == NODE_NONE && real->arrivals != NULL) {
+        arrivals_end_overlooking(real->arrivals, loop_clock());
+    }
+    real_tell(real, told);
+}
+
 /* This comes before the private folder, whose mount might hide the files. */
 static int open_tls(struct real *real, struct error *reterr)
 {
@@ -289,7 +298,7 @@ static int open_http(struct real *real, struct error *reterr)
     const struct look_ups_settings look_ups = {
         .arena = settings->arena,
         .http = real->http,
-        .report = real_tell,
+        .report = tell_looked_up,
         .context = real,
     };
     real->look_ups = look_ups_new(&look_ups);

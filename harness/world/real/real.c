@@ -283,15 +283,13 @@ static uint16_t real_served_by(struct world *world, uint32_t request)
 }
 
 /* An application asks its database in words of its own, which look like those for a caller. */
-#define PASSED_ON_WITHIN (250 * NANOS_PER_MS)
-
 static void real_look_up(struct world *world, const struct world_lookup *lookup)
 {
     struct real *real = real_of(world);
     struct world_lookup translated = *lookup;
     translated.limit = absolute(real, lookup->limit);
     if (lookup->node == NODE_NONE && real->arrivals != NULL) {
-        arrivals_overlook_calls(real->arrivals, loop_clock(), loop_clock() + PASSED_ON_WITHIN);
+        arrivals_begin_overlooking(real->arrivals, loop_clock());
     }
     look_ups_ask(real->look_ups, &translated);
 }

@@ -24,10 +24,12 @@ enum {
     RECENT_MAX = 4096,  /* requests of which it is known over which connection they came */
 };
 
-#define CALLS_APART  (100 * NANOS_PER_MS)
+/* A service may ask its nodes also after it has answered. */
+#define PASSED_ON_WITHIN (250 * NANOS_PER_MS)
+#define CALLS_APART      (100 * NANOS_PER_MS)
 /* A client that wants only the status hangs up sooner after a head than one that waits for the
    body. */
-#define BODY_AWAITED (100 * NANOS_PER_MS)
+#define BODY_AWAITED     (100 * NANOS_PER_MS)
 
 /* A line that the next packet of the connection goes on with. */
 struct cut_line {
@@ -70,6 +72,7 @@ struct arrival_reader {
     bool was_numbered[REQUEST_FORM_OUTLINE + 1];
     nanos asked_from; /* In this time bytes may be what a service makes of our questions. */
     nanos asked_until;
+    uint32_t overlookers;  /* so many have not ended, and put that time off */
     bool *called;          /* by node: bytes came that were no question of ours */
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
     bool tells_abandoned;
@@ -162,15 +165,23 @@ static bool has_come_before(struct arrival_reader *arrivals, struct packet_flow 
     return false;
 }
 
-void arrivals_overlook_calls(struct arrival_reader *arrivals, nanos from, nanos until)
+void arrivals_begin_overlooking(struct arrival_reader *arrivals, nanos at)
 {
-    arrivals->asked_from = from <= arrivals->asked_until ? arrivals->asked_from : from;
-    arrivals->asked_until = nanos_max(arrivals->asked_until, until);
+    if (arrivals->overlookers++ == 0 && at > arrivals->asked_until) {
+        arrivals->asked_from = at;
+    }
+    arrivals->asked_until = nanos_max(arrivals->asked_until, at + PASSED_ON_WITHIN);
+}
+
+void arrivals_end_overlooking(struct arrival_reader *arrivals, nanos at)
+{
+    arrivals->overlookers--;
+    arrivals->asked_until = nanos_max(arrivals->asked_until, at);
 }
 
 static bool may_be_caused_by_us(const struct arrival_reader *arrivals, nanos at)
 {
-    return at >= arrivals->asked_from && at < arrivals->asked_until;
+    return at >= arrivals->asked_from && (arrivals->overlookers > 0 || at < arrivals->asked_until);
 }
 
 void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,

@@ -52,8 +52,9 @@ void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_f
                           nanos at);
 /* May relays hold answers back? Then it is they who tell of abandoned requests. */
 bool arrivals_may_be_held(const struct scenario *scenario);
-/* What cannot be read in that time is taken for no caller's. */
-void arrivals_overlook_calls(struct arrival_reader *arrivals, nanos from, nanos until);
+/* What cannot be read between these two is taken for no caller's. Such times may overlap. */
+void arrivals_begin_overlooking(struct arrival_reader *arrivals, nanos at);
+void arrivals_end_overlooking(struct arrival_reader *arrivals, nanos at);
 /* A caller has sent bytes that TLS hides, or that have no number. */
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at);
 
