@@ -1,5 +1,5 @@
-/* A new version, or a node that has lost its data, may only refuse its callers or have nothing to
-   say to them. Then it has served nobody, however few came:
+/* A new version, or a node that has lost its data, may only refuse its callers, or have nothing to
+   say to them that they can read. Then it has served nobody, however few came:
 
      before the fault   201  201  404  201        the new version   404  404
  */
@@ -12,10 +12,10 @@ static enum worth worth_of(const struct measure_state *m, const struct event *en
     if (!measure_answers_served(m, end)) {
         return end->request_end.status / 100 == 4 ? WORTH_REFUSAL : WORTH_NOTHING;
     }
-    bool is_hollow =
-        end->request_end.status == 200 && (end->request_end.answer.flags & ANSWER_HOLLOW) != 0;
+    const struct answer_facts *answer = &end->request_end.answer;
+    bool is_hollow = end->request_end.status == 200 && (answer->flags & ANSWER_HOLLOW) != 0;
 
-    return is_hollow ? WORTH_HOLLOW : WORTH_CONTENT;
+    return is_hollow || answer_has_flaw(answer, JSON_GARBLED) ? WORTH_HOLLOW : WORTH_CONTENT;
 }
 
 const bool *measure_presence_find_well_served(const struct measure_state *m)
