@@ -103,12 +103,12 @@ nanos rate_resolution(const struct traffic *traffic)
     return lowest == 0 ? 0 : one_request / (int64_t)lowest;
 }
 
-nanos rate_first_rise(const struct traffic *traffic)
+nanos rate_next_rise(const struct traffic *traffic, nanos from)
 {
     uint64_t before = traffic->rate_micro;
 
     for (size_t i = 0; i < traffic->change_count; i++) {
-        if (traffic->changes[i].rate_micro > before) {
+        if (traffic->changes[i].rate_micro > before && traffic->changes[i].at >= from) {
             return traffic->changes[i].at;
         }
         before = traffic->changes[i].rate_micro;

@@ -21,7 +21,7 @@ int64_t rate_first_from(const struct traffic *traffic, nanos time);
 nanos rate_span(const struct traffic *traffic, nanos from, size_t requests);
 /* Returns the time between two requests where the rate is lowest, or 0 without traffic. */
 nanos rate_resolution(const struct traffic *traffic);
-/* Returns when the rate first begins to rise, or NANOS_NEVER. */
-nanos rate_first_rise(const struct traffic *traffic);
+/* Returns when the rate begins to rise, at that time or later; or NANOS_NEVER. */
+nanos rate_next_rise(const struct traffic *traffic, nanos from);
 
 #endif

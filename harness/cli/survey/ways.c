@@ -191,7 +191,7 @@ void survey_add_ways(struct survey_command *survey)
     const char *late = arena_printf(survey->arena, "by: %s",
                                     nanos_text(LATE_TIMES * survey->frame.traffic.slow, time));
 
-    if (rate_first_rise(&survey->frame.traffic) != NANOS_NEVER) {
+    if (rate_next_rise(&survey->frame.traffic, 0) != NANOS_NEVER) {
         survey_note(&survey->table,
                     "not tried (faults begin in the first seconds; use --set traffic.rate=RATE)",
                     "the higher load");

@@ -54,9 +54,10 @@ static void find_ends(struct measure_state *m)
 static nanos usual_until(const struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    nanos rise = rate_first_rise(&m->scenario->traffic);
+    nanos rise = rate_next_rise(&m->scenario->traffic, 0);
 
-    if (m->later_fault != NULL && rise < m->ret->faults[0].applied) {
+    if (m->later_fault != NULL && rise < *m->later_fault &&
+        (m->ret->fault_count == 0 || rise < m->ret->faults[0].applied)) {
         return *m->later_fault; /* The first measurement has judged that rise. */
     }
     if (m->past == NULL && ends->count > QUIET_REQUESTS && ends->events[0]->at >= rise) {
@@ -84,10 +85,10 @@ static void read_journal(struct measure_state *m)
     find_ends(m);
     measure_requests_read(m);
     measure_faults_read(m);
-    if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
-        m->ret->first_fault = rate_first_rise(&m->scenario->traffic);
-    } else if (m->later_fault != NULL) {
+    if (m->later_fault != NULL) {
         m->ret->first_fault = *m->later_fault;
+    } else if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
+        m->ret->first_fault = rate_next_rise(&m->scenario->traffic, 0);
     }
     m->ret->usual_until = usual_until(m);
     measure_recurrence_settle(m);

@@ -16,6 +16,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct interval {
+    nanos from;
+    nanos to;
+};
+
 #define DISTURBANCE_NONE      UINT32_MAX
 #define TIMELINE_BUCKET_NS    (100 * NANOS_PER_MS)
 #define MARKS_MAX             3000
@@ -522,8 +527,8 @@ size_t measure_requests_first_due(const struct measurement *ret, nanos from);
 
 /* Returns the last fault that changed anything. The first always counts as such. */
 const struct fault_record *measure_last_fault(const struct measurement *measurement);
-/* Who writes one kind of fault for the same node again and again has written a flap. Returns the
-   first fault of that series. */
+/* Who writes one kind of fault for the same node again and again has written a flap, and all
+   operations are one such series. Returns its first fault. */
 uint32_t measure_series_of(const struct scenario *scenario, const struct measurement *measurement,
                            const struct fault_record *record);
 

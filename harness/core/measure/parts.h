@@ -48,11 +48,6 @@
 
 #define RECORD_NONE UINT32_MAX
 
-struct interval {
-    nanos from;
-    nanos to;
-};
-
 /* ---- Events ---- */
 
 struct event_list {
@@ -444,7 +439,7 @@ void measure_stream_substance_fill(struct measure_state *m);
 bool measure_streams_has_traits(uint64_t kind, uint64_t traits);
 bool measure_streams_is_like(const struct event *example, const struct event *event);
 /* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
-   opened anew, or a fault struck? */
+   opened anew, while a fault struck or held that is to end, or after the load had risen? */
 bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
                                       nanos last_usual);
 void measure_stream_pace_fill(struct measure_state *m);

@@ -2,6 +2,7 @@
    network. That meets every caller and hurts none, so it has the best of figures, and would vouch
    for a fault that has none. docs/metrics.md, "When a run may pass". */
 #include "core/verdict/parts.h"
+#include "scenario/rate.h"
 
 bool verdict_only_slows(enum fault_kind kind)
 {
@@ -129,16 +130,16 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
         }
     }
     any |= add_stutters(scenario, measurement, is_backdrop);
+    any_other |= rate_next_rise(&scenario->traffic, 0) < measurement->traffic_end;
     return any && any_other ? is_backdrop : NULL;
 }
 
-const struct fault_record *verdict_first_besides_backdrop(const struct measurement *measurement,
-                                                          const bool *backdrop)
+nanos verdict_first_besides_backdrop(const struct review *review, const bool *backdrop)
 {
-    const struct fault_record *first = measurement->faults;
-
-    while (backdrop[first->fault]) {
-        first++;
+    for (size_t i = 0; i < review->measurement->fault_count; i++) {
+        if (!backdrop[review->measurement->faults[i].fault]) {
+            return review->measurement->faults[i].applied;
+        }
     }
-    return first;
+    return rate_next_rise(&review->scenario->traffic, 0);
 }

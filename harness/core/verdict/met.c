@@ -35,9 +35,7 @@ nanos verdict_held_until(const struct scenario *scenario, const struct measureme
     nanos until = measurement->traffic_end;
 
     if (scenario->faults[record->fault].kind != FAULT_SWITCH_TO) {
-        until = nanos_min(until, record->cleared);
-        return record->operation == NULL ? until
-                                         : nanos_min(until, record->operation->at[OPERATION_DONE]);
+        return nanos_min(until, verdict_acted_until(record));
     }
     for (const struct fault_record *later = record + 1;
          later < measurement->faults + measurement->fault_count; later++) {

@@ -235,9 +235,8 @@ bool verdict_only_slows(enum fault_kind kind);
 const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
                                   const struct measurement *measurement);
 
-/* Returns the first fault that is no backdrop. */
-const struct fault_record *verdict_first_besides_backdrop(const struct measurement *measurement,
-                                                          const bool *backdrop);
+/* Returns when the first fault came that is no backdrop; without one, when the load rose. */
+nanos verdict_first_besides_backdrop(const struct review *review, const bool *backdrop);
 
 /* ---- notes/ ---- */
 
@@ -286,6 +285,14 @@ bool verdict_is_in_group(const struct traffic *traffic, const struct request_rec
 const char *verdict_group_name(const struct review *review, size_t group);
 
 /* ---- met.c ---- */
+
+/* An operation acts until its programs are done, and is cleared only when callers have settled. */
+static inline nanos verdict_acted_until(const struct fault_record *record)
+{
+    return record->operation == NULL
+               ? record->cleared
+               : nanos_min(record->cleared, record->operation->at[OPERATION_DONE]);
+}
 
 /* Returns until when requests try the fault: a `switch_to` holds until the next, and an operation
    is not tried while it settles. */

@@ -14,7 +14,7 @@ TEST(steps_and_ramps_have_their_areas)
     }
     assert_int_equal(scenario_request_count(&scenario), 2000);
     assert_int_equal(rate_span(&scenario.traffic, 1990 * NANOS_PER_MS, 3), 15 * NANOS_PER_MS);
-    assert_int_equal(rate_first_rise(&scenario.traffic), 2 * NANOS_PER_S);
+    assert_int_equal(rate_next_rise(&scenario.traffic, 0), 2 * NANOS_PER_S);
 }
 
 TEST(numbers_and_times_agree_at_the_limits)

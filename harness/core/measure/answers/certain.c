@@ -30,7 +30,7 @@ bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uin
         return refused == since && refused_before * 2 >= entry->before;
     }
     bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >=
-                       nanos_min(m->ret->usual_until, rate_first_rise(&m->scenario->traffic));
+                       nanos_min(m->ret->usual_until, rate_next_rise(&m->scenario->traffic, 0));
     return has_no_past ? refused * 100 > since : is_write && refused == since;
 }
 

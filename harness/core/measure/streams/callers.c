@@ -36,7 +36,7 @@ static void read_openings(struct measure_state *m)
 
 nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events)
 {
-    nanos until = nanos_min(m->ret->usual_until, rate_first_rise(&m->scenario->traffic));
+    nanos until = nanos_min(m->ret->usual_until, rate_next_rise(&m->scenario->traffic, 0));
     size_t count = 0;
 
     for (size_t i = 0; i < events->count && events->events[i]->at < until; i++) {

@@ -4,6 +4,7 @@
 
    docs/metrics.md, "Streams". */
 #include "core/measure/parts.h"
+#include "scenario/rate.h"
 
 enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
 
@@ -101,12 +102,16 @@ bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struc
     }
     nanos reach = QUIET_NS + m->scenario->traffic.streams[caller->entry].interval;
     for (size_t i = 0; i < m->ret->fault_count; i++) {
-        if (m->ret->faults[i].applied > last_usual - QUIET_NS &&
-            m->ret->faults[i].applied < last_usual + reach) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        bool is_for_good =
+            fault->cleared == NANOS_NEVER && m->scenario->faults[fault->fault].kind != FAULT_RUN;
+        if ((is_for_good ? fault->applied : fault->cleared) > last_usual - QUIET_NS &&
+            fault->applied < last_usual + reach) {
             return true;
         }
     }
-    return m->ret->fault_count == 0;
+    return m->ret->fault_count == 0 ||
+           rate_next_rise(&m->scenario->traffic, 0) < last_usual + reach;
 }
 
 /* Since the past, are some events of a new kind, or has a usual kind stayed away? */

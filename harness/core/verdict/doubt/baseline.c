@@ -145,8 +145,7 @@ static bool has_failed_under_backdrop(const struct review *review)
     const bool *backdrop = scenario->must == MUST_FAIL || scenario->known_why != NULL
                                ? verdict_find_backdrop(review->arena, scenario, measurement)
                                : NULL;
-    nanos until = backdrop == NULL ? INT64_MIN
-                                   : verdict_first_besides_backdrop(measurement, backdrop)->applied;
+    nanos until = backdrop == NULL ? INT64_MIN : verdict_first_besides_backdrop(review, backdrop);
 
     for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < until;
          i++) {

@@ -98,8 +98,8 @@ static const char *since_when(const struct review *review)
     if (first_fault == NANOS_NEVER) {
         return "the first seconds";
     }
-    return rate_first_rise(&review->scenario->traffic) <= first_fault ? "the rate rose"
-                                                                      : "the first fault";
+    return rate_next_rise(&review->scenario->traffic, 0) <= first_fault ? "the rate rose"
+                                                                        : "the first fault";
 }
 
 static const char *change_text(const struct review *review, const struct answer_change *change)

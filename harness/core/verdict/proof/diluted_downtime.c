@@ -55,30 +55,31 @@ static bool was_refused_before_faults(const struct review *review, size_t group)
     return false;
 }
 
-/* Returns since when no write was taken for as long as the fault held, or NANOS_NEVER. The first
+/* Returns the end of that time of a fault in which no write was taken; it may be empty. The first
    may still have gone to the old node; after such a one it takes two. */
-static nanos untaken_since(const struct review *review, size_t group,
-                           const struct fault_record *fault, bool is_4xx_new)
+static struct interval untaken_in(const struct review *review, size_t group, struct interval held,
+                                  bool is_4xx_new)
 {
     const struct measurement *measurement = review->measurement;
-    struct row row = {.from = fault->onset};
+    struct row row = {.from = held.from};
     bool was_any_taken = false;
 
-    for (size_t i = measure_requests_first_due(measurement, fault->onset);
-         i < measurement->request_count && measurement->requests[i].due < fault->cleared; i++) {
+    for (size_t i = measure_requests_first_due(measurement, held.from);
+         i < measurement->request_count && measurement->requests[i].due < held.to; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (!verdict_is_in_group(&review->scenario->traffic, record, group) || record->cancelled) {
             continue;
         }
         bool is_unserved = record->failed || (record->answered_4xx && is_4xx_new);
-        if (!is_unserved && record->ended < fault->cleared) {
+        if (!is_unserved && record->ended < held.to) {
             was_any_taken = true;
             row.count = 0;
         } else if (is_unserved && is_left_to_downtime(review, record)) {
             row.from = row.count++ == 0 && was_any_taken ? record->due : row.from;
         }
     }
-    return row.count >= (was_any_taken ? 2U : 1U) ? row.from : NANOS_NEVER;
+    nanos until = nanos_min(held.to, measurement->traffic_end);
+    return (struct interval){row.count >= (was_any_taken ? 2U : 1U) ? row.from : until, until};
 }
 
 /* If no write under a fault was taken, however few came, they stand for all of its time. */
@@ -92,11 +93,19 @@ static const char *untaken_writes_text(const struct review *review, const struct
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *fault = &measurement->faults[i];
-        nanos until = nanos_min(fault->cleared, measurement->traffic_end);
-        nanos since = nanos_max(untaken_since(review, group, fault, is_4xx_new), counted_until);
-        if (until > since) {
-            time += until - since;
-            counted_until = until;
+        struct interval untaken =
+            untaken_in(review, group, (struct interval){fault->onset, fault->cleared}, is_4xx_new);
+        if (untaken.to <=
+            untaken
+                .from) { /* A write of an operation's `settle` does not speak for its programs. */
+            untaken =
+                untaken_in(review, group,
+                           (struct interval){fault->onset, verdict_acted_until(fault)}, is_4xx_new);
+        }
+        nanos since = nanos_max(untaken.from, counted_until);
+        if (untaken.to > since) {
+            time += untaken.to - since;
+            counted_until = untaken.to;
         }
     }
     if (time <= bound->limit) {

@@ -7,7 +7,8 @@
      without it    ───────────── the past ──────────├─ none was ────┤
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
-   A rise of the load ends the past too, and so is a prelude to the first fault.
+   A rise of the load ends the past too, and so is a prelude to the first fault. It may also be the
+   one that matters.
    A backdrop (backdrop.c) may last, or come later. So the run is also judged as if it had never
    come.
 
@@ -17,6 +18,17 @@
 #include "scenario/rate.h"
 
 enum { MEASUREMENTS_MAX = 4 }; /* Each takes as long as that of the run. */
+
+bool verdict_was_nobody_harmed_before(const struct measurement *measurement, nanos at)
+{
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (request->ended < at && (request->disturbed || request->unavoidable)) {
+            return false;
+        }
+    }
+    return true;
+}
 
 /* Had every earlier fault met nobody, or gone by without harm? */
 static bool follows_preludes(const struct review *review, const struct fault_record *record)
@@ -35,13 +47,7 @@ static bool follows_preludes(const struct review *review, const struct fault_rec
             return false;
         }
     }
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->ended < record->applied && (request->disturbed || request->unavoidable)) {
-            return false;
-        }
-    }
-    return true;
+    return verdict_was_nobody_harmed_before(measurement, record->applied);
 }
 
 /* Where all other faults are orders, a bound on disturbances can only mean the ignored ones. */
@@ -95,8 +101,9 @@ bool verdict_find_hollow_again(const struct review *later, struct run_result *ru
                                               : verdict_find_hollow(later, run);
 }
 
-static bool is_hollow_from(const struct review *review, struct run_result run,
-                           const struct fault_record *first)
+/* preface: what the reasons begin with. */
+static bool is_hollow_from(const struct review *review, struct run_result run, nanos first_fault,
+                           const char *preface)
 {
     struct arena scratch;
     struct reason_list reasons = {.count = 0};
@@ -107,20 +114,52 @@ static bool is_hollow_from(const struct review *review, struct run_result run,
                                  .reasons = &reasons};
 
     arena_init(&scratch, 0);
-    measure_with_longer_past(&scratch, review->scenario, review->journal, first->applied,
+    measure_with_longer_past(&scratch, review->scenario, review->journal, first_fault,
                              review->measurement->ignored_faults, &run.measurement);
     bool is_hollow = find_lost_bound(review, &later) || verdict_find_hollow_again(&later, &run);
     for (size_t i = 0; i < reasons.count; i++) {
-        if (first == review->measurement->faults) {
-            VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s", reasons.items[i].text);
-            continue;
-        }
-        VERDICT_ADD_REASON(review, reasons.items[i].reason,
-                           "with '%s' as the first fault, since those before it did no harm: %s",
-                           review->scenario->faults[first->fault].id, reasons.items[i].text);
+        VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s%s", preface, reasons.items[i].text);
     }
     arena_done(&scratch);
     return is_hollow;
+}
+
+/* Was each fault that had come by then over, or had it met nobody? */
+static bool is_calm_at(const struct measurement *measurement, nanos at)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (record->applied <= at && record->cleared > at && !record->is_bystander) {
+            return false;
+        }
+    }
+    return verdict_was_nobody_harmed_before(measurement, at);
+}
+
+/* A peak may follow a ramp-up or a harmless fault, and what it spoils must not be the past of the
+   next fault. */
+static bool is_hollow_from_a_rise(const struct review *review, const struct run_result *run)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t count = 0;
+
+    for (nanos rise = rate_next_rise(traffic, 0);
+         rise < measurement->traffic_end && count < MEASUREMENTS_MAX;
+         rise = rate_next_rise(traffic, rise + VERDICT_BLINK_NS)) {
+        bool has_past = rise + review->scenario->warmup >= VERDICT_BLINK_NS;
+        if (!has_past || rise == measurement->first_fault || !is_calm_at(measurement, rise)) {
+            continue;
+        }
+        const char *preface =
+            arena_printf(review->arena, "with the rise of the load at %s as the first fault: ",
+                         verdict_nanos_text(review->arena, rise));
+        if (is_hollow_from(review, *run, rise, preface)) {
+            return true;
+        }
+        count++;
+    }
+    return false;
 }
 
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run)
@@ -130,8 +169,8 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
     size_t count = 0;
 
     if (measurement->fault_count > 0 && measurement->faults[0].applied < measurement->traffic_end &&
-        rate_first_rise(&review->scenario->traffic) < past_until &&
-        is_hollow_from(review, *run, measurement->faults)) {
+        rate_next_rise(&review->scenario->traffic, 0) < past_until &&
+        is_hollow_from(review, *run, measurement->faults[0].applied, "")) {
         return true;
     }
     for (size_t i = 1; i < measurement->fault_count && count < MEASUREMENTS_MAX; i++) {
@@ -140,13 +179,16 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
             !follows_preludes(review, record)) {
             continue;
         }
-        if (is_hollow_from(review, *run, record)) {
+        const char *preface = arena_printf(
+            review->arena, "with '%s' as the first fault, since those before it did no harm: ",
+            review->scenario->faults[record->fault].id);
+        if (is_hollow_from(review, *run, record->applied, preface)) {
             return true;
         }
         past_until = record->applied;
         count++;
     }
-    return false;
+    return is_hollow_from_a_rise(review, run);
 }
 
 bool verdict_rests_on_backdrop(const struct review *review, struct run_result *run)
@@ -158,8 +200,6 @@ bool verdict_rests_on_backdrop(const struct review *review, struct run_result *r
         return false;
     }
     const struct fault_record *named = review->measurement->faults;
-    const struct fault_record *first =
-        verdict_first_besides_backdrop(review->measurement, backdrop);
     while (!backdrop[named->fault]) {
         named++;
     }
@@ -172,7 +212,8 @@ bool verdict_rests_on_backdrop(const struct review *review, struct run_result *r
     without.reasons = &reasons;
 
     arena_init(&scratch, 0);
-    measure_with_longer_past(&scratch, review->scenario, review->journal, first->applied, backdrop,
+    measure_with_longer_past(&scratch, review->scenario, review->journal,
+                             verdict_first_besides_backdrop(review, backdrop), backdrop,
                              &bare.measurement);
     bare.verdict = find_lost_bound(review, &without) ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
     verdict_doubt_faults(&without);

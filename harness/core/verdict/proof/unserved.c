@@ -39,15 +39,15 @@ static bool tells_nothing(const struct review *review, const struct request_reco
 /* Callers may be too rare for a row of five. Has none of the group, whose last request went
    unserved, been served since all settled? A 4xx may be chance, and so may one failure among
    those of others. */
-static bool is_unserved_since_settled(const struct review *review, size_t group, enum unserved how,
-                                      const struct request_record *last)
+static bool is_unserved_since(const struct review *review, nanos settled, size_t group,
+                              enum unserved how, const struct request_record *last)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
     size_t own = 0;
     size_t others = 0;
 
-    for (size_t i = measure_requests_first_due(measurement, measurement->settled);
+    for (size_t i = measure_requests_first_due(measurement, settled);
          i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         bool is_unserved =
@@ -63,7 +63,7 @@ static bool is_unserved_since_settled(const struct review *review, size_t group,
     if (own == 0) { /* Then nobody has seen that writes, or any requests, work again. */
         bool is_missed = verdict_is_group_of_writes(traffic, group) ||
                          last == &measurement->requests[measurement->request_count - 1];
-        return is_missed && measurement->settled <= measurement->traffic_end && last->failed &&
+        return is_missed && settled <= measurement->traffic_end && last->failed &&
                last->ended >= measurement->first_fault;
     }
     return own >= (others == 0 ? 1U : 2U);
@@ -74,6 +74,8 @@ static nanos unended_row(const struct review *review, enum unserved how)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
+    /* An operation settles when nobody is disturbed, which may be between two rare callers. */
+    bool has_operation = scenario_has_fault(review->scenario, FAULT_RUN);
 
     for (size_t group = 0; group < verdict_group_count(traffic); group++) {
         size_t count = 0;
@@ -91,7 +93,10 @@ static nanos unended_row(const struct review *review, enum unserved how)
             last = count++ == 0 ? record : last;
             since = record->due;
         }
-        if (count >= 5 || (last != NULL && is_unserved_since_settled(review, group, how, last))) {
+        if (count >= 5 ||
+            (last != NULL && is_unserved_since(review, measurement->settled, group, how, last)) ||
+            (last != NULL && has_operation &&
+             is_unserved_since(review, measurement->settled_early, group, how, last))) {
             return measurement->traffic_end - since;
         }
     }
@@ -209,6 +214,15 @@ static bool is_of_the_end(const struct measurement *measurement, const struct ex
            was_last_to_strike(measurement, bound->fault);
 }
 
+/* Did callers bear that fault of a spare until the load rose? Their harm need not end with it. */
+static bool was_borne_until_a_rise(const struct review *review, const struct fault_record *record)
+{
+    nanos rise = rate_next_rise(&review->scenario->traffic, record->applied);
+
+    return record->was_idle && rise < review->measurement->traffic_end &&
+           verdict_was_nobody_harmed_before(review->measurement, rise);
+}
+
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
    still to be undone. */
 static nanos last_onset(const struct review *review, bool with_postscripts)
@@ -227,10 +241,11 @@ static nanos last_onset(const struct review *review, bool with_postscripts)
             (holding != NULL && scenario_fault_is_slight(review->scenario, fault))) {
             continue;
         }
-        nanos undone = nanos_min(record->cleared, verdict_started_again(fault, record));
+        nanos undone = nanos_min(verdict_acted_until(record), verdict_started_again(fault, record));
         bool lasts = record->hold == NANOS_NEVER;
         if (!lasts && undone > measurement->traffic_end - QUIET_NS &&
-            !verdict_isolates_spare(review->scenario, measurement, record)) {
+            !verdict_isolates_spare(review->scenario, measurement, record) &&
+            !was_borne_until_a_rise(review, record)) {
             holding = record;
         } else if (holding != NULL && (holding->is_bystander || (lasts && record->opens))) {
             holding = NULL; /* Its end need not be that of the harm which this one does. */

@@ -88,16 +88,15 @@ static bool may_be_bypassed(const struct review *review, const struct fault_reco
 
 /* Did a fault hold for a second or more while the register was not both written and read? */
 static bool is_register_idle(const struct review *review, const struct fault_record *record,
-                             nanos from)
+                             nanos from, nanos until)
 {
     const struct measurement *measurement = review->measurement;
 
     if (!review->scenario->registers.enabled || !record->opens ||
-        nanos_min(record->cleared, measurement->traffic_end) < nanos_add(from, QUIET_NS)) {
+        nanos_min(until, measurement->traffic_end) < nanos_add(from, QUIET_NS)) {
         return false;
     }
-    struct requests_met met =
-        verdict_requests_met(review->scenario, measurement, from, record->cleared);
+    struct requests_met met = verdict_requests_met(review->scenario, measurement, from, until);
     return measurement->registers.any_value && !(met.register_write && met.register_read);
 }
 
@@ -196,8 +195,10 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         why = verdict_why_share_is_unfelt(review, record);
         return why != NULL ? why : verdict_unable_standby(review, record);
     }
-    if (is_register_idle(review, record, record->onset) ||
-        is_register_idle(review, record, nanos_max(record->onset, record->drain.served_until))) {
+    if (is_register_idle(review, record, record->onset, record->cleared) ||
+        is_register_idle(review, record, record->onset, verdict_acted_until(record)) ||
+        is_register_idle(review, record, nanos_max(record->onset, record->drain.served_until),
+                         record->cleared)) {
         return "the register was not both written and read while it held; raise the rate, or the "
                "'weight' of 'register'";
     }

@@ -41,6 +41,12 @@ static bool has_write_come(const struct review *review, const struct fault_recor
     return false;
 }
 
+static bool are_writes_asked(const struct scenario *scenario)
+{
+    return scenario->expectation_count > 0 && !scenario->client.page.given &&
+           measure_has_writes(&scenario->traffic);
+}
+
 /* Are writes so rare that none came in a fault whose turns add up to a second? A short one that no
    write follows lasts to the end, since callers may have stayed where it sent them. What chance
    drew counts as one fault. That of a spare tries nothing but `duplicates`. A program that
@@ -49,12 +55,10 @@ static bool were_writes_spared(const struct review *review, const struct fault *
                                bool after_drain)
 {
     const struct scenario *scenario = review->scenario;
-    bool is_asked = scenario->expectation_count > 0 && !scenario->client.page.given &&
-                    measure_has_writes(&scenario->traffic);
     bool counts_all = verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE);
     nanos untried = 0;
 
-    for (size_t i = 0; is_asked && i < review->measurement->fault_count; i++) {
+    for (size_t i = 0; are_writes_asked(scenario) && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
         if (!fault->by_chance && &scenario->faults[record->fault] != fault) {
             continue;
@@ -75,14 +79,34 @@ static bool were_writes_spared(const struct review *review, const struct fault *
     return untried >= QUIET_NS;
 }
 
+/* The last step of an operation may be the one that breaks writes. */
+static bool has_no_write_followed(const struct review *review, const struct fault *fault)
+{
+    const struct scenario *scenario = review->scenario;
+
+    for (size_t i = 0; are_writes_asked(scenario) && i < review->measurement->fault_count; i++) {
+        const struct fault_record *record = &review->measurement->faults[i];
+        nanos done = verdict_acted_until(record);
+        if (record->operation != NULL && &scenario->faults[record->fault] == fault &&
+            done <= review->measurement->traffic_end - QUIET_NS) {
+            return !has_write_come(review, NULL, done, NANOS_NEVER);
+        }
+    }
+    return false;
+}
+
 const char *verdict_untried_writes(const struct review *review, const struct fault *fault)
 {
-    if (!were_writes_spared(review, fault, false) && !were_writes_spared(review, fault, true)) {
+    bool were_spared =
+        were_writes_spared(review, fault, false) || were_writes_spared(review, fault, true);
+
+    if (!were_spared && !has_no_write_followed(review, fault)) {
         return NULL;
     }
     return arena_printf(review->arena,
-                        "no write%s came while fault '%s' held, so nobody knows what becomes of "
+                        "no write%s came %s fault '%s' %s, so nobody knows what becomes of "
                         "one; raise the 'weight' of writes, or the rate",
                         review->scenario->verify.enabled ? " that 'verify' asks for" : "",
-                        fault->id);
+                        were_spared ? "while" : "after", fault->id,
+                        were_spared ? "held" : "was done");
 }
