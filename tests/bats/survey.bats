@@ -142,6 +142,38 @@ YAML
     grep -E '<(failure|error)' out/survey-kill-spare.xml
 }
 
+# beside_spare NAME SETTINGS: a scenario whose first server has these settings, and minds the second.
+beside_spare() {
+    local server="$python, $root/tests/situations/moody, '\$(address)', '\$(port)'"
+    scenario "$1" <<YAML
+warmup: 300ms
+nodes:
+  - {name: blue, command: [$server, 'minds=\$(address.green):\$(port.green)', $2]}
+  - {name: green, command: [$server]}
+client: {health_check: none}
+traffic: {rate: 20/s, requests: [{path: /items}]}
+expect: {switchover: < 2s}
+YAML
+}
+
+@test "survey: a spare whose absence slows callers again and again, late, or after its return is no pass" {
+    local name
+    beside_spare again 'away.delay=0.7, "stalls=0.4:2.2"'
+    beside_spare late 'away.delay=0.7, grace=1.5'
+    beside_spare back back.delay=0.7
+    for name in again late back; do
+        run ! bascule survey --quick -j 2 --only kill -o "$name" "$name.yaml"
+        grep -E '^kill spare .* (FAIL|INCONCLUSIVE)$' <<<"$output"
+    done
+}
+
+@test "survey: the budget for writes does not cover a spare without which none of a few is taken" {
+    beside_spare rare "'peer=\$(address.green):\$(port.green)'"
+    run ! bascule survey --seed 3 --quick -j 2 --only kill -o out --set 'expect={}' --set warmup=1s --set \
+        'traffic.requests=[{path: /items, weight: 29}, {method: POST, path: /kept, body: {id: 1}}]' rare.yaml
+    grep -E '^kill spare .* (FAIL|INCONCLUSIVE)$' <<<"$output"
+}
+
 @test "survey: the worst_latency of a spare holds for latency.max" {
     scenario bound <<<'expect: {worst_latency: < 900ms}'
     bascule survey --simulate --only kill -o out bound.yaml

@@ -271,8 +271,18 @@ static void run_for_real(struct survey_command *survey, struct survey_row **rows
     run_rows(survey, command, rows);
 }
 
+/* Did it pass by a budget of failures? The survey's own is only for those of a switchover. */
+static bool has_passed_by_budget(const struct survey_command *survey, const struct survey_row *row)
+{
+    return row->result == SURVEY_PASS &&
+           document_worst(row->document, "failed_requests").value > 0 &&
+           (survey->has_own_budget ||
+            document_worst(row->document, "switchover").state == DOCUMENT_VALUE);
+}
+
 /* A spare's scenario lacks the bounds on disturbances, so its report may pass while its row is in
-   doubt. A second run with all bounds replaces that report. */
+   doubt, or hide what the rules on a switchover would find among failures. A second run with all
+   bounds replaces that report. */
 static void rerun_felt_spares(struct survey_command *survey, struct survey_row **rows)
 {
     struct run_command *command = &survey->command;
@@ -280,7 +290,8 @@ static void rerun_felt_spares(struct survey_command *survey, struct survey_row *
 
     for (size_t i = 0; i < survey->table.count; i++) {
         struct survey_row *row = &survey->table.rows[i];
-        if (row->doubt != NULL && row->with_all_bounds != NULL) {
+        if (row->with_all_bounds != NULL &&
+            (row->doubt != NULL || has_passed_by_budget(survey, row))) {
             rows[count] = row;
             command->inputs.scenarios[count++] = row->scenario = row->with_all_bounds;
         }

@@ -97,6 +97,30 @@ static struct document_figure felt_figure(const struct document *document, enum 
     return worst;
 }
 
+/* An upper bound on `switchover` does, unless they have a bound of their own. */
+static bool forbids_relapses(const struct scenario *frame)
+{
+    bool has_switchover = false;
+
+    for (size_t i = 0; i < frame->expectation_count; i++) {
+        if (frame->expectations[i].metric == METRIC_RELAPSES) {
+            return false;
+        }
+        has_switchover |= frame->expectations[i].metric == METRIC_SWITCHOVER;
+    }
+    return has_switchover;
+}
+
+/* Where callers had not felt the onset, their first harm counts as a relapse. That may be a moment
+   at the spare's return, so it takes a second one, or many slow callers. */
+static bool has_relapsed(const struct document *document)
+{
+    bool were_many = felt_figure(document, METRIC_SLOW_REQUESTS).value >= QUIET_REQUESTS;
+
+    return document_worst(document, "relapses").value > 0 ||
+           felt_figure(document, METRIC_RELAPSES).value > (were_many ? 0 : 1);
+}
+
 /* A bound on a disturbance needs a fault that meets callers, so the scenario of a spare has none.
    Returns why its pass is none for the survey, where callers did feel the fault; else NULL. */
 static const char *doubt_of_spare(struct arena *arena, const struct survey_row *row,
@@ -116,6 +140,11 @@ static const char *doubt_of_spare(struct arena *arena, const struct survey_row *
                                 "callers felt the fault of a spare, by more than '%s %s' allows",
                                 bound->name, bound->limit_text);
         }
+    }
+    if (is_lasting && forbids_relapses(row->frame) && has_relapsed(document)) {
+        return "callers were disturbed by the fault of a spare long after its onset; bound "
+               "'relapses' "
+               "if that is allowed";
     }
     if (!is_lasting || document_worst(document, "switchover").state != DOCUMENT_NEVER) {
         return NULL;
