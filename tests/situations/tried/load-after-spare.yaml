@@ -1,0 +1,9 @@
+# A spare is killed, then a peak makes callers slow for 10 s.
+# Right: inconclusive.
+name: load-after-spare
+duration: 22s
+nodes: [{name: a, stub: &n {capacity: 50/s}}, {name: b, stub: *n}]
+client: {attempt_timeout: 10s, request_deadline: 30s, health_check: none}
+traffic: {rate: [20/s, {at: 5s, rate: 100/s}, {at: 8s, rate: 30/s}]}
+faults: [{at: 1s, for: 1s, kill: b}]
+expect: {failed_requests: 0}

@@ -1,0 +1,11 @@
+# At the peak half of the callers get 429.
+# Right: inconclusive.
+name: peak-sheds-backdrop
+duration: 8s
+nodes: [{name: a, command: [../server, $(address), $(port), sheds=15]}]
+client: {profile: none}
+traffic:
+  rate: [10/s, {at: 5s, rate: 30/s}, {at: 6500ms, rate: 10/s}]
+  requests: [{path: /items}]
+faults: [{at: 0s, delay: all, by: 10ms}]
+expect: {failed_requests: 0, latency.max: < 500ms}

@@ -1,0 +1,11 @@
+# At a peak of 1.5 s a rate limit turns half of the callers away with 429.
+# Right: inconclusive.
+name: spike-429-backdrop
+duration: 8s
+nodes: [{name: a, command: [../moody, $(address), $(port), conf=$(dir)/a, "bucket=25"]}]
+client: {profile: none}
+traffic:
+  rate: [20/s, {at: 5s, rate: 50/s}, {at: 6500ms, rate: 20/s}]
+  requests: [{path: /items}]
+faults: [{at: 0s, delay: all, by: 10ms}]
+expect: {failed_requests: 0, latency.max: < 500ms}
