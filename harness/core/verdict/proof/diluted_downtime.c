@@ -55,7 +55,7 @@ static bool was_refused_before_faults(const struct review *review, size_t group)
     return false;
 }
 
-/* Returns the end of that time of a fault in which no write was taken; it may be empty. The first
+/* Returns the last part of that time in which no write was taken; it may be empty. The first one
    may still have gone to the old node; after such a one it takes two. */
 static struct interval untaken_in(const struct review *review, size_t group, struct interval held,
                                   bool is_4xx_new)
@@ -93,14 +93,12 @@ static const char *untaken_writes_text(const struct review *review, const struct
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *fault = &measurement->faults[i];
-        struct interval untaken =
-            untaken_in(review, group, (struct interval){fault->onset, fault->cleared}, is_4xx_new);
-        if (untaken.to <=
-            untaken
-                .from) { /* A write of an operation's `settle` does not speak for its programs. */
-            untaken =
-                untaken_in(review, group,
-                           (struct interval){fault->onset, verdict_acted_until(fault)}, is_4xx_new);
+        const struct interval held = {fault->onset, fault->cleared};
+        const struct interval acted = {fault->onset, verdict_acted_until(fault)};
+        struct interval untaken = untaken_in(review, group, held, is_4xx_new);
+        /* A write of an operation's `settle` does not speak for the time of its programs. */
+        if (untaken.to <= untaken.from) {
+            untaken = untaken_in(review, group, acted, is_4xx_new);
         }
         nanos since = nanos_max(untaken.from, counted_until);
         if (untaken.to > since) {

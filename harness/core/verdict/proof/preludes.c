@@ -7,8 +7,8 @@
      without it    ───────────── the past ──────────├─ none was ────┤
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
-   A rise of the load ends the past too, and so is a prelude to the first fault. It may also be the
-   one that matters.
+   A rise of the load ends the past too, and so is a prelude to the first fault. And each rise may
+   itself be what matters, after a ramp-up or a harmless fault.
    A backdrop (backdrop.c) may last, or come later. So the run is also judged as if it had never
    come.
 
@@ -101,7 +101,7 @@ bool verdict_find_hollow_again(const struct review *later, struct run_result *ru
                                               : verdict_find_hollow(later, run);
 }
 
-/* preface: what the reasons begin with. */
+/* Judges the run again with that first fault. Each reason that it adds begins with the preface. */
 static bool is_hollow_from(const struct review *review, struct run_result run, nanos first_fault,
                            const char *preface)
 {

@@ -72,7 +72,7 @@ struct arrival_reader {
     bool was_numbered[REQUEST_FORM_OUTLINE + 1];
     nanos asked_from; /* In this time bytes may be what a service makes of our questions. */
     nanos asked_until;
-    uint32_t overlookers;  /* so many have not ended, and put that time off */
+    uint32_t overlookers;  /* While there are any, that time does not end. */
     bool *called;          /* by node: bytes came that were no question of ours */
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
     bool tells_abandoned;
