@@ -38,3 +38,25 @@ TEST(a_request_that_failed_vouches_for_no_node)
     assert_true(is_shunned(20, 503, false));
     assert_true(is_shunned(20, 404, true));
 }
+
+TEST(answers_that_were_always_garbled_excuse_no_hollow_ones)
+{
+    for (int is_hollow = 0; is_hollow <= 1; is_hollow++) {
+        struct rule garbled = builder_status(200);
+        struct rule hollow = builder_held(5 * S, 8 * S, PRIMARY, 0);
+        builder_init(10, 8 * S);
+        uint32_t fault = builder_fault(FAULT_KILL, 1U << PRIMARY, 3 * S, 4 * S);
+        builder.faults[fault].parameters.data = DATA_LOST;
+        builder_answer(3 * S, 5 * S, BACKUP_1, 2 * MS);
+        hollow.answer.flags = ANSWER_TOLD | ANSWER_HOLLOW;
+        if (is_hollow) {
+            builder_rule(hollow);
+        }
+        garbled.from = 0;
+        garbled.to = 8 * S;
+        garbled.answer.flaws = 1U << JSON_GARBLED;
+        builder_rule(garbled);
+        builder_traffic();
+        assert_int_equal(builder_measure()->faults[0].was_shunned, is_hollow);
+    }
+}

@@ -5,7 +5,7 @@
  */
 #include "core/measure/presence/presence.h"
 
-enum worth { WORTH_NOTHING, WORTH_REFUSAL, WORTH_HOLLOW, WORTH_CONTENT, WORTHS };
+enum worth { WORTH_NOTHING, WORTH_REFUSAL, WORTH_HOLLOW, WORTH_GARBLED, WORTH_CONTENT, WORTHS };
 
 static enum worth worth_of(const struct measure_state *m, const struct event *end)
 {
@@ -13,9 +13,10 @@ static enum worth worth_of(const struct measure_state *m, const struct event *en
         return end->request_end.status / 100 == 4 ? WORTH_REFUSAL : WORTH_NOTHING;
     }
     const struct answer_facts *answer = &end->request_end.answer;
-    bool is_hollow = end->request_end.status == 200 && (answer->flags & ANSWER_HOLLOW) != 0;
-
-    return is_hollow || answer_has_flaw(answer, JSON_GARBLED) ? WORTH_HOLLOW : WORTH_CONTENT;
+    if (end->request_end.status == 200 && (answer->flags & ANSWER_HOLLOW) != 0) {
+        return WORTH_HOLLOW;
+    }
+    return answer_has_flaw(answer, JSON_GARBLED) ? WORTH_GARBLED : WORTH_CONTENT;
 }
 
 const bool *measure_presence_find_well_served(const struct measure_state *m)
