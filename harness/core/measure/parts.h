@@ -438,8 +438,8 @@ void measure_stream_errors_fill(struct measure_state *m);
 void measure_stream_substance_fill(struct measure_state *m);
 bool measure_streams_has_traits(uint64_t kind, uint64_t traits);
 bool measure_streams_is_like(const struct event *example, const struct event *event);
-/* A feed may move on to other events by itself, as those of a job do. Did it so just when it was
-   opened anew, while a fault struck or held that is to end, or after the load had risen? */
+/* A feed may move on to other events by itself, as those of a job do. Did it so when it was
+   opened anew, at the onset of a fault, during one with an end, or after a rise of the load? */
 bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
                                       nanos last_usual);
 void measure_stream_pace_fill(struct measure_state *m);

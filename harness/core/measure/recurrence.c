@@ -4,7 +4,6 @@
                    ┤ fault ├ x · · x · · · x · · x · · · ┤ end      it goes on */
 #include "base/search.h"
 #include "core/measure/parts.h"
-#include "scenario/rate.h"
 
 enum { RECURS_FROM = 3, UNUSUAL_FACTOR = 3 };
 
@@ -50,7 +49,6 @@ void measure_recurrence_settle(struct measure_state *m)
 
     for (size_t i = 0; i < ret->fault_count; i++) {
         struct fault_record *fault = &ret->faults[i];
-        follows_another |= rate_next_rise(&m->scenario->traffic, 0) < fault->applied;
         fault->is_postscript = follows_another && is_postscript(m, fault, does_one_last);
         /* A postscript that lasts may do harm of its own, so it puts `settled` off. */
         enum fault_kind kind = m->scenario->faults[fault->fault].kind;
@@ -78,7 +76,7 @@ const struct fault_record *measure_last_fault(const struct measurement *measurem
 {
     const struct fault_record *record = &measurement->faults[measurement->fault_count - 1];
 
-    while (record > measurement->faults && record->changed_nothing) {
+    while (record->changed_nothing) {
         record--;
     }
     return record;

@@ -97,7 +97,7 @@ static struct document_figure felt_figure(const struct document *document, enum 
     return worst;
 }
 
-/* An upper bound on `switchover` does, unless they have a bound of their own. */
+/* A bound on `switchover` forbids relapses, unless they have a bound of their own. */
 static bool forbids_relapses(const struct scenario *frame)
 {
     bool has_switchover = false;
@@ -143,8 +143,7 @@ static const char *doubt_of_spare(struct arena *arena, const struct survey_row *
     }
     if (is_lasting && forbids_relapses(row->frame) && has_relapsed(document)) {
         return "callers were disturbed by the fault of a spare long after its onset; bound "
-               "'relapses' "
-               "if that is allowed";
+               "'relapses' if that is allowed";
     }
     if (!is_lasting || document_worst(document, "switchover").state != DOCUMENT_NEVER) {
         return NULL;

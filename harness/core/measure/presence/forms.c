@@ -170,7 +170,10 @@ static uint64_t count_unnumbered(const struct measure_state *m)
 {
     const struct event_list *writes = &m->events[EVENT_UNNUMBERED];
 
-    if (m->arrivals.count == 0 || writes->count == 0) { /* Any that came are the callers' own. */
+    if (writes->count == 0) {
+        return 0;
+    }
+    if (m->arrivals.count == 0) { /* No request kept its number, so these are the callers' own. */
         return measure_has_single_writes(&m->scenario->traffic) ? writes->count : 0;
     }
     struct outline *outlines = ARENA_ARRAY(m->scratch, struct outline, REQUEST_FORM_OUTLINE + 1);
