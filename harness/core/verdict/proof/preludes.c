@@ -30,7 +30,7 @@ bool verdict_was_nobody_harmed_before(const struct measurement *measurement, nan
     return true;
 }
 
-/* Had every earlier fault met nobody, or gone by without harm? */
+/* Had the earlier faults done no harm, be they over or not? */
 static bool follows_preludes(const struct review *review, const struct fault_record *record)
 {
     const struct measurement *measurement = review->measurement;
@@ -40,10 +40,7 @@ static bool follows_preludes(const struct review *review, const struct fault_rec
         return false;
     }
     for (const struct fault_record *other = measurement->faults; other < record; other++) {
-        if (other->fault == record->fault ||
-            (!other->is_bystander && other->cleared > record->applied &&
-             review->scenario->faults[other->fault].kind != FAULT_RESET_FAILED &&
-             review->scenario->faults[other->fault].kind != FAULT_SWITCH_TO)) {
+        if (other->fault == record->fault) {
             return false;
         }
     }
@@ -124,18 +121,6 @@ static bool is_hollow_from(const struct review *review, struct run_result run, n
     return is_hollow;
 }
 
-/* Was each fault that had come by then over, or had it met nobody? */
-static bool is_calm_at(const struct measurement *measurement, nanos at)
-{
-    for (size_t i = 0; i < measurement->fault_count; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        if (record->applied <= at && record->cleared > at && !record->is_bystander) {
-            return false;
-        }
-    }
-    return verdict_was_nobody_harmed_before(measurement, at);
-}
-
 /* A peak may follow a ramp-up or a harmless fault, and what it spoils must not be the past of the
    next fault. */
 static bool is_hollow_from_a_rise(const struct review *review, const struct run_result *run)
@@ -148,7 +133,8 @@ static bool is_hollow_from_a_rise(const struct review *review, const struct run_
          rise < measurement->traffic_end && count < MEASUREMENTS_MAX;
          rise = rate_next_rise(traffic, rise + VERDICT_BLINK_NS)) {
         bool has_past = rise + review->scenario->warmup >= VERDICT_BLINK_NS;
-        if (!has_past || rise == measurement->first_fault || !is_calm_at(measurement, rise)) {
+        if (!has_past || rise == measurement->first_fault ||
+            !verdict_was_nobody_harmed_before(measurement, rise)) {
             continue;
         }
         const char *preface =
