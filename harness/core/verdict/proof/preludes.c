@@ -1,5 +1,6 @@
-/* Does a pass rest on a prelude, a fault that harmed nobody and came before the one that matters?
-   The first fault ends the past that tells what is usual, and all that follows it counts as tried:
+/* Does a pass rest on a prelude, a fault that callers bore and that came before the one that
+   matters? The first fault ends the past that tells what is usual, and all that follows it counts
+   as tried:
 
      faults        x pause a spare                  x kill the primary
      reads         ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ 403 403 403 403
@@ -8,7 +9,7 @@
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
    A rise of the load ends the past too, and so is a prelude to the first fault. And each rise may
-   itself be what matters, after a ramp-up or a harmless fault.
+   itself be what matters, after a ramp-up or a fault.
    A backdrop (backdrop.c) may last, or come later. So the run is also judged as if it had never
    come.
 
@@ -19,24 +20,15 @@
 
 enum { MEASUREMENTS_MAX = 4 }; /* Each takes as long as that of the run. */
 
-bool verdict_was_nobody_harmed_before(const struct measurement *measurement, nanos at)
-{
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *request = &measurement->requests[i];
-        if (request->ended < at && (request->disturbed || request->unavoidable)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* Had the earlier faults done no harm, be they over or not? */
-static bool follows_preludes(const struct review *review, const struct fault_record *record)
+/* Is it the first phase of a written fault that met callers? The start of a dead node only ends
+   an earlier one. */
+static bool may_matter(const struct review *review, const struct fault_record *record)
 {
     const struct measurement *measurement = review->measurement;
+    const struct fault *fault = &review->scenario->faults[record->fault];
 
-    if (record->is_bystander || record->applied >= measurement->traffic_end ||
-        review->scenario->faults[record->fault].by_chance) {
+    if (record->is_bystander || record->applied >= measurement->traffic_end || fault->by_chance ||
+        (!record->opens && fault_kind_class(fault->kind) != FAULT_CLASS_CLIENT)) {
         return false;
     }
     for (const struct fault_record *other = measurement->faults; other < record; other++) {
@@ -44,7 +36,7 @@ static bool follows_preludes(const struct review *review, const struct fault_rec
             return false;
         }
     }
-    return verdict_was_nobody_harmed_before(measurement, record->applied);
+    return true;
 }
 
 /* Where all other faults are orders, a bound on disturbances can only mean the ignored ones. */
@@ -121,7 +113,7 @@ static bool is_hollow_from(const struct review *review, struct run_result run, n
     return is_hollow;
 }
 
-/* A peak may follow a ramp-up or a harmless fault, and what it spoils must not be the past of the
+/* A peak may follow a ramp-up or a fault, and what it spoils must not be the past of the
    next fault. */
 static bool is_hollow_from_a_rise(const struct review *review, const struct run_result *run)
 {
@@ -133,8 +125,7 @@ static bool is_hollow_from_a_rise(const struct review *review, const struct run_
          rise < measurement->traffic_end && count < MEASUREMENTS_MAX;
          rise = rate_next_rise(traffic, rise + VERDICT_BLINK_NS)) {
         bool has_past = rise + review->scenario->warmup >= VERDICT_BLINK_NS;
-        if (!has_past || rise == measurement->first_fault ||
-            !verdict_was_nobody_harmed_before(measurement, rise)) {
+        if (!has_past || rise == measurement->first_fault) {
             continue;
         }
         const char *preface =
@@ -162,12 +153,11 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
     for (size_t i = 1; i < measurement->fault_count && count < MEASUREMENTS_MAX; i++) {
         const struct fault_record *record = &measurement->faults[i];
         if (record->applied < nanos_add(past_until, VERDICT_BLINK_NS) ||
-            !follows_preludes(review, record)) {
+            !may_matter(review, record)) {
             continue;
         }
-        const char *preface = arena_printf(
-            review->arena, "with '%s' as the first fault, since those before it did no harm: ",
-            review->scenario->faults[record->fault].id);
+        const char *preface = arena_printf(review->arena, "with '%s' as the first fault: ",
+                                           review->scenario->faults[record->fault].id);
         if (is_hollow_from(review, *run, record->applied, preface)) {
             return true;
         }

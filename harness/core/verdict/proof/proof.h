@@ -181,12 +181,10 @@ const char *const *verdict_find_unearned_in_pools(const struct review *review,
                                                   const struct run_result *run);
 /* Is verdict_find_hollow, or the same of a page, for a run that is judged once more. */
 bool verdict_find_hollow_again(const struct review *later, struct run_result *run);
-/* Adds the reasons for which the run would be no pass without its harmless first faults. */
+/* Adds the reasons for which the run would be no pass with a later fault as its first. */
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run);
 /* Likewise without its backdrop. That may show the run to be idle. */
 bool verdict_rests_on_backdrop(const struct review *review, struct run_result *run);
-/* Had no request that ended before that time been disturbed, or failed unavoidably? */
-bool verdict_was_nobody_harmed_before(const struct measurement *measurement, nanos at);
 /* The longest interval between events that any stream of the scenario has. */
 nanos verdict_longest_interval(const struct scenario *scenario);
 /* The times in which nobody was answered, in order. */

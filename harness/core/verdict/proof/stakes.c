@@ -57,6 +57,9 @@ const char *verdict_nothing_to_lose(const struct review *review)
     bool is_all_early = are_all_idle_and_early(scenario, measurement);
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
+        if (record->applied < measurement->first_fault) {
+            continue; /* A prelude has been judged by the writes that were read since it came. */
+        }
         if ((is_all_early && takes_away(scenario->faults[record->fault].kind)) ||
             (takes_a_server_away(scenario, record) && record->onset < measurement->first_stake) ||
             (may_move_callers(scenario, record) && record->applied < measurement->first_stake)) {

@@ -217,10 +217,15 @@ static bool is_of_the_end(const struct measurement *measurement, const struct ex
 /* Did callers bear that fault of a spare until the load rose? Their harm need not end with it. */
 static bool was_borne_until_a_rise(const struct review *review, const struct fault_record *record)
 {
+    const struct measurement *measurement = review->measurement;
     nanos rise = rate_next_rise(&review->scenario->traffic, record->applied);
+    bool was_borne = record->was_idle && rise < measurement->traffic_end;
 
-    return record->was_idle && rise < review->measurement->traffic_end &&
-           verdict_was_nobody_harmed_before(review->measurement, rise);
+    for (size_t i = 0; was_borne && i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        was_borne = request->ended >= rise || !(request->disturbed || request->unavoidable);
+    }
+    return was_borne;
 }
 
 /* Returns when the last fault struck, or what stands for it; NANOS_NEVER if none did, or one is
