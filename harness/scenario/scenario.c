@@ -537,3 +537,13 @@ bool scenario_asks_health(const struct traffic *traffic)
     }
     return false;
 }
+
+const struct expectation *scenario_bound(const struct scenario *scenario, enum metric metric)
+{
+    for (size_t i = 0; i < scenario->expectation_count; i++) {
+        if (scenario->expectations[i].metric == metric) {
+            return &scenario->expectations[i];
+        }
+    }
+    return NULL;
+}

@@ -359,6 +359,8 @@ bool scenario_keeps_connection(const struct scenario *scenario,
                                const struct traffic_request *request);
 /* Does it watch addresses, while people do the faults by hand? */
 bool scenario_is_drill(const struct scenario *scenario);
+/* Returns the first expectation of that metric, or NULL. */
+const struct expectation *scenario_bound(const struct scenario *scenario, enum metric metric);
 /* Does bascule come to it on new connections, beside the traffic? It does where callers come
    to it themselves, keep their connection, and something that bascule does not see may close it. */
 bool scenario_gets_newcomers(const struct scenario *scenario, uint16_t process);

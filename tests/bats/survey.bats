@@ -167,6 +167,20 @@ YAML
     done
 }
 
+@test "survey: a budget of relapses covers a short one under the fault of a spare, and none that is long or lasts" {
+    local name options=(--quick -j 2 --only kill --set 'expect.relapses=at most 3')
+    beside_spare long 'away.delay=0.7, grace=1.3'
+    beside_spare lasting back.delay=0.7
+    for name in long lasting; do
+        run ! bascule survey "${options[@]}" -o "$name" "$name.yaml"
+        grep -E '^kill spare .* (FAIL|INCONCLUSIVE)$' <<<"$output"
+    done
+    beside_spare short 'away.delay=0.7, grace=1.5, "stalls=0.7:60"'
+    run bascule survey "${options[@]}" -o short short.yaml
+    [[ $output != *"as callers felt the fault of a spare"* ]]
+    report short/*spare*.json '.runs[-1].disturbances[0].slow_requests >= 10'
+}
+
 @test "survey: the budget for writes does not cover a spare without which none of a few is taken" {
     beside_spare rare "'peer=\$(address.green):\$(port.green)'"
     run ! bascule survey --seed 3 --quick -j 2 --only kill -o out --set 'expect={}' --set warmup=1s --set \

@@ -11,16 +11,6 @@
 
 /* ---- Of all rows ---- */
 
-const struct expectation *survey_bound(const struct scenario *scenario, enum metric metric)
-{
-    for (size_t i = 0; i < scenario->expectation_count; i++) {
-        if (scenario->expectations[i].metric == metric) {
-            return &scenario->expectations[i];
-        }
-    }
-    return NULL;
-}
-
 /* A limit to harm holds under any fault. `switches: == 1` or `share.backup-1: > 50%` describe what
    the scenario's own faults bring about. */
 static bool limits_harm(const struct expectation *bound)
@@ -158,13 +148,13 @@ void survey_add_usual_bounds(struct survey_command *survey, nanos target)
     const struct expectation usual[USUAL_BOUNDS] = {
         {METRIC_SWITCHOVER, .limit = target, .limit_text = in_time},
         {METRIC_FAILED_REQUESTS,
-         .limit_text = survey_bound(frame, METRIC_SUCCESS_RATIO) == NULL ? failures : NULL},
+         .limit_text = scenario_bound(frame, METRIC_SUCCESS_RATIO) == NULL ? failures : NULL},
         {METRIC_LOST, .limit_text = writes > 0 || frame->verify.enabled || frame->registers.enabled
                                         ? "== 0"
                                         : NULL},
         {METRIC_DUPLICATES, .limit_text = writes > 0 ? "== 0" : NULL},
         {METRIC_STALE_READS,
-         .limit_text = frame->registers.enabled && survey_bound(frame, METRIC_STALENESS) == NULL
+         .limit_text = frame->registers.enabled && scenario_bound(frame, METRIC_STALENESS) == NULL
                            ? "== 0"
                            : NULL},
         {METRIC_STREAM_GAP, .limit = target, .limit_text = in_time},
@@ -174,9 +164,9 @@ void survey_add_usual_bounds(struct survey_command *survey, nanos target)
         arena_printf(arena, "at: 1s, for: %s, cut_off: current", nanos_text(survey->hold, time));
 
     survey->has_own_budget = writes > 0 && !frame->client.idempotency_key &&
-                             survey_bound(frame, METRIC_FAILED_REQUESTS) == NULL;
+                             scenario_bound(frame, METRIC_FAILED_REQUESTS) == NULL;
     for (size_t i = 0; i < USUAL_BOUNDS; i++) {
-        if (usual[i].limit_text != NULL && survey_bound(frame, usual[i].metric) == NULL) {
+        if (usual[i].limit_text != NULL && scenario_bound(frame, usual[i].metric) == NULL) {
             const char *why = try_bound(survey, frame, fault, usual[i]);
             if (why != NULL && usual[i].metric != METRIC_STREAM_GAP) {
                 survey_note(&survey->table, why, "not judged");
@@ -206,13 +196,13 @@ static const struct expectation *longest_wait(const struct survey_command *surve
                                               const struct scenario *frame,
                                               const struct survey_way *way)
 {
-    const struct expectation *wait = survey_bound(frame, METRIC_LATENCY_MAX);
+    const struct expectation *wait = scenario_bound(frame, METRIC_LATENCY_MAX);
 
     /* Only the switchover that the survey has added gives way to a wider bound of the scenario. */
-    if (wait == NULL || survey_bound(survey->given, METRIC_SWITCHOVER) != NULL) {
-        wait = tighter(wait, survey_bound(frame, METRIC_SWITCHOVER));
+    if (wait == NULL || scenario_bound(survey->given, METRIC_SWITCHOVER) != NULL) {
+        wait = tighter(wait, scenario_bound(frame, METRIC_SWITCHOVER));
     }
-    return tighter(wait, way->is_spare ? survey_bound(frame, METRIC_WORST_LATENCY) : NULL);
+    return tighter(wait, way->is_spare ? scenario_bound(frame, METRIC_WORST_LATENCY) : NULL);
 }
 
 const struct scenario *survey_frame_of(const struct survey_command *survey, enum fault_kind kind)
@@ -255,7 +245,7 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
         }
         if (bound.metric == METRIC_STREAM_GAP && !is_left(way)) {
             bound.limit_text =
-                tighter(&bound, survey_bound(frame, METRIC_STREAM_SWITCHOVER))->limit_text;
+                tighter(&bound, scenario_bound(frame, METRIC_STREAM_SWITCHOVER))->limit_text;
         }
         if (is_judged(way, bound.metric) && (bound.metric != METRIC_LATENCY_MAX || wait == NULL)) {
             const char *why = try_bound(survey, draft, fault, bound);
@@ -264,7 +254,7 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
             }
         }
     }
-    if (isfinite(room) && survey_bound(frame, METRIC_FAILED_REQUESTS) == NULL) {
+    if (isfinite(room) && scenario_bound(frame, METRIC_FAILED_REQUESTS) == NULL) {
         (void)try_bound(survey, draft, fault,
                         (struct expectation){.metric = METRIC_FAILED_REQUESTS,
                                              .limit_text = budget_text(survey, room)});

@@ -79,7 +79,7 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
     frame->repeat = survey->command.repeat;
     survey_take_bounds(survey, given);
 
-    const struct expectation *switchover = survey_bound(frame, METRIC_SWITCHOVER);
+    const struct expectation *switchover = scenario_bound(frame, METRIC_SWITCHOVER);
     nanos target = switchover != NULL ? switchover->limit : TARGET_USUAL;
     survey->cycle = checks->enabled && !checks->failed_only ? checks->interval : CYCLE_USUAL;
     /* A fault that ended within a bound on time would keep it without the client's help. */

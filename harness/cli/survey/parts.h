@@ -51,8 +51,6 @@ struct survey_way {
 /* Is it a kind that holds a node for a time? */
 bool survey_has_rows_of(enum fault_kind kind);
 
-/* Returns the first expectation of that metric, or NULL. */
-const struct expectation *survey_bound(const struct scenario *scenario, enum metric metric);
 /* These give the frame the user's bounds, and those that are missing for that switchover. */
 void survey_take_bounds(struct survey_command *survey, const struct scenario *given);
 void survey_add_usual_bounds(struct survey_command *survey, nanos target);

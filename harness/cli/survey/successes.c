@@ -17,7 +17,7 @@ static double requests_of(const struct scenario *scenario)
 
 double survey_room_of_successes(const struct scenario *given)
 {
-    const struct expectation *bound = survey_bound(given, METRIC_SUCCESSES);
+    const struct expectation *bound = scenario_bound(given, METRIC_SUCCESSES);
 
     if (bound == NULL || bound->comparison <= COMPARISON_AT_MOST) {
         return INFINITY;
@@ -36,7 +36,7 @@ static double room_of_ratio(const struct survey_command *survey, const struct ex
 
 double survey_room_for_failures(const struct survey_command *survey)
 {
-    return fmin(room_of_ratio(survey, survey_bound(&survey->frame, METRIC_SUCCESS_RATIO)),
+    return fmin(room_of_ratio(survey, scenario_bound(&survey->frame, METRIC_SUCCESS_RATIO)),
                 survey_room_of_successes(survey->given));
 }
 
@@ -71,7 +71,7 @@ const char *survey_successes_text(const struct survey_command *survey)
     if (2 * room >= fmin(requests_of(survey->given), requests_of(&survey->frame))) {
         return NULL;
     }
-    const struct expectation *bound = survey_bound(survey->given, METRIC_SUCCESSES);
+    const struct expectation *bound = scenario_bound(survey->given, METRIC_SUCCESSES);
     return bound->pooled == POOLED_NONE || bound->pooled == POOLED_MIN
                ? arena_printf(survey->arena, "at least %.0f", floor_of_row(survey, room))
                : NULL;

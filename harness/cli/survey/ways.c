@@ -204,7 +204,7 @@ void survey_add_ways(struct survey_command *survey)
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         bool is_done = !survey_has_rows_of(kind);
         if (kind == FAULT_CORRUPT && !survey->left_out[kind] &&
-            survey_bound(&survey->frame, METRIC_CORRUPTED) == NULL) {
+            scenario_bound(&survey->frame, METRIC_CORRUPTED) == NULL) {
             note_unfit(survey, kind, "corrupt",
                        "HTTP has no checksum; to try it, bound 'corrupted'");
             continue;

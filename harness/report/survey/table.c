@@ -67,96 +67,6 @@ static bool hit_nothing(const struct document *document, enum fault_kind kind)
     return document->run_count > 0 && fault_kind_counts_hits(kind);
 }
 
-static bool exceeds(struct document_figure figure, const struct expectation *bound)
-{
-    struct figure actual = document_words_number(metric_unit(bound->metric), figure);
-
-    return actual.state == FIGURE_VALUE &&
-           verdict_shortfall(actual, bound->comparison, bound->limit) > 0;
-}
-
-/* A spare may go unnoticed and hurt callers when it returns. Its disturbance is then not active,
-   and its `outage` was over before: the longest wait, or the downtime, has to stand for that. */
-static struct document_figure felt_figure(const struct document *document, enum metric metric)
-{
-    struct document_figure worst = document_worst(document, metric_word(metric));
-
-    for (size_t i = 0; i < document->run_count; i++) {
-        const struct document_run *run = &document->runs[i];
-        for (size_t k = 0; !run->superseded && k < run->disturbance_count; k++) {
-            const struct document_disturbance *of = &run->disturbances[k];
-            if (metric == METRIC_SLOW_REQUESTS || metric == METRIC_RELAPSES) {
-                worst = document_worse(worst, metric == METRIC_RELAPSES ? of->relapses
-                                                                        : of->slow_requests);
-            } else if (metric == METRIC_OUTAGE && !of->was_active && of->relapses.value > 0) {
-                worst = document_worse(document_worse(worst, of->worst_latency_ms),
-                                       document_worst(document, "downtime"));
-            }
-        }
-    }
-    return worst;
-}
-
-/* A bound on `switchover` forbids relapses, unless they have a bound of their own. */
-static bool forbids_relapses(const struct scenario *frame)
-{
-    bool has_switchover = false;
-
-    for (size_t i = 0; i < frame->expectation_count; i++) {
-        if (frame->expectations[i].metric == METRIC_RELAPSES) {
-            return false;
-        }
-        has_switchover |= frame->expectations[i].metric == METRIC_SWITCHOVER;
-    }
-    return has_switchover;
-}
-
-/* Where callers had not felt the onset, their first harm counts as a relapse. That may be a moment
-   at the spare's return, so it takes a second one, or many slow callers. */
-static bool has_relapsed(const struct document *document)
-{
-    bool were_many = felt_figure(document, METRIC_SLOW_REQUESTS).value >= QUIET_REQUESTS;
-
-    return document_worst(document, "relapses").value > 0 ||
-           felt_figure(document, METRIC_RELAPSES).value > (were_many ? 0 : 1);
-}
-
-/* A bound on a disturbance needs a fault that meets callers, so the scenario of a spare has none.
-   Returns why its pass is none for the survey, where callers did feel the fault; else NULL. */
-static const char *doubt_of_spare(struct arena *arena, const struct survey_row *row,
-                                  const struct document *document)
-{
-    if (row->frame == NULL || document_words_verdict(document->verdict) != VERDICT_PASS) {
-        return NULL;
-    }
-    bool is_lasting = !survey_comes_and_goes(row->scenario->faults[0].kind);
-    for (size_t i = 0; i < row->frame->expectation_count; i++) {
-        const struct expectation *bound = &row->frame->expectations[i];
-        if ((bound->metric == METRIC_OUTAGE || bound->metric == METRIC_SLOW_REQUESTS ||
-             bound->metric == METRIC_RELAPSES ||
-             (bound->metric == METRIC_SWITCHOVER && is_lasting)) &&
-            exceeds(felt_figure(document, bound->metric), bound)) {
-            return arena_printf(arena,
-                                "callers felt the fault of a spare, by more than '%s %s' allows",
-                                bound->name, bound->limit_text);
-        }
-    }
-    if (is_lasting && forbids_relapses(row->frame) && has_relapsed(document)) {
-        return "callers were disturbed by the fault of a spare long after its onset; bound "
-               "'relapses' if that is allowed";
-    }
-    if (!is_lasting || document_worst(document, "switchover").state != DOCUMENT_NEVER) {
-        return NULL;
-    }
-    if (document_worst(document, "failed_requests").value > 0) {
-        return "requests failed and callers did not recover while the fault held, so the budget "
-               "would not last through a longer one";
-    }
-    return document_worst(document, "slow_requests").value >= QUIET_REQUESTS
-               ? "callers were slow for as long as the fault of a spare held"
-               : NULL;
-}
-
 static enum survey_result result_of(const struct document *document, enum fault_kind kind)
 {
     enum verdict verdict = document_words_verdict(document->verdict);
@@ -173,7 +83,7 @@ static enum survey_result result_of(const struct document *document, enum fault_
 void survey_row_take(struct arena *arena, struct survey_row *row, const struct document *document,
                      const struct scenario_ending *ending)
 {
-    const char *doubt = doubt_of_spare(arena, row, document);
+    const char *doubt = survey_doubt_of_spare(arena, row, document);
     enum survey_result result =
         doubt != NULL ? SURVEY_INCONCLUSIVE : result_of(document, row->scenario->faults[0].kind);
 

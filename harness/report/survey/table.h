@@ -72,6 +72,9 @@ extern const struct survey_column {
 /* Nobody has to leave a node under such a fault, so no switchover is judged. */
 bool survey_comes_and_goes(enum fault_kind kind);
 
+/* Returns why the pass of a spare's report is none for the survey, or NULL (spares.c). */
+const char *survey_doubt_of_spare(struct arena *arena, const struct survey_row *row,
+                                  const struct document *document);
 /* Gives the row a report. A real one replaces a simulated one, unless that ended worse. */
 void survey_row_take(struct arena *arena, struct survey_row *row, const struct document *document,
                      const struct scenario_ending *ending);
