@@ -12,6 +12,7 @@ from .requests import Request
 Moment = tuple[int, int]  # time and sequence number: what has the same time is in order, too
 LATER_THAN_ALL = (NEVER, 0)
 WINDOW_PER_NODE = 4
+CALLS_APART = 100_000_000  # A node is told to be called at most once in 100 ms.
 
 
 def moment_of(event: Event) -> Moment:
@@ -101,6 +102,17 @@ class Arrivals:
         return {node for node, kind in enumerate(self.run.scenario["node_kinds"])
                 if kind != "stub" and node not in watched}
 
+    def left(self, moment: Moment) -> set[int]:
+        """The nodes to which no bytes came during the last requests, if some came to another."""
+        nodes = set(range(len(self.run.nodes)))
+        made = sorted(event["at"] for event in self.run.events["request"] if moment_of(event) < moment)
+        window = WINDOW_PER_NODE * len(nodes)
+        if len(made) < window or self.run.scenario["streams"]:
+            return set()
+        called = {self.run.node(event) for event in self.run.events["called"]
+                  if made[-window] - CALLS_APART <= event["at"] < moment[0]}
+        return nodes - called if called else set()
+
     def is_at(self, targets: set[int], moment: Moment) -> bool:
         nodes = range(len(self.run.nodes))
         before = [(request, node) for at, request, node in self.came if at < moment]
@@ -110,7 +122,7 @@ class Arrivals:
             return True
         if targets & set(nodes) <= self.unwatched() & set(self.run.scenario.get("containers", [])):
             return False  # of such containers only disturbed callers tell
-        if self.unwatched() & targets:
+        if self.unwatched() & targets - self.left(moment):
             return True
         if not before:
             has_any_ended = any(at < moment[0] for at, _ in self.ends.values())

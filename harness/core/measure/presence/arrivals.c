@@ -116,6 +116,25 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
     return false;
 }
 
+bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16_t node,
+                                           struct moment now)
+{
+    const struct event_list *requests = &m->events[EVENT_REQUEST];
+    size_t window = WINDOW_PER_NODE * m->scenario->node_count;
+    size_t made = measure_events_before(requests, now);
+    bool was_another_called = false;
+
+    if (made < window || m->scenario->traffic.stream_count > 0) {
+        return false; /* An open stream sends its node nothing. */
+    }
+    const struct interval lately = {requests->events[made - window]->at - JOURNAL_CALLS_APART,
+                                    now.at};
+    for (size_t other = 0; other < m->scenario->node_count; other++) {
+        was_another_called |= measure_presence_was_called(m, (uint16_t)other, lately);
+    }
+    return was_another_called && !measure_presence_was_called(m, node, lately);
+}
+
 bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {

@@ -108,12 +108,14 @@ static void collect_queries(struct survey *survey)
 
 /* ---- Who was there ---- */
 
-/* Nobody knows whether callers were at a node that is not watched. */
-static bool is_any_unwatched(const struct survey *survey, const struct fault_record *fault)
+/* Callers may be at any node that is not watched, as long as bytes come to it. */
+static bool may_serve_unseen(const struct survey *survey, const struct fault_record *fault,
+                             struct moment now)
 {
     for (size_t i = 0; i < fault->target_count; i++) {
         uint16_t node = fault->targets[i];
-        if (node < survey->m->scenario->node_count && !survey->watched[node]) {
+        if (node < survey->m->scenario->node_count && !survey->watched[node] &&
+            !measure_presence_calls_went_elsewhere(survey->m, node, now)) {
             return true;
         }
     }
@@ -195,7 +197,7 @@ static bool serves_requests(const struct survey *survey, const struct presence *
     return survey->arrivals != NULL && !are_hidden_containers(survey, fault) &&
            (measure_presence_arrivals_hold(survey->arrivals, fault,
                                            may_have_gone_unseen(survey, at)) ||
-            is_any_unwatched(survey, fault));
+            may_serve_unseen(survey, fault, presence->now));
 }
 
 static bool has_request_come(const struct measure_state *m, const struct presence *presence,

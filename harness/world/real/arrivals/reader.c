@@ -26,7 +26,6 @@ enum {
 
 /* A service may ask its nodes also after it has answered. */
 #define PASSED_ON_WITHIN (250 * NANOS_PER_MS)
-#define CALLS_APART      (100 * NANOS_PER_MS)
 /* A client that wants only the status hangs up sooner after a head than one that waits for the
    body. */
 #define BODY_AWAITED     (100 * NANOS_PER_MS)
@@ -77,7 +76,6 @@ struct arrival_reader {
     bool may_lose_answers; /* so that one may be seen that never reaches the client */
     bool tells_abandoned;
     bool tells_inner_calls; /* Any bytes but health checks are told, whatever the client. */
-    bool tells_calls;       /* it matters whether anybody comes to a node that is back */
     nanos *next_call;       /* by node: when one is told again */
 };
 
@@ -308,8 +306,8 @@ void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at
         return;
     }
     arrivals->called[node] = true;
-    if (arrivals->tells_calls && at >= arrivals->next_call[node]) {
-        arrivals->next_call[node] = at + CALLS_APART;
+    if (at >= arrivals->next_call[node]) {
+        arrivals->next_call[node] = at + JOURNAL_CALLS_APART;
         arrivals->settings.report(
             arrivals->settings.context,
             &(struct world_event){.at = at,
@@ -330,10 +328,6 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
     arrivals->called = ARENA_ARRAY(settings->arena, bool, settings->scenario->node_count);
     arrivals->next_call = ARENA_ARRAY(settings->arena, nanos, settings->scenario->node_count);
     arrivals->tells_inner_calls = scenario_minds_inner_calls(settings->scenario);
-    arrivals->tells_calls = arrivals->tells_inner_calls ||
-                            scenario_has_fault(settings->scenario, FAULT_NAME) ||
-                            scenario_has_fault(settings->scenario, FAULT_UPGRADE) ||
-                            scenario_has_fault(settings->scenario, FAULT_RESTART);
     arrivals->may_lose_answers = scenario_may_suffer(settings->scenario, FAULT_LOSS) ||
                                  scenario_may_suffer(settings->scenario, FAULT_BLACKHOLE);
     arrivals->tells_abandoned = !arrivals_may_be_held(settings->scenario);
