@@ -86,6 +86,27 @@ static int read_scenario(struct replaying *replay, struct scenario **ret)
     return 0;
 }
 
+/* Without their session callers are guests, whom a server may well serve while it fails others. */
+static int check_headers(const struct replaying *replay, const struct traffic *traffic,
+                         struct error *reterr)
+{
+    struct arena *arena = replay->command->arena;
+
+    for (size_t i = 0; i < traffic->request_count; i++) {
+        for (size_t k = 0; k < traffic->requests[i].header_count; k++) {
+            const struct http_header *header = &traffic->requests[i].headers[k];
+            if (text_equal(header->value, REPORT_HIDDEN_VALUE)) {
+                return error_plain(reterr,
+                                   "%s: error: it lacks the value of the header '%s', which may be "
+                                   "secret; run the same 'bascule watch' again instead",
+                                   utf8_printable(arena, replay->path),
+                                   utf8_printable(arena, header->name));
+            }
+        }
+    }
+    return 0;
+}
+
 /* ---- The runs ---- */
 
 static int choose_run(struct replaying *replay, struct error *reterr)
@@ -119,6 +140,7 @@ static int settle(struct replaying *replay, struct error *reterr)
 
     if (report_read(&replay->report, arena, replay->path, reterr) < 0 ||
         read_scenario(replay, &scenario) < 0 ||
+        check_headers(replay, &scenario->traffic, reterr) < 0 ||
         replay_schedule_make(&replay->schedule, arena, scenario, &replay->report,
                              utf8_printable(arena, replay->path), reterr) < 0 ||
         choose_run(replay, reterr) < 0) {
@@ -130,6 +152,7 @@ static int settle(struct replaying *replay, struct error *reterr)
         schedules[i] = replay->schedule.runs[i].scenario;
     }
     command->schedules = schedules;
+    command->lacks_runs = replay->report.was_interrupted && !replay->has_run;
     command->repeat = (uint32_t)count;
     command->has_seed = true;
     command->seed = replay->schedule.runs[0].seed;
@@ -264,7 +287,7 @@ static void print_beginning(const struct replaying *replay)
                  utf8_printable(command->arena, replay->path), count, count == 1 ? "" : "s",
                  command->seed, utf8_printable(command->arena, replay->report.verdict),
                  replay->report.version);
-    if (replay->report.was_interrupted && !replay->has_run) {
+    if (command->lacks_runs) {
         (void)puts(
             "it was interrupted, so runs may be missing; for all of them run the scenario again");
     }
@@ -335,7 +358,8 @@ const struct command command_replay = {
     .operands = "REPORT.json [SCENARIO]",
     .about =
         "Runs the scenario that a report holds with the recorded seeds, settings, times and\n"
-        "targets, for real or in virtual time, and judges it anew. Runs that a rerun took the\n"
+        "drawn targets, for real or in virtual time, and judges it anew. Runs that a rerun took "
+        "the\n"
         "place of are left out. A report whose schedule does not follow from its scenario and\n"
         "its seed was edited, and is refused. Programs that it would start are only shown,\n"
         "unless they are allowed, or the scenario's own unchanged file is named as well.\n"

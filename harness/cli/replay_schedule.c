@@ -8,8 +8,9 @@
                                                 +--> the same? --> scenario with explicit faults
      report -----------> times and targets -----+
 
-   Only `current` and `leader` do not follow from the seed. They are taken from the report, if
-   they are possible. A fault that waited for another waits again, as its moment is what matters. */
+   Only `current` and `leader` do not follow from the seed. They are asked for again: another node
+   may serve this time, and if it were spared, nothing would be tried. A fault that waited for
+   another waits again, as its moment is what matters. */
 #include "cli/replay_schedule.h"
 
 #include "base/text.h"
@@ -258,22 +259,6 @@ static int check_complete(const struct matching *m)
     return 0;
 }
 
-/* Another node may lead or serve this time: among servers that elect one, behind a cue, or where a
-   client or balancer of the user's chooses. If it were spared, nothing would be tried. */
-static bool asks_again(const struct scenario *scenario, const struct fault *fault)
-{
-    bool is_current = fault->target == TARGET_CURRENT;
-    bool may_differ = is_current && !scenario_client_is_seen(&scenario->client);
-
-    for (size_t i = 0; i < scenario->node_count; i++) {
-        may_differ |= scenario->nodes[i].kind != NODE_STUB;
-    }
-    for (size_t i = 0; i < scenario->fault_count; i++) {
-        may_differ |= fault_waits(&scenario->faults[i]);
-    }
-    return (is_current || fault->target == TARGET_LEADER) && may_differ;
-}
-
 /* Copies the scenario with the recorded times and targets. Faults that were not recorded stay as
    they are. */
 static const struct scenario *make_explicit(const struct matching *m)
@@ -288,7 +273,7 @@ static const struct scenario *make_explicit(const struct matching *m)
         fault->at_from = m->plan.fault_at[i];
         fault->at_to = m->plan.fault_at[i];
         if (m->nodes[i] != NULL && fault->target != TARGET_NODES &&
-            !asks_again(m->scenario, fault)) {
+            fault->target != TARGET_CURRENT && fault->target != TARGET_LEADER) {
             fault->node_count = scenario_fault_target_count(copy, fault);
             fault->nodes = m->nodes[i];
             fault->target = TARGET_NODES;

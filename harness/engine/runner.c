@@ -194,7 +194,7 @@ int runner_run(struct arena *arena, const struct scenario *scenario,
             break; /* Nobody knows in which state the next run would find things. */
         }
     }
-    ret->interrupted = runner.signal != 0;
+    ret->interrupted = runner.signal != 0 || options->lacks_runs;
     ret->wall_ns = wall_now(&runner) - begin;
     verdict_scenario(arena, ret);
     *ret_signal = runner.signal;

@@ -38,6 +38,7 @@ struct runner_options {
     /* One a run (reruns share it): what it runs in place of the scenario with the chaos of its seed
        resolved. NULL: none. */
     const struct scenario *const *schedules;
+    bool lacks_runs; /* An interruption had prevented some, so these prove no pass. */
     /* Called about ten times a second; must not block. May be NULL. */
     void (*progress)(void *context, const struct progress *progress);
     /* Called after each run with its whole journal, for --journal; may be NULL. -1 ends the

@@ -75,12 +75,17 @@ edited() {
     done
 }
 
-@test "replay: what only the run could tell, the current node, is taken from the report" {
-    recorded
-    jq '.runs[].faults |= map(if .kind == "kill" then .targets = ["backup-2"] else . end)' \
-        old/drawn.json | sealed >other.json
-    bascule replay --simulate -o new other.json >/dev/null || [ $? -eq 3 ]
-    report new/drawn.json '[.runs[].faults[] | select(.kind == "kill").targets] == [["backup-2"], ["backup-2"], ["backup-2"]]'
+@test "replay: the current node is the one that serves now, though the report names another" {
+    scenario frozen <<'YAML'
+seed: 1
+duration: 5s
+faults: [{at: 1s, pause: current}]
+expect: {worst_latency: < 1s}
+YAML
+    run -1 bascule simulate -o old frozen.yaml
+    jq '.runs[0].faults[0].targets = ["backup-2"]' old/frozen.json | sealed >other.json
+    run -1 bascule replay --simulate -o new other.json
+    report new/frozen.json '.runs[0].faults[0].targets == ["primary"]'
 }
 
 @test "replay: --run takes one run, runs that were replaced are left out" {
@@ -341,12 +346,15 @@ YAML
     [ ! -e reports ]
 }
 
-@test "replay: a report that was interrupted is said to lack runs" {
-    recorded
-    run bascule replay --simulate old/drawn.json
+@test "replay: a report that was interrupted is said to lack runs, and only one of them may pass" {
+    scenario calm <<<$'seed: 1\nrepeat: 2\nfaults: [{at: 1s, kill: primary}]\nexpect: {failed_requests: 0}'
+    bascule simulate -o old calm.yaml
+    run -0 bascule replay --simulate old/calm.json
     [[ $output != *"runs may be missing"* ]]
-    jq '.reasons += [{code: "interrupted", text: "interrupted before all runs were made"}]' old/drawn.json |
+    jq '.reasons += [{code: "interrupted", text: "interrupted before all runs were made"}]' old/calm.json |
         sealed >cut.json
-    run bascule replay --simulate cut.json
+    run -3 bascule replay --simulate -o new cut.json
     [[ $output == *"it was interrupted, so runs may be missing"* ]]
+    report new/calm.json '.verdict == "inconclusive" and [.reasons[].code] == ["interrupted"]'
+    run -0 bascule replay --simulate --run 0 cut.json
 }

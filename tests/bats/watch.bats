@@ -204,6 +204,8 @@ misses_newcomers() { # misses_newcomers WORDS ARGUMENT...
     grep -q 'shop.test s3cret' "$port.log"
     run ! grep -r s3cret reports
     witness_agrees watch
+    run -2 bascule replay --allow-commands reports/watch.json
+    [[ $output == *"it lacks the value of the header 'Authorization'"*"nothing was replayed" ]]
 }
 
 @test "watch: the first Ctrl-C reaches the command once, and is waited for" {

@@ -61,6 +61,7 @@ static void run_trial(struct run_command *command, struct scenario *scenario, st
     aside.endings = (struct ending_list){.items = &trial->ending};
     aside.repeat = trial->runs;
     aside.schedules = NULL;
+    aside.lacks_runs = false;
     aside.report = aside.journal = aside.trace = false;
     aside.view.quiet = true;
     if (!aside.simulated) { /* Its logs must not take the place of those of the report. */

@@ -236,6 +236,7 @@ static void execute(struct scenario_run *run, struct scenario_result *ret)
         .open = open_world,
         .virtual_time = command->simulated,
         .schedules = command->schedules,
+        .lacks_runs = command->lacks_runs,
         .has_seed = command->has_seed || !run->scenario->has_seed,
         .seed = command->seed,
         .repeat = command->repeat,

@@ -69,6 +69,7 @@ struct run_command {
     bool trace;       /* each run's story goes to stdout */
     /* One a run of the only scenario: what is run in its place; NULL: none. */
     const struct scenario *const *schedules;
+    bool lacks_runs;   /* an interruption had prevented some */
     const char *again; /* the whole command that does this again; NULL: as options and file tell */
     bool colour;
     struct environment environment;

@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "report/document/report_read.h"
 #include "report/json/value.h"
 #include "scenario/read/units.h"
 #include "world/tls/files.h"
@@ -15,7 +16,6 @@
 #include <strings.h>
 
 #define RATE_USUAL (10 * RATIO_ONE)
-#define HIDDEN     "(not recorded)"
 
 struct watch_draft {
     struct watch_command *watch;
@@ -92,8 +92,9 @@ static json_t *headers_value(const struct watch_draft *draft)
                               name);
         }
         put_split(draft, headers,
-                  draft->hides_secrets && is_secret(name) ? arena_printf(arena, "%s: " HIDDEN, name)
-                                                          : lines[i],
+                  draft->hides_secrets && is_secret(name)
+                      ? arena_printf(arena, "%s: " REPORT_HIDDEN_VALUE, name)
+                      : lines[i],
                   length);
     }
     return headers;

@@ -16,8 +16,8 @@
 #define REQUEST_NONE UINT32_MAX /* of a probe */
 #define ATTEMPT_NONE UINT32_MAX
 
-#define JOURNAL_CALLS_APART (100 * NANOS_PER_MS) /* the least time between two `called` of a node  \
-                                                  */
+/* The least time between two `called` of a node. */
+#define JOURNAL_CALLS_APART (100 * NANOS_PER_MS)
 
 enum outcome {
 #define OUTCOME(name, word) OUTCOME_##name,

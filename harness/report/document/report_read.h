@@ -12,6 +12,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* What stands in the scenario of a watch for the value of a header that may be secret. */
+#define REPORT_HIDDEN_VALUE "(not recorded)"
+
 struct recorded_fault {
     const char *id;
     const char *kind;
