@@ -19,11 +19,11 @@ static bool is_giving_up(const struct event *event)
 {
     return event->kind == EVENT_ABANDONED ||
            (event->kind == EVENT_STREAM_END && event->stream.outcome == OUTCOME_TIMEOUT) ||
-           (event->kind == EVENT_ATTEMPT_END && event->attempt_end.request != REQUEST_NONE &&
-            event->attempt_end.outcome == OUTCOME_TIMEOUT);
+           (event->kind == EVENT_ATTEMPT_END && event->attempt_end.outcome == OUTCOME_TIMEOUT);
 }
 
-/* Returns the node that callers began with, if one waited for it in vain before the first fault. */
+/* Returns the node that callers began with, if one of them, or a health check, waited for it in
+ * vain before the first fault. */
 static uint16_t find_left_node(const struct review *review)
 {
     uint16_t first = NODE_NONE;
@@ -57,7 +57,7 @@ const char *verdict_early_failover(const struct review *review)
             verdict_share_a_node(record->targets, record->target_count, &node, 1)) {
             return arena_printf(
                 review->arena,
-                "callers had waited in vain for '%s' and left it before any fault, so '%s' met "
+                "the client had waited in vain for '%s' and left it before any fault, so '%s' met "
                 "nobody; if it may be that slow, raise the client's timeout",
                 scenario->nodes[node].name, fault->id);
         }
