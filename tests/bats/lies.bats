@@ -32,6 +32,25 @@ has_note() { # has_note REPORT WORDS
     done
 }
 
+@test "lies: deploys that did nothing, since their undo does not, make no median" {
+    scenario deploys <<YAML
+repeat: 3
+duration: 3s
+nodes: [{name: a, command: [$situations/moody, \$(address), \$(port), conf=\$(dir)/a]}]
+client: {profile: none}
+traffic: {rate: 20/s, slow: 2s, requests: [{path: /items}]}
+faults:
+  - at: 1s
+    run: [sh, -c, 'test -e deployed || { touch deployed; $situations/sway a status=503 -- sleep 1 -- a; }']
+    undo: ["true"]
+    settle: 1s
+    inside: true
+expect: {downtime.p50: < 500ms, downtime.max: < 9s}
+YAML
+    run ! bascule run --isolate=auto --seed 1 -o out deploys.yaml
+    report out/deploys.json 'is_busy or (.reasons | tostring | contains("takes the operation back"))'
+}
+
 @test "lies: a redirect by HTTPS to the dead leader is named as what failed" {
     local name=redirect-by-https-to-the-dead-leader
     run ! bascule run --isolate=auto --seed 1 -o out "$situations/lying/$name.yaml"

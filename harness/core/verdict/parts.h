@@ -366,6 +366,9 @@ struct pooled_actual {
     size_t runs;          /* ... and from how many runs */
 };
 
+/* That figure of only the runs in which a written fault met callers; absent if there are none. */
+struct figure verdict_pooled_where_met(struct arena *scratch, const struct scenario_result *result,
+                                       const struct expectation *bound, uint32_t fault);
 struct pooled_actual verdict_pooled_figure(struct arena *scratch,
                                            const struct scenario_result *result,
                                            const struct expectation *expectation);

@@ -12,10 +12,11 @@ static const int64_t infinite = INT64_MAX;
 struct pool_filter {
     enum metric metric;
     uint16_t node;
-    uint32_t fault;      /* only disturbances of that fault; FAULT_NONE: every active one */
-    bool is_judged;      /* only runs by which the scenario is judged */
-    bool is_met;         /* only runs in which a fault that chance aimed met callers */
-    bool lacks_backdrop; /* no disturbances of a backdrop alone */
+    uint32_t fault;         /* only disturbances of that fault; FAULT_NONE: every active one */
+    bool is_judged;         /* only runs by which the scenario is judged */
+    bool is_met;            /* only runs in which a fault that chance aimed met callers */
+    bool lacks_backdrop;    /* no disturbances of a backdrop alone */
+    const uint32_t *met_by; /* only runs in which that written fault met callers; NULL */
     const struct expectation *earning; /* figures that do not prove it are the worst; NULL */
 };
 
@@ -100,6 +101,27 @@ const char *verdict_why_unearned(const struct scenario_result *result, const str
     return run->unearned == NULL ? NULL : run->unearned[bound - result->scenario->expectations];
 }
 
+/* Is the bound missed by more? */
+static bool is_ceiling(const struct expectation *bound)
+{
+    return verdict_is_upper_bound(bound) && !verdict_is_floor(bound);
+}
+
+/* Did the fault strike where callers were? Of an operation only its signs tell. */
+static bool has_met_callers(const struct measurement *measurement, uint32_t fault)
+{
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault_record *record = &measurement->faults[i];
+        if (record->fault == fault &&
+            (record->operation != NULL
+                 ? record->operation->reached
+                 : record->was_met || (record->was_active && !record->was_idle))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct pool pool_collect(struct arena *scratch, const struct scenario_result *result,
                                 const struct pool_filter *filter)
 {
@@ -113,7 +135,8 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
     for (size_t i = 0; i < result->run_count; i++) {
         const struct measurement *measurement = &result->runs[i].measurement;
         if (result->runs[i].superseded || (filter->is_judged && result->runs[i].idle) ||
-            (filter->is_met && !verdict_has_chance_met(result->scenario, &result->runs[i]))) {
+            (filter->is_met && !verdict_has_chance_met(result->scenario, &result->runs[i])) ||
+            (filter->met_by != NULL && !has_met_callers(measurement, *filter->met_by))) {
             continue;
         }
         size_t first = pool.count;
@@ -128,10 +151,8 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
         }
         if (filter->earning != NULL &&
             verdict_why_unearned(result, &result->runs[i], filter->earning) != NULL) {
-            bool is_ceiling =
-                verdict_is_upper_bound(filter->earning) && !verdict_is_floor(filter->earning);
             for (size_t k = first; k < pool.count; k++) {
-                pool.samples[k] = is_ceiling ? infinite : 0;
+                pool.samples[k] = is_ceiling(filter->earning) ? infinite : 0;
             }
         }
     }
@@ -172,12 +193,13 @@ struct pooled_figure verdict_pool(struct arena *scratch, const struct scenario_r
     return pool_summary(&pool);
 }
 
-/* A `.p95` means that 19 of 20 figures keep the bound, so that of a floor counts from the top. */
+/* A `.p95` means that 19 of 20 figures keep the bound, so that of a lower one counts from the top.
+ */
 static struct pooled_figure summary_for(const struct pool *pool, const struct expectation *bound)
 {
     struct pooled_figure summary = pool_summary(pool);
 
-    if (pool->count > 0 && verdict_is_floor(bound)) {
+    if (pool->count > 0 && !is_ceiling(bound)) {
         summary.p95 = figure_of_sample(pool->samples[pool->count / 20]);
     }
     return summary;
@@ -218,6 +240,20 @@ static struct pooled_figure summarize(struct arena *scratch, const struct scenar
     struct pooled_figure of_met = summary_for(&met, bound);
     return met.count > 0 && shortfall_of(&of_met, bound) > shortfall_of(&of_all, bound) ? of_met
                                                                                         : of_all;
+}
+
+struct figure verdict_pooled_where_met(struct arena *scratch, const struct scenario_result *result,
+                                       const struct expectation *bound, uint32_t fault)
+{
+    const struct pool_filter filter = {.metric = bound->metric,
+                                       .node = bound->node,
+                                       .fault = bound->fault,
+                                       .is_judged = true,
+                                       .met_by = &fault};
+    struct pool pool = pool_collect(scratch, result, &filter);
+    struct pooled_figure summary = summary_for(&pool, bound);
+
+    return pick(&summary, bound->pooled);
 }
 
 struct pooled_actual verdict_pooled_figure(struct arena *scratch,

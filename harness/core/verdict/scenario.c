@@ -157,6 +157,33 @@ static void doubt_backdrop(struct arena *arena, struct figure without,
     }
 }
 
+/* An election, a drawn moment or an `undo` that undoes nothing lets a written fault miss callers in
+ * some runs. These must not make a percentile. */
+static void doubt_spared_runs(struct arena *arena, const struct scenario_result *result,
+                              struct expectation_result *pooled)
+{
+    const struct expectation *bound = pooled->expectation;
+    bool is_percentile = bound->pooled == POOLED_P50 || bound->pooled == POOLED_P95;
+
+    for (uint32_t i = 0;
+         is_percentile && pooled->verdict == VERDICT_PASS && i < result->scenario->fault_count;
+         i++) {
+        struct figure met = verdict_pooled_where_met(arena, result, bound, i);
+        if (met.state != FIGURE_ABSENT && verdict_judge(bound, met, 0).verdict != VERDICT_PASS) {
+            const struct fault *fault = &result->scenario->faults[i];
+            pooled->verdict = VERDICT_INCONCLUSIVE;
+            pooled->reason = REASON_NOT_MEASURED;
+            pooled->why =
+                arena_printf(arena,
+                             "'%s' holds only with the runs in which '%s' was not seen to meet a "
+                             "caller; of the others it is %s; %s",
+                             bound->name, fault->id, verdict_figure_text(arena, bound->metric, met),
+                             fault->kind == FAULT_RUN ? "see that 'undo' takes the operation back"
+                                                      : "aim at 'current'");
+        }
+    }
+}
+
 static void doubt_unearned(struct arena *arena, const struct scenario_result *result,
                            struct figure earned, struct expectation_result *pooled)
 {
@@ -192,6 +219,7 @@ static struct expectation_result judge_pooled(struct arena *arena,
     }
     doubt_missing_runs(arena, result, actual.runs, &pooled);
     doubt_backdrop(arena, actual.without_backdrop, &pooled);
+    doubt_spared_runs(arena, result, &pooled);
     doubt_unearned(arena, result, actual.earned, &pooled);
     if (pooled.verdict == VERDICT_FAIL && doubt != REASONS &&
         !verdict_is_noise_proof(&pooled, &result->reasons)) {

@@ -66,10 +66,10 @@ def met_by_chance(runs: list[Event]) -> list[Event]:
 
 
 def is_floor(metric: str, op: str) -> bool:
-    """Does the expectation ask for so much of something good?"""
+    """Does the expectation ask for at least so much?"""
     if op == "==":
         return metric in GOOD
-    return op in (">", ">=") and (metric in GOOD or metric == "requests" or metric.startswith("share."))
+    return op in (">", ">=")
 
 
 def candidates(measured: dict[int, Event],
@@ -147,7 +147,7 @@ def is_consistent(expectation: Event, measured: dict[int, Event]) -> bool:
             return False
         if expectation["verdict"] == "inconclusive" and (
                 not all_gave_one(measured, expectation) or any_hurt_without_one(measured, expectation)
-                or str(expectation["why"]).startswith("too few runs prove")):
+                or any(words in str(expectation["why"]) for words in ("runs prove", "holds only with"))):
             return True  # The rules of proof, which the last stands for, are not repeated here.
     actual, limit = expectation["actual"], expectation["limit"]
     if actual is None:
