@@ -282,12 +282,11 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
 
 /* Returns for how long callers had been using this budget up at the end, or 0. A share that goes on
    failing uses up any count, but not any ratio. Soon after a fault failures are no news, unless a
-   whole entry has not come out of them. */
+   whole group has not come out of them. */
 static nanos unended_spending(const struct review *review, const struct expectation *bound,
                               bool has_settled)
 {
     const struct measurement *measurement = review->measurement;
-    size_t count = measurement->request_count;
     bool is_upper = verdict_is_upper_bound(bound);
     bool is_count = bound->metric == METRIC_FAILED_REQUESTS && is_upper;
     bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !is_upper;
@@ -306,10 +305,7 @@ static nanos unended_spending(const struct review *review, const struct expectat
         return verdict_time_beyond_percentile(measurement, bound);
     }
     nanos wait = unended_row(review, UNSERVED_FAILED);
-    if (!has_settled) {
-        return count > 0 && measurement->requests[count - 1].failed ? wait : 0;
-    }
-    return wait == 0 && (is_count || ends_far_below(measurement, bound))
+    return wait == 0 && has_settled && (is_count || ends_far_below(measurement, bound))
                ? unended_share(review, UNSERVED_FAILED, lately(review))
                : wait;
 }
