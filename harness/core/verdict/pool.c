@@ -122,6 +122,14 @@ static bool has_met_callers(const struct measurement *measurement, uint32_t faul
     return false;
 }
 
+static bool is_pooled(const struct scenario *scenario, const struct run_result *run,
+                      const struct pool_filter *filter)
+{
+    return !run->superseded && !(filter->is_judged && run->idle) &&
+           (!filter->is_met || verdict_has_chance_met(scenario, run)) &&
+           (filter->met_by == NULL || has_met_callers(&run->measurement, *filter->met_by));
+}
+
 static struct pool pool_collect(struct arena *scratch, const struct scenario_result *result,
                                 const struct pool_filter *filter)
 {
@@ -134,9 +142,7 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
     struct pool pool = {.samples = ARENA_ARRAY(scratch, int64_t, capacity)};
     for (size_t i = 0; i < result->run_count; i++) {
         const struct measurement *measurement = &result->runs[i].measurement;
-        if (result->runs[i].superseded || (filter->is_judged && result->runs[i].idle) ||
-            (filter->is_met && !verdict_has_chance_met(result->scenario, &result->runs[i])) ||
-            (filter->met_by != NULL && !has_met_callers(measurement, *filter->met_by))) {
+        if (!is_pooled(result->scenario, &result->runs[i], filter)) {
             continue;
         }
         size_t first = pool.count;
