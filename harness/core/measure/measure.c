@@ -48,26 +48,6 @@ static void find_ends(struct measure_state *m)
     ret->drain_end = nanos_max(ret->drain_end, ret->traffic_end);
 }
 
-/* What more load brings about before the first fault must not become usual. Without either, as in a
-   soak or a drill by hand, the first seconds have to do. A rise at the very start leaves the first
-   answers, since without a past nothing would be new. */
-static nanos usual_until(const struct measure_state *m)
-{
-    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    nanos rise = rate_next_rise(&m->scenario->traffic, 0);
-
-    if (m->later_fault != NULL && rise < *m->later_fault &&
-        (m->ret->fault_count == 0 || rise < m->ret->faults[0].applied)) {
-        return *m->later_fault; /* The first measurement has judged that rise. */
-    }
-    if (m->past == NULL && ends->count > QUIET_REQUESTS && ends->events[0]->at >= rise) {
-        rise = ends->events[QUIET_REQUESTS]->at;
-    }
-    nanos until = nanos_min(m->ret->first_fault, rise);
-
-    return until == NANOS_NEVER ? SCENARIO_BASELINE : until;
-}
-
 /* What does not depend on the kind of client. */
 static void read_journal(struct measure_state *m)
 {
@@ -90,7 +70,7 @@ static void read_journal(struct measure_state *m)
     } else if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
         m->ret->first_fault = rate_next_rise(&m->scenario->traffic, 0);
     }
-    m->ret->usual_until = usual_until(m);
+    m->ret->usual_until = measure_past_usual_until(m);
     measure_recurrence_settle(m);
     measure_ability_sweep(m);
 }
@@ -170,6 +150,7 @@ static void measure_all(struct measure_state *m)
     measure_up_to_figures(m);
     measure_drains_fill(m);
     measure_streams_fill(m);
+    measure_past_fill(m);
     measure_downtime_fill(m);
     measure_false_dark_find(m);
     measure_newcomers_fill(m);

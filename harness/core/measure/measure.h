@@ -451,6 +451,7 @@ struct measurement {
     const char *closed_entrance; /* it served callers, and not the last newcomer; NULL */
     const char *newcomer_outcome;
     nanos closed_to_newcomers;   /* for so long only kept connections were served */
+    int64_t closed_out;          /* the requests of that time */
     nanos downtime_of_newcomers; /* of the worst address, with that time */
     const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
     bool *was_stream_met;                           /* by a fault, for each entry of `streams` */
@@ -472,6 +473,8 @@ struct measurement {
     nanos first_stake;   /* when the first write was acknowledged whose loss would show */
     nanos *first_stake_by_node; /* of `verify`: the same for each node, where it is seen */
     nanos usual_until;          /* what happens up to then says what is usual */
+    nanos past_for_answers;     /* when each entry had had enough of them to tell that; or 0 */
+    nanos past_for_streams;     /* likewise each stream enough events */
     nanos first_fault;          /* when it was applied; NANOS_NEVER: there was none */
     struct timeline_bucket *timeline;
     uint32_t **timeline_by_node; /* [node][bucket]: successes by due time */

@@ -30,6 +30,7 @@ enum mishap { MISHAP_WRONG, MISHAP_LATE, MISHAP_BROKEN, MISHAPS };
 struct callers {
     nanos unserved_at[MISHAPS];        /* when the last request was due that fared so */
     nanos closed;                      /* in all */
+    int64_t closed_out;                /* the requests of that time, to any address */
     nanos closed_while_up;             /* the part of it that is not downtime already */
     bool is_closed;                    /* at their latest request */
     const struct callers *of_question; /* those who ask what bascule asks; NULL: nobody does */
@@ -311,6 +312,9 @@ static void fill_by_requests(struct measure_state *m)
         if (callers->is_closed) {
             nanos span = rate_span(traffic, record->due, addresses);
             callers->closed += span;
+            callers->closed_out += (int64_t)addresses;
+            ret->closed_out =
+                callers->closed_out > ret->closed_out ? callers->closed_out : ret->closed_out;
             callers->closed_while_up += is_slow ? 0 : span;
             ret->closed_to_newcomers = nanos_max(ret->closed_to_newcomers, callers->closed);
         }

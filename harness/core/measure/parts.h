@@ -247,6 +247,9 @@ void measure_up_to_figures(struct measure_state *m);
 void measure_drains_fill(struct measure_state *m);
 /* downtime.c: for how long were callers not served? */
 void measure_downtime_fill(struct measure_state *m);
+/* past.c: until when does the run tell what is usual, and how long should that be at least? */
+nanos measure_past_usual_until(const struct measure_state *m);
+void measure_past_fill(struct measure_state *m);
 /* newcomers.c: and for how long only those who were connected already? */
 void measure_newcomers_fill(struct measure_state *m);
 /* entrance.c: could one more caller get in at the end? */

@@ -33,6 +33,7 @@ static void begin(struct ability_asker *ability, uint16_t node, enum ability_sta
 
 void ability_watch(struct ability_asker *ability, nanos from)
 {
+    ability->t0 = from;
     for (uint16_t node = 0; node < ability->settings.scenario->process_count; node++) {
         if (scenario_gets_newcomers(ability->settings.scenario, node)) {
             ability->nodes[node].stage = ABILITY_WATCHED;

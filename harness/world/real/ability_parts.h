@@ -36,6 +36,7 @@ struct ability_asker {
     const struct right_answer *right;  /* NULL: any 2xx */
     struct asked_node *nodes;
     struct usual_bodies usual_of_get, usual_of_all;
+    nanos t0; /* when time 0 is */
     bool has_seen_fault;
     bool was_led_to_wrong_body; /* by a redirect before any fault, so that is usual */
     bool has_work;              /* somebody is asked, or to be asked */

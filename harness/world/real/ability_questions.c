@@ -175,9 +175,9 @@ static nanos newcomer_patience(const struct asked_node *asked, const struct scen
 /* In step with the callers, newcomers might take every turn of one backend behind a round-robin
    balancer. With the golden section of a request on top they are in step with no number of these.
  */
-static nanos newcomer_interval(const struct traffic *traffic)
+static nanos newcomer_interval(const struct traffic *traffic, nanos now)
 {
-    const nanos spacing = nanos_max(rate_resolution(traffic), 1);
+    const nanos spacing = nanos_max(rate_span(traffic, now, 1), 1);
     const nanos section = spacing / 1000 * 382;
 
     return nanos_max((NEWCOMER_INTERVAL - section) / spacing, 1) * spacing + section;
@@ -202,7 +202,8 @@ static void poll_node(struct ability_asker *ability, uint16_t node, nanos now)
         return;
     }
     if (asked->stage == ABILITY_WATCHED) {
-        asked->next = now + newcomer_interval(&ability->settings.scenario->traffic);
+        asked->next =
+            now + newcomer_interval(&ability->settings.scenario->traffic, now - ability->t0);
         ask(ability, node, &asked->question, newcomer_patience(asked, ability->settings.scenario),
             now);
     } else {

@@ -1,6 +1,7 @@
 /* Which streams did a fault strike, and how soon did another node feed them?
    docs/metrics.md, "Streams". */
 #include "core/measure/presence/presence.h"
+#include "scenario/rate.h"
 
 /* Which node served the opening then? Of a client program only the events tell. */
 static uint16_t node_of(const struct caller *caller, const struct opening *opening, nanos at)
@@ -228,6 +229,18 @@ static void find_struck(struct measure_state *m, uint32_t index)
     }
 }
 
+/* More load may strike any stream. */
+static void find_silent_since_a_rise(struct measure_state *m)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        const struct event_list *events = &m->callers[i].events;
+        nanos last = events->count == 0 ? 0 : events->events[events->count - 1]->at;
+        if (rate_next_rise(&m->scenario->traffic, last) < m->ret->traffic_end) {
+            m->ret->silent_at_end = nanos_max(m->ret->silent_at_end, m->ret->traffic_end - last);
+        }
+    }
+}
+
 void measure_streams_fill(struct measure_state *m)
 {
     measure_stream_numbers_fill(m);
@@ -238,6 +251,7 @@ void measure_streams_fill(struct measure_state *m)
         measure_stream_sources_fill(m);
     }
     measure_stream_pace_fill(m);
+    find_silent_since_a_rise(m);
     m->ret->was_stream_met = ARENA_ARRAY(m->arena, bool, m->scenario->traffic.stream_count + 1);
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];

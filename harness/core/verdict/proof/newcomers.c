@@ -40,7 +40,7 @@ static int64_t figure_with_newcomers(const struct review *review, enum metric me
     nanos closed = review->measurement->closed_to_newcomers;
     int64_t own = review->measurement->metrics[metric].value;
     bool have_failed = last != NULL && scenario_gets_newcomers(review->scenario, last->node);
-    int64_t failed = have_failed ? closed / rate_resolution(&review->scenario->traffic) : 0;
+    int64_t failed = have_failed ? review->measurement->closed_out : 0;
     int64_t requests = (int64_t)review->measurement->request_count;
 
     if (metric == METRIC_SUCCESS_RATIO && requests > 0) {
@@ -161,7 +161,7 @@ static const char *listeners_text(const struct review *review)
 
 struct slow_newcomers {
     size_t count;
-    nanos time; /* each stands for the time since the one before */
+    int64_t requests; /* each stands for those since the one before */
 };
 
 /* What the quickest one took is granted for the handshake. One whom bascule gave up might have
@@ -170,6 +170,7 @@ static void add_slower(struct slow_newcomers *slow, const struct review *review,
                        nanos limit)
 {
     const struct journal *journal = review->journal;
+    const struct traffic *traffic = &review->scenario->traffic;
     nanos quickest = NANOS_NEVER;
     nanos before = 0;
 
@@ -180,7 +181,8 @@ static void add_slower(struct slow_newcomers *slow, const struct review *review,
             if (wait - quickest > limit ||
                 (event->asked.outcome == OUTCOME_TIMEOUT && was_closed_for_long(review))) {
                 slow->count++;
-                slow->time += event->at - before;
+                slow->requests +=
+                    rate_first_from(traffic, event->at) - rate_first_from(traffic, before);
             }
             quickest = event->asked.right ? nanos_min(quickest, wait) : quickest;
             before = event->at;
@@ -188,28 +190,28 @@ static void add_slower(struct slow_newcomers *slow, const struct review *review,
     }
 }
 
-/* Returns for how long the bound lets all callers wait; NANOS_NEVER if it is not about waiting. */
-static nanos room_for_waits(const struct review *review, const struct expectation *bound)
+/* Returns how many callers the bound lets wait; INT64_MAX if it is not about waiting. */
+static int64_t room_for_waits(const struct review *review, const struct expectation *bound)
 {
+    int64_t requests = (int64_t)review->measurement->request_count;
+
     if (bound->metric >= METRIC_LATENCY_P50 && bound->metric <= METRIC_SERVICE_MAX) {
-        return review->measurement->traffic_end / 1000 *
-               (nanos)measure_thousandths_beyond(bound->metric);
+        return requests * (int64_t)measure_thousandths_beyond(bound->metric) / 1000;
     }
-    if (bound->metric == METRIC_SLOW_REQUESTS &&
-        bound->limit < (int64_t)review->measurement->request_count) {
-        return bound->limit * rate_resolution(&review->scenario->traffic);
+    if (bound->metric == METRIC_SLOW_REQUESTS && bound->limit < requests) {
+        return bound->limit;
     }
-    return bound->metric == METRIC_WORST_LATENCY ? 0 : NANOS_NEVER;
+    return bound->metric == METRIC_WORST_LATENCY ? 0 : INT64_MAX;
 }
 
 static const char *waits_text(const struct review *review, const struct expectation *bound)
 {
     const struct scenario *scenario = review->scenario;
-    nanos room = room_for_waits(review, bound);
+    int64_t room = room_for_waits(review, bound);
     nanos limit = bound->metric == METRIC_SLOW_REQUESTS ? scenario->traffic.slow : bound->limit;
     struct slow_newcomers slow = {.count = 0};
 
-    if (room == NANOS_NEVER || !verdict_is_upper_bound(bound) ||
+    if (room == INT64_MAX || !verdict_is_upper_bound(bound) ||
         !scenario_leaves_no_choice(scenario)) {
         return NULL;
     }
@@ -218,7 +220,7 @@ static const char *waits_text(const struct review *review, const struct expectat
             add_slower(&slow, review, node, limit);
         }
     }
-    return slow.count < VERDICT_CALLERS_MIN || slow.time <= room
+    return slow.count < VERDICT_CALLERS_MIN || slow.requests <= room
                ? NULL
                : arena_printf(review->arena,
                               "%zu new connections waited for longer than '%s' allows, or until "

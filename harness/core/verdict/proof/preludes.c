@@ -139,6 +139,16 @@ static bool is_hollow_from_a_rise(const struct review *review, const struct run_
     return false;
 }
 
+/* A fault or ramp at the very start leaves no past, and what decays later would never be news. */
+static bool is_hollow_after_a_past(const struct review *review, const struct run_result *run,
+                                   nanos until)
+{
+    return until > review->measurement->first_fault &&
+           is_hollow_from(review, *run, until,
+                          arena_printf(review->arena, "with the first %s as what is usual: ",
+                                       verdict_nanos_text(review->arena, until)));
+}
+
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run)
 {
     const struct measurement *measurement = review->measurement;
@@ -164,7 +174,9 @@ bool verdict_rests_on_prelude(const struct review *review, const struct run_resu
         past_until = record->applied;
         count++;
     }
-    return is_hollow_from_a_rise(review, run);
+    return is_hollow_from_a_rise(review, run) ||
+           is_hollow_after_a_past(review, run, measurement->past_for_answers) ||
+           is_hollow_after_a_past(review, run, measurement->past_for_streams);
 }
 
 bool verdict_rests_on_backdrop(const struct review *review, struct run_result *run)

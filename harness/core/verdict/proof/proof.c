@@ -402,6 +402,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_early_return(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_growing_queue(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_sparse_traffic(review)) ||
+        add_if_any(review, REASON_NOT_MEASURED, verdict_peak_without_writes(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, unmissable_text(review))) {
         return true;

@@ -56,6 +56,8 @@ void verdict_find_what_figures_hide(const struct review *review);
 const char *verdict_why_finds_prove_nothing(const struct review *review);
 /* Returns that no write met the fault, or NULL. */
 const char *verdict_untried_writes(const struct review *review, const struct fault *fault);
+/* Likewise of the highest rate, where the load rises. */
+const char *verdict_peak_without_writes(const struct review *review);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 /* Returns which fault met nobody because its node had been given up before, or NULL. */

@@ -110,3 +110,33 @@ const char *verdict_untried_writes(const struct review *review, const struct fau
                         were_spared ? "while" : "after", fault->id,
                         were_spared ? "held" : "was done");
 }
+
+const char *verdict_peak_without_writes(const struct review *review)
+{
+    const struct traffic *traffic = &review->scenario->traffic;
+    const nanos end = review->measurement->traffic_end;
+    uint64_t peak = traffic->rate_micro + 1;
+    nanos untried = 0;
+
+    for (size_t i = 0; i < traffic->change_count; i++) {
+        peak = traffic->changes[i].rate_micro > peak ? traffic->changes[i].rate_micro : peak;
+    }
+    for (size_t i = 0; are_writes_asked(review->scenario) && i < traffic->change_count; i++) {
+        nanos from = nanos_min(traffic->changes[i].at, end);
+        nanos to = i + 1 < traffic->change_count ? nanos_min(traffic->changes[i + 1].at, end) : end;
+        if (traffic->changes[i].rate_micro < peak) {
+            continue;
+        }
+        if (has_write_come(review, NULL, from, to)) {
+            return NULL;
+        }
+        untried += to - from;
+    }
+    return untried < QUIET_NS
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "no write%s came at the peak of the load, so nobody knows what becomes of "
+                     "one; raise the 'weight' of writes, or let the peak last longer",
+                     review->scenario->verify.enabled ? " that 'verify' asks for" : "");
+}
