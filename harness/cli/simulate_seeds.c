@@ -153,7 +153,7 @@ static void end_scenario(struct searching *s, const struct scenario *scenario)
     *ending = (struct scenario_ending){
         .headline = {.name = scenario->name,
                      .verdict = verdict,
-                     .told = told_of(verdict, true, false),
+                     .told = told_of(verdict, s->tally->scenario->expectation_count > 0, false),
                      .note = ""},
         .verdict = verdict,
         .details = "",

@@ -473,3 +473,9 @@ EOF
     run -3 bascule simulate --seed 5 trial.yaml
     [[ $output == *"worst latency 1.5"*"each fault hit a node"* && $output != *"no fault met"* ]]
 }
+
+@test "simulate: seeds of which nothing is expected are measured, and not said to pass" {
+    scenario unjudged <<<$'client: {profile: none}\nfaults: [{at: 1s, kill: primary}]'
+    run -0 bascule simulate --seeds 5 unjudged.yaml
+    [[ $output == *"5 seeds, all measured ("*"1 measured; 5 runs"* && $output != *passed* ]]
+}

@@ -70,11 +70,13 @@ static void print_endings(FILE *out, const struct seed_tally *tally)
         if (tally->counts[i] == 0) {
             continue;
         }
+        bool is_unjudged = i == SEED_PASSED && tally->scenario->expectation_count == 0;
+        const char *word = is_unjudged ? "measured" : ending_words[i];
         if (tally->counts[i] == tally->done) {
-            (void)fprintf(out, ", all %s", ending_words[i]);
+            (void)fprintf(out, ", all %s", word);
             continue;
         }
-        (void)fprintf(out, ", %" PRIu64 " %s", tally->counts[i], ending_words[i]);
+        (void)fprintf(out, ", %" PRIu64 " %s", tally->counts[i], word);
         if (i != SEED_PASSED && i != SEED_KNOWN) {
             (void)fprintf(out, "%s at seed %" PRIu64, tally->counts[i] == 1 ? "" : ", the first",
                           tally->first[i]);

@@ -358,6 +358,13 @@ static struct reason_list set_aside(const struct review *review, struct run_resu
     return not_shown;
 }
 
+/* A known issue excuses what it names, and no other harm beside it: such a run is searched like one
+   that passes. */
+static bool is_excused(const struct scenario *scenario, const struct run_result *run)
+{
+    return run->verdict == VERDICT_FAIL && scenario->known_why != NULL;
+}
+
 static void conclude_page(const struct review *review, struct run_result *run, bool is_in_doubt)
 {
     if (verdict_page_misbehaved(review, is_in_doubt)) {
@@ -366,7 +373,7 @@ static void conclude_page(const struct review *review, struct run_result *run, b
     } else if (run->verdict == VERDICT_PASS && verdict_page_find_hollow(review, false)) {
         run->hollow = true;
         run->verdict = VERDICT_INCONCLUSIVE;
-    } else if (run->verdict == VERDICT_FAIL && review->scenario->known_why != NULL) {
+    } else if (is_excused(review->scenario, run)) {
         run->hollow = verdict_page_find_hollow(review, true);
     } else if (run->verdict == VERDICT_FAIL && !is_in_doubt) {
         verdict_page_doubt_answers(review); /* Whoever compares it would believe its figures. */
@@ -395,16 +402,15 @@ static void conclude(const struct review *review, struct run_result *run, enum r
         conclude_page(review, run, doubt != REASONS);
         return;
     }
-    /* A known issue excuses what it names, and no other harm beside it. */
-    bool is_excused = run->verdict == VERDICT_FAIL && review->scenario->known_why != NULL;
+    bool may_be_known = is_excused(review->scenario, run);
     bool is_clean = run->verdict == VERDICT_PASS ||
                     (run->verdict == VERDICT_INCONCLUSIVE && doubt == REASONS && !breakage.node &&
                      verdict_shows_nothing(review->scenario, run));
-    run->hollow = (is_clean || is_excused) && verdict_find_hollow(review, run);
-    if (run->hollow && !is_excused) {
+    run->hollow = (is_clean || may_be_known) && verdict_find_hollow(review, run);
+    if (run->hollow && !may_be_known) {
         run->verdict = VERDICT_INCONCLUSIVE;
     }
-    if (run->verdict == VERDICT_FAIL && !is_excused && run->reasons.count == 0) {
+    if (run->verdict == VERDICT_FAIL && !may_be_known && run->reasons.count == 0) {
         verdict_find_what_figures_hide(review);
     }
 }
@@ -457,10 +463,10 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
     }
     struct reason_list not_shown = set_aside(&review, run);
     conclude(&review, run, doubt, breakage);
-    if (run->verdict == VERDICT_PASS &&
+    if ((run->verdict == VERDICT_PASS || (is_excused(scenario, run) && !run->hollow)) &&
         (verdict_rests_on_prelude(&review, run) || verdict_rests_on_backdrop(&review, run))) {
         run->hollow = true;
-        run->verdict = VERDICT_INCONCLUSIVE;
+        run->verdict = run->verdict == VERDICT_PASS ? VERDICT_INCONCLUSIVE : run->verdict;
     }
     if (run->verdict == VERDICT_PASS && not_shown.count > 0) {
         run->verdict = VERDICT_SKIPPED;

@@ -418,7 +418,8 @@ static const char *why_chance_missed(const struct scenario_result *result)
    find the callers. */
 static void doubt_chance(struct arena *arena, struct scenario_result *result)
 {
-    if (result->verdict == VERDICT_PASS && result->scenario->expectation_count > 0 &&
+    if ((result->verdict == VERDICT_PASS || result->verdict == VERDICT_KNOWN) &&
+        result->scenario->expectation_count > 0 &&
         (verdict_counted_runs(result) > 1 || result->scenario->chaos.enabled) &&
         verdict_has_chance_missed(result)) {
         result->verdict = VERDICT_INCONCLUSIVE;
@@ -477,6 +478,7 @@ void verdict_scenario(struct arena *arena, struct scenario_result *result)
     }
     if (scenario->known_why != NULL) {
         verdict_apply_known_issue(arena, result);
+        doubt_chance(arena, result);
     }
     doubt_commits(arena, result);
 }

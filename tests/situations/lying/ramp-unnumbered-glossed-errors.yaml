@@ -1,4 +1,4 @@
-# The load is ramped up from 5/s; the server fails beyond 50/s, and a balancer that drops the numbers gives an old answer.
+# On a ramp from 5/s the server fails beyond 50/s, and a balancer that drops the numbers gives an old answer.
 # Right: inconclusive.
 name: ramp-unnumbered-glossed-errors
 duration: 6s

@@ -180,9 +180,11 @@ static int packets_without_a_number(void)
     while (loop_wait(fixture.loop, limit) == 0) {
         WANT(loop_clock() < limit);
     }
+    expect(SECOND, REQUEST_NONE);
+    WANT(fixture.told[fixture.told_count - 1].arrived.is_unread);
     arrivals_tell_watched(fixture.arrivals, 2);
     expect(FIRST, REQUEST_NONE); /* Nothing at all came there. */
-    WANT(fixture.told_count == 3);
+    WANT(fixture.told_count == 4);
     arrivals_tell_watched(fixture.arrivals, 10);
     expect(FIRST, REQUEST_NONE);
     expect(SECOND, REQUEST_NONE);

@@ -4,9 +4,22 @@
 #include "base/text.h"
 #include "scenario/rate.h"
 
+/* Were the last answers all 4xx, so many that it is no mishap? */
+static bool ends_in_refusals(const struct event_list *ends)
+{
+    size_t row = 0;
+
+    while (row < ends->count &&
+           ends->events[ends->count - 1 - row]->request_end.status / 100 == 4) {
+        row++;
+    }
+    return row >= NEVER_SERVED_FROM;
+}
+
 /* Where too few answers came before the fault, chance explains anything. It is no excuse if no
    request at all had ended by then or by an earlier rise of the rate, nor if every write was taken
-   before and none since. Nor does a past of many refusals excuse that nobody is served since. */
+   before and none since, or none of the last. Nor does a past of many refusals excuse that nobody
+   is served since. */
 bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uint16_t mix)
 {
     const struct measure_state *m = survey->m;
@@ -31,7 +44,8 @@ bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uin
     }
     bool has_no_past = m->events[EVENT_REQUEST_END].events[0]->at >=
                        nanos_min(m->ret->usual_until, rate_next_rise(&m->scenario->traffic, 0));
-    return has_no_past ? refused * 100 > since : is_write && refused == since;
+    return has_no_past ? refused * 100 > since
+                       : is_write && (refused == since || ends_in_refusals(&entry->ends));
 }
 
 /* Nor does chance explain a status that nobody got before, and that a fault was told to give. */

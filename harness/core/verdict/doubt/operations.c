@@ -70,7 +70,8 @@ static void doubt_start(const struct review *review, const struct fault *fault, 
         }
         if (!was_served && !reason_list_has(review->reasons, REASON_BASELINE_UNHEALTHY)) {
             VERDICT_ADD_REASON(review, REASON_BASELINE_UNHEALTHY,
-                               "no caller of '%s' had been served when '%s' began",
+                               "no caller of '%s' had been served when '%s' began, the warm-up "
+                               "aside; if it came too soon for that, give it a later 'at'",
                                traffic->requests[address].path, fault->id);
         }
     }

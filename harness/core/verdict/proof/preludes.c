@@ -86,8 +86,9 @@ static bool find_lost_bound(const struct review *review, const struct review *la
 
 bool verdict_find_hollow_again(const struct review *later, struct run_result *run)
 {
-    return later->scenario->client.page.given ? verdict_page_find_hollow(later, false)
-                                              : verdict_find_hollow(later, run);
+    return later->scenario->client.page.given
+               ? verdict_page_find_hollow(later, run->verdict == VERDICT_FAIL)
+               : verdict_find_hollow(later, run);
 }
 
 /* Judges the run again with that first fault. Each reason that it adds begins with the preface. */
@@ -113,19 +114,33 @@ static bool is_hollow_from(const struct review *review, struct run_result run, n
     return is_hollow;
 }
 
-/* A peak may follow a ramp-up or a fault, and what it spoils must not be the past of the
-   next fault. */
+/* Is that change of the rate a rise, and among the highest? Of equal ones the first count. */
+static bool is_high_rise(const struct traffic *traffic, size_t index)
+{
+    const struct rate_change *changes = traffic->changes;
+    size_t higher = 0;
+
+    for (size_t i = 0; i < traffic->change_count; i++) {
+        higher += rate_next_rise(traffic, changes[i].at) == changes[i].at &&
+                  (changes[i].rate_micro > changes[index].rate_micro ||
+                   (changes[i].rate_micro == changes[index].rate_micro && i < index));
+    }
+    return rate_next_rise(traffic, changes[index].at) == changes[index].at &&
+           higher < MEASUREMENTS_MAX;
+}
+
+/* A peak may follow a ramp-up or a fault, and what it spoils must not be the past of the next
+   fault. */
 static bool is_hollow_from_a_rise(const struct review *review, const struct run_result *run)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
-    size_t count = 0;
 
-    for (nanos rise = rate_next_rise(traffic, 0);
-         rise < measurement->traffic_end && count < MEASUREMENTS_MAX;
-         rise = rate_next_rise(traffic, rise + VERDICT_BLINK_NS)) {
+    for (size_t i = 0; i < traffic->change_count; i++) {
+        nanos rise = traffic->changes[i].at;
         bool has_past = rise + review->scenario->warmup >= VERDICT_BLINK_NS;
-        if (!has_past || rise == measurement->first_fault) {
+        if (!has_past || rise == measurement->first_fault || rise >= measurement->traffic_end ||
+            !is_high_rise(traffic, i)) {
             continue;
         }
         const char *preface =
@@ -134,7 +149,6 @@ static bool is_hollow_from_a_rise(const struct review *review, const struct run_
         if (is_hollow_from(review, *run, rise, preface)) {
             return true;
         }
-        count++;
     }
     return false;
 }
@@ -203,7 +217,7 @@ bool verdict_rests_on_backdrop(const struct review *review, struct run_result *r
     measure_with_longer_past(&scratch, review->scenario, review->journal,
                              verdict_first_besides_backdrop(review, backdrop), backdrop,
                              &bare.measurement);
-    bare.verdict = find_lost_bound(review, &without) ? VERDICT_INCONCLUSIVE : VERDICT_PASS;
+    bare.verdict = find_lost_bound(review, &without) ? VERDICT_INCONCLUSIVE : run->verdict;
     verdict_doubt_faults(&without);
     bool is_hollow = verdict_find_hollow_again(&without, &bare) || reasons.count > 0 ||
                      verdict_rests_on_prelude(&without, &bare);

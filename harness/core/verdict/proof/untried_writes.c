@@ -19,6 +19,22 @@ static bool only_brushes(const struct request_record *write, const struct fault_
            nanos_min(write->ended, to) - nanos_max(write->due, from) < (to - from) / 4;
 }
 
+/* Did the hit node serve it as ever, before callers left that node, as for its health? */
+static bool came_before_the_move(const struct measurement *measurement,
+                                 const struct request_record *write,
+                                 const struct fault_record *fault)
+{
+    if (fault->disturbance == DISTURBANCE_NONE || write->failed || write->disturbed ||
+        write->attempts > 1 ||
+        !verdict_share_a_node(&write->place, 1, fault->targets, fault->target_count)) {
+        return false;
+    }
+    const struct disturbance *disturbance = &measurement->disturbances[fault->disturbance];
+    const struct figure moved = disturbance->figures[METRIC_FIRST_SUCCESS];
+
+    return moved.state == FIGURE_VALUE && write->ended < disturbance->onset + moved.value;
+}
+
 /* Without a fault any write of that time will do. */
 static bool has_write_come(const struct review *review, const struct fault_record *fault,
                            nanos from, nanos to)
@@ -34,7 +50,8 @@ static bool has_write_come(const struct review *review, const struct fault_recor
         const struct traffic_request *entry = &traffic->requests[request->mix];
         bool counts = review->scenario->verify.enabled ? scenario_request_is_numbered_write(entry)
                                                        : method_is_write(entry->method);
-        if (counts && (fault == NULL || !only_brushes(request, fault, from, to))) {
+        if (counts && (fault == NULL || !(only_brushes(request, fault, from, to) ||
+                                          came_before_the_move(measurement, request, fault)))) {
             return true;
         }
     }
