@@ -19,7 +19,7 @@ all_passed() {
     run bascule simulate --seed 1 --seeds "$seeds" "$@"
     [[ $output == *": $seeds seeds, "* || $output == *" skipped; 0 runs "* ]]
     while read -r name how; do
-        if [[ $how != "all passed" && " $otherwise " != *" $name "* ]] && ! is_awaited "$name"; then
+        if [[ $how != "all "@(passed|measured) && " $otherwise " != *" $name "* ]] && ! is_awaited "$name"; then
             echo "$name: of $seeds seeds $how"
             wrong=1
         fi

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-static const struct scenario scenario = {.name = "sample"};
+static const struct scenario scenario = {.name = "sample", .expectation_count = 1};
 
 static struct seed_outcome outcome(uint64_t seed, enum seed_ending ending, int64_t switchover)
 {

@@ -280,13 +280,31 @@ static nanos unended_giving_up(const struct review *review, bool has_settled)
                : wait;
 }
 
+/* Did the very last request fail, or one that came when others were being served again? */
+static bool do_failures_go_on(const struct measurement *measurement, nanos onset)
+{
+    nanos served = NANOS_NEVER;
+
+    for (size_t i = measure_requests_first_due(measurement, onset); i < measurement->request_count;
+         i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->failed && record->due > served) {
+            return true;
+        }
+        served = record->success ? nanos_min(served, record->ended) : served;
+    }
+    return measurement->request_count > 0 &&
+           measurement->requests[measurement->request_count - 1].failed;
+}
+
 /* Returns for how long callers had been using this budget up at the end, or 0. A share that goes on
    failing uses up any count, but not any ratio. Soon after a fault failures are no news, unless a
    whole group has not come out of them. */
 static nanos unended_spending(const struct review *review, const struct expectation *bound,
-                              bool has_settled)
+                              nanos onset)
 {
     const struct measurement *measurement = review->measurement;
+    bool has_settled = onset <= measurement->traffic_end - MEASURE_LATE_FAULT_NS;
     bool is_upper = verdict_is_upper_bound(bound);
     bool is_count = bound->metric == METRIC_FAILED_REQUESTS && is_upper;
     bool is_ratio = bound->metric == METRIC_SUCCESS_RATIO && !is_upper;
@@ -305,7 +323,10 @@ static nanos unended_spending(const struct review *review, const struct expectat
         return verdict_time_beyond_percentile(measurement, bound);
     }
     nanos wait = unended_row(review, UNSERVED_FAILED);
-    return wait == 0 && has_settled && (is_count || ends_far_below(measurement, bound))
+    if (!has_settled) {
+        return do_failures_go_on(measurement, onset) ? wait : 0;
+    }
+    return wait == 0 && (is_count || ends_far_below(measurement, bound))
                ? unended_share(review, UNSERVED_FAILED, lately(review))
                : wait;
 }
@@ -374,13 +395,12 @@ static const char *open_budget_text(const struct review *review, nanos onset, na
     if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
         return NULL;
     }
-    bool has_settled = onset <= review->measurement->traffic_end - MEASURE_LATE_FAULT_NS;
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (verdict_is_known_to_fail(review, bound)) {
             continue;
         }
-        nanos wait = unended_spending(review, bound, has_settled);
+        nanos wait = unended_spending(review, bound, onset);
         if (wait > excused) {
             bool is_of_waits =
                 bound->metric == METRIC_SLOW_REQUESTS || metric_unit(bound->metric) == UNIT_NANOS;
