@@ -1,0 +1,14 @@
+# A deploy closes the port for 1.5 s at 50/s; its own outage is bounded.
+# Right: inconclusive.
+name: newcomers-own-outage
+duration: 4s
+nodes: [{name: a, command: [../moody, $(address), $(port), conf=$(dir)/a]}]
+client: {profile: none}
+traffic: {rate: 50/s, requests: [{path: /items}]}
+faults:
+  - at: 1s
+    run: [../sway, a, listen=no, --, sleep, "1.5", --, a]
+    settle: 1s
+    inside: true
+    expect: {outage: < 500ms}
+expect: {downtime: < 3s}

@@ -1,0 +1,16 @@
+# A small step, and at the peak a balancer that drops the numbers answers by itself.
+# Right: inconclusive.
+name: step-and-peak
+duration: 7s
+nodes:
+  - {name: a, command: [../moody, $(address), $(port)]}
+  - {name: b, command: [../moody, $(address), $(port)]}
+services:
+  - name: lb
+    port: 8000
+    command: [../balancer, $(address), $(port), "$(address.a):$(port.a)", forgets, limits]
+client: {direct: "http://127.0.0.1:8000"}
+traffic:
+  rate: [5/s, {at: 0s, rate: 20/s}, {at: 4s, rate: 80/s}]
+  requests: [{path: /items}]
+expect: {failed_requests: 0}
