@@ -358,10 +358,9 @@ const struct command command_replay = {
     .operands = "REPORT.json [SCENARIO]",
     .about =
         "Runs the scenario that a report holds with the recorded seeds, settings, times and\n"
-        "drawn targets, for real or in virtual time, and judges it anew. Runs that a rerun took "
-        "the\n"
-        "place of are left out. A report whose schedule does not follow from its scenario and\n"
-        "its seed was edited, and is refused. Programs that it would start are only shown,\n"
+        "drawn targets, for real or in virtual time, and judges it anew. Runs that a rerun took\n"
+        "the place of are left out. A report whose schedule does not follow from its scenario\n"
+        "and its seed was edited, and is refused. Programs that it would start are only shown,\n"
         "unless they are allowed, or the scenario's own unchanged file is named as well.\n"
         "\n"
         "Exit status as of bascule run; 2 also: no report, of another version, or edited, or\n"

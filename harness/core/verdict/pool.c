@@ -199,8 +199,7 @@ struct pooled_figure verdict_pool(struct arena *scratch, const struct scenario_r
     return pool_summary(&pool);
 }
 
-/* A `.p95` means that 19 of 20 figures keep the bound, so that of a lower one counts from the top.
- */
+/* A `.p95` means that 19 of 20 figures keep the bound, so a lower one counts from the top. */
 static struct pooled_figure summary_for(const struct pool *pool, const struct expectation *bound)
 {
     struct pooled_figure summary = pool_summary(pool);

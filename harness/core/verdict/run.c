@@ -432,6 +432,18 @@ static const char *false_successes_of(const struct review *review, const struct 
                                                           : verdict_uncounted_duplicates(review);
 }
 
+/* Such a run counts, even if its faults met nobody. */
+static bool has_unannounced_failure(const struct review *review, const struct run_result *run)
+{
+    for (size_t i = 0; i < run->result_count; i++) {
+        if (run->results[i].verdict == VERDICT_FAIL &&
+            !verdict_is_known_to_fail(review, run->results[i].expectation)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void verdict_run(struct arena *arena, const struct scenario *scenario,
                  const struct journal *journal, struct run_result *run)
 {
@@ -468,6 +480,7 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
         run->hollow = true;
         run->verdict = run->verdict == VERDICT_PASS ? VERDICT_INCONCLUSIVE : run->verdict;
     }
+    run->idle = run->idle && !has_unannounced_failure(&review, run);
     if (run->verdict == VERDICT_PASS && not_shown.count > 0) {
         run->verdict = VERDICT_SKIPPED;
         run->reasons = not_shown;

@@ -158,7 +158,7 @@ static void doubt_backdrop(struct arena *arena, struct figure without,
 }
 
 /* An election, a drawn moment or an `undo` that undoes nothing lets a written fault miss callers in
- * some runs. These must not make a percentile. */
+   some runs. These must not make a percentile. */
 static void doubt_spared_runs(struct arena *arena, const struct scenario_result *result,
                               struct expectation_result *pooled)
 {

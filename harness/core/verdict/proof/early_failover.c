@@ -23,7 +23,7 @@ static bool is_giving_up(const struct event *event)
 }
 
 /* Returns the node that callers began with, if one of them, or a health check, waited for it in
- * vain before the first fault. */
+   vain before the first fault. */
 static uint16_t find_left_node(const struct review *review)
 {
     uint16_t first = NODE_NONE;

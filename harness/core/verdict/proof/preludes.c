@@ -9,7 +9,8 @@
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
    A rise of the load ends the past too, and so is a prelude to the first fault. And each rise may
-   itself be what matters, after a ramp-up or a fault.
+   itself be what matters, after a ramp-up or a fault. Where these come too early to leave a past,
+   the first answers and events are taken for one.
    A backdrop (backdrop.c) may last, or come later. So the run is also judged as if it had never
    come.
 
