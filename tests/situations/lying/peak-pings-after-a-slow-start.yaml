@@ -10,5 +10,5 @@ traffic:
   rate: [5/s, {at: 5s, rate: 40/s}, {at: 6s, rate: 10/s}]
   requests: [{path: /items}]
   streams: [{kind: sse, path: /events, interval: 1s}]
-faults: [{at: 0s, for: 700ms, delay: a, by: 600ms}]
+faults: [{at: 0s, for: 1100ms, delay: a, by: 700ms}]
 expect: {failed_requests: 0, stream_gap: < 2s}

@@ -45,6 +45,19 @@ nanos measure_streams_usual_until(const struct measure_state *m, const struct ev
     return count >= REGULAR_EVENTS ? until : m->ret->first_fault;
 }
 
+/* Where a later fault is taken for the first, the past has faults of its own. */
+static bool has_fault_come_or_gone(const struct measure_state *m, nanos from, nanos to)
+{
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        const struct fault_record *fault = &m->ret->faults[i];
+        if ((fault->applied >= from && fault->applied < to) ||
+            (fault->cleared >= from && fault->cleared < to)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Had the other events come in time while all was as usual, and often enough to tell? */
 static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
 {
@@ -58,11 +71,14 @@ static bool needs_no_heartbeats(const struct measure_state *m, uint32_t caller)
         if (event->at >= until || event->stream.is_heartbeat) {
             continue;
         }
-        if (count++ > 0 &&
+        bool is_late =
+            count > 0 &&
             measure_streams_is_too_long(
-                m, caller, measure_streams_usual_gap(&m->callers[caller], last, event->at))) {
+                m, caller, measure_streams_usual_gap(&m->callers[caller], last, event->at));
+        if (is_late && !has_fault_come_or_gone(m, last, event->at)) {
             return false;
         }
+        count += !is_late;
         last = event->at;
     }
     return count >= REGULAR_EVENTS && until != NANOS_NEVER &&
