@@ -271,6 +271,15 @@ YAML
     [ -c /dev/full ] && [ -L /dev/stdout ]
 }
 
+@test "render: the reports of another run in a folder below are not passed over in silence" {
+    scenario calm <<<'expect: {failed_requests: 0}'
+    bascule simulate -o both calm.yaml
+    bascule simulate -o both/nightly calm.yaml
+    mkdir both/pictures
+    run -0 --separate-stderr bascule render both
+    [ "$stderr" = "both/nightly: passed over: it has a report (*.json) too; name it by itself" ]
+}
+
 @test "render: a folder that takes nothing is exit 3" {
     simulated
     run -3 --separate-stderr bascule render --format html -o /dev/null/pages old

@@ -105,6 +105,23 @@ static bool is_elsewhere(struct file_list *list, const FTSENT *folder)
     return true;
 }
 
+/* Nobody must take what a flat search has found for all there is. */
+static void tell_if_more_is_below(const struct file_list *list, FTS *tree, const FTSENT *folder)
+{
+    /* The walk has one buffer for all paths, which a look at the children changes. */
+    const char *path =
+        utf8_printable(list->arena, arena_printf(list->arena, "%s", folder->fts_path));
+    const FTSENT *child = fts_children(tree, FTS_NAMEONLY);
+
+    while (child != NULL && !is_wanted(list, child->fts_name)) {
+        child = child->fts_link;
+    }
+    if (child != NULL) {
+        (void)fprintf(stderr, "%s: passed over: it has a %s too; name it by itself\n", path,
+                      list->wanted->kind);
+    }
+}
+
 /* Returns how many wanted files the entry is: 1 or 0. */
 static size_t visit(struct file_list *list, FTS *tree, FTSENT *entry)
 {
@@ -113,7 +130,10 @@ static size_t visit(struct file_list *list, FTS *tree, FTSENT *entry)
 
     switch (entry->fts_info) {
     case FTS_D:
-        if (hidden || (below && list->wanted->flat) || is_elsewhere(list, entry)) {
+        if (hidden || is_elsewhere(list, entry)) {
+            (void)fts_set(tree, entry, FTS_SKIP);
+        } else if (below && list->wanted->flat) {
+            tell_if_more_is_below(list, tree, entry);
             (void)fts_set(tree, entry, FTS_SKIP);
         }
         return 0;
