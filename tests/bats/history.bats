@@ -69,6 +69,22 @@ YAML
     is_ascii "$output"
 }
 
+@test "history: what expects nothing was measured, and is no pass in text, pages or the rows of its runs" {
+    scenario open <<'YAML'
+repeat: 2
+faults: [{at: 1s, kill: all}]
+YAML
+    bascule simulate --format html -o days open.yaml
+    run -0 bascule history days
+    [[ $output == *$'\n  verdict     m  last measured\n'* ]]
+    bascule history --format html days >history.html
+    for page in history.html days/open.html; do
+        grep -qF '>MEASURED<' "$page"
+        run -1 grep -F '>PASS<' "$page"
+    done
+    bascule history --format json days | jq -e '.scenarios[0].reports[0].verdict == "pass"'
+}
+
 @test "history: simulated reports are a series of their own, a copy counts once" {
     five_days
     cp days/05/frozen.json days/copy.json

@@ -95,20 +95,10 @@ static const char *block_of(struct document_figure figure, double highest, bool 
     return plain ? letters[level] : blocks[level];
 }
 
-static char mark_of(const char *verdict)
-{
-    static const struct {
-        const char *verdict;
-        char mark;
-    } marks[] = {{"pass", '.'}, {"fail", 'F'}, {"known", 'k'}, {"inconclusive", '?'}};
-
-    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        if (text_equal(marks[i].verdict, verdict)) {
-            return marks[i].mark;
-        }
-    }
-    return 's';
-}
+static const char marks[TOLDS] = {
+    [TOLD_PASSED] = '.',       [TOLD_MEASURED] = 'm',  [TOLD_FAILED] = 'F',  [TOLD_KNOWN] = 'k',
+    [TOLD_INCONCLUSIVE] = '?', [TOLD_NOT_SHOWN] = 's', [TOLD_SKIPPED] = 's',
+};
 
 static size_t first_drawn(const struct history_series *series)
 {
@@ -174,10 +164,10 @@ static void put_series(const struct history_drawing *drawing)
     }
     (void)fprintf(drawing->out, "  %-10s  ", TEXT_VERDICT);
     for (size_t i = first_drawn(series); i < series->count; i++) {
-        (void)fputc(mark_of(series->reports[i].verdict), drawing->out);
+        (void)fputc(marks[series->reports[i].told], drawing->out);
     }
     (void)fprintf(drawing->out, "  " TEXT_LAST_VERDICT "\n",
-                  utf8_printable(drawing->arena, series->reports[series->count - 1].verdict));
+                  told_word(series->reports[series->count - 1].told));
 }
 
 void history_write_text(FILE *out, struct arena *arena, const struct archive *archive,

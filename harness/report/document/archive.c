@@ -3,6 +3,7 @@
 
 #include "base/check.h"
 #include "base/text.h"
+#include "report/document/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -231,6 +232,7 @@ static struct archive_report record_of(struct arena *arena, const struct documen
         .version = copy_text(arena, document->tool_version),
         .started_at = copy_text(arena, document->started_at),
         .verdict = copy_text(arena, document->verdict),
+        .told = document_words_told(document, document->verdict),
         .target_ms = document->target_ms,
         .expects_switchover = document_expects(document, "switchover"),
         .switchover_ms = headline.switchover_ms,

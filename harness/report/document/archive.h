@@ -7,6 +7,7 @@
 #include "base/arena.h"
 #include "base/error.h"
 #include "report/document/document.h"
+#include "report/words/told.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -79,6 +80,7 @@ struct archive_report {
     const char *version;    /* of the bascule that wrote it */
     const char *started_at; /* NULL: simulated */
     const char *verdict;
+    enum told_verdict told;
     double target_ms; /* what a switchover should stay below */
     bool expects_switchover;
     double resolution_ms;     /* the coarsest of its runs; 0: no traffic */

@@ -149,6 +149,14 @@ static const char *consent_option(struct arena *arena, const struct document *do
                          : arena_printf(arena, " %s", shell_word(arena, document->file));
 }
 
+enum told_verdict document_words_told(const struct document *document, const char *verdict)
+{
+    bool expects = document->expectation_count > 0 || document_words_note(document)[0] != '\0';
+
+    return told_of(document_words_verdict(verdict), expects,
+                   document_has_reason(document, "not_shown"));
+}
+
 const char *document_words_replay(struct arena *arena, const struct document *document)
 {
     return arena_printf(arena, "bascule replay%s %s%s",

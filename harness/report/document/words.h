@@ -6,6 +6,7 @@
 #include "base/figure.h"
 #include "core/verdict/verdict.h"
 #include "report/document/document.h"
+#include "report/words/told.h"
 
 /* Of a metric as a report names it, "switchover.p95" and "share.NODE" too; a ratio if it is
    unknown. */
@@ -33,6 +34,9 @@ const char *document_words_expectation(struct arena *arena, const struct documen
 
 /* "must fail", "must be inconclusive"; "" where the verdict means what it says. */
 const char *document_words_note(const struct document *document);
+
+/* How people are told a verdict of that report, be it the scenario's or that of one run. */
+enum told_verdict document_words_told(const struct document *document, const char *verdict);
 
 /* "bascule replay reports/kill-primary.json": a line for a shell. */
 const char *document_words_replay(struct arena *arena, const struct document *document);

@@ -53,7 +53,7 @@ static double y_of(const struct chart *chart, struct document_figure figure)
 
 static bool is_bad(const struct archive_report *report)
 {
-    return report->verdict[0] == 'f' || report->verdict[0] == 'i';
+    return report->told == TOLD_FAILED || report->told == TOLD_INCONCLUSIVE;
 }
 
 static const char *start_text(const struct archive_report *report)
@@ -104,7 +104,7 @@ static void put_dot(const struct chart *chart, size_t index, bool bad)
         html_put(page, "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\">", x, y, size);
     }
     html_put(page, "<title>%s: %s, %s</title></%s>", html_text(page, start_text(report)),
-             html_ms(page, figure), html_text(page, report->verdict), bad ? "path" : "circle");
+             html_ms(page, figure), told_word(report->told), bad ? "path" : "circle");
 }
 
 static void put_dots(const struct chart *chart)
@@ -287,7 +287,7 @@ static void put_table(const struct page *page, const struct history_series *seri
                  "<tr style=\"white-space:nowrap\"><td>%s</td><td>%s</td><td "
                  "class=\"n\">%s</td><td class=\"n\">%s</td>"
                  "<td class=\"n\">%zu</td><td>%s</td></tr>\n",
-                 start_minute(page, report), html_badge(page, report->verdict),
+                 start_minute(page, report), html_badge(page, told_word(report->told)),
                  html_ms(page, report->switchover_ms), html_ms(page, report->outage_ms),
                  report->run_count, file_of(page, report));
     }
@@ -300,7 +300,7 @@ static void put_series(const struct page *page, const struct history_series *ser
     const struct archive_report *last = last_of(series);
 
     html_put(page, "<section><h2><bdi>%s</bdi>%s %s</h2>\n", html_text(page, last->name),
-             world_of(series), html_badge(page, last->verdict));
+             world_of(series), html_badge(page, told_word(last->told)));
     html_put(page, "<div style=\"display:grid;gap:1.5rem;align-items:end;grid-template-columns:"
                    "repeat(auto-fit,minmax(min(100%%,20rem),1fr))\">\n");
     for (unsigned i = 0; i < HISTORY_FIGURES; i++) {

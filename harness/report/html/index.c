@@ -32,7 +32,7 @@ static const char *badge_of(const struct page *page, const struct document *docu
 {
     const char *note = document_words_note(document);
 
-    return arena_printf(page->arena, "%s%s%s%s", html_ending(page, document),
+    return arena_printf(page->arena, "%s%s%s%s", html_ending(page, document, document->verdict),
                         note[0] == '\0' ? "" : " <small>", note, note[0] == '\0' ? "" : "</small>");
 }
 
@@ -96,7 +96,7 @@ int html_index_write(FILE *out, const struct document *documents, size_t count, 
     enum told_verdict *tolds = ARENA_ARRAY(arena, enum told_verdict, count + 1);
 
     for (size_t i = 0; i < count; i++) {
-        tolds[i] = story_headline(arena, &documents[i]).told;
+        tolds[i] = document_words_told(&documents[i], documents[i].verdict);
     }
     html_frame_begin(&page, &frame);
     html_put(&page,

@@ -52,8 +52,9 @@ double html_step(double least);
 
 /* The badge of a verdict: its sign and its word. */
 const char *html_badge(const struct page *page, const char *verdict);
-/* The badge of a whole scenario, which may also be MEASURED or NOT SHOWN. */
-const char *html_ending(const struct page *page, const struct document *document);
+/* That of a scenario or one of its runs, which may also be MEASURED or NOT SHOWN. */
+const char *html_ending(const struct page *page, const struct document *document,
+                        const char *verdict);
 
 /* ---- Runs ---- */
 

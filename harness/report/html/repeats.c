@@ -257,7 +257,7 @@ static void put_run_row(const struct page *page, const struct document_run *run)
 
     html_put(page, "<tr><th scope=\"row\" class=\"n\">%s%s</th><td class=\"n\">%s</td><td>%s</td>",
              run_link(page, run), rerun, html_text(page, run->seed),
-             html_badge(page, run->verdict));
+             html_ending(page, page->document, run->verdict));
     html_cells(page, html_ms(page, headline.switchover_ms), html_ms(page, headline.outage_ms),
                html_ms(page, headline.worst_latency_ms),
                html_figure(page, "failed_requests", headline.failed_requests),

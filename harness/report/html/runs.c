@@ -172,7 +172,7 @@ void html_run_begin(const struct page *page, const struct document_run *run, con
              "<details class=\"run\" id=\"%s-%" PRId64 "\" data-run=\"%" PRId64 "\"%s>\n"
              "<summary>Run %" PRId64 " %s switchover %s, outage %s%s%s</summary>\n",
              part, run->index, run->index, run == worst ? " open=\"\"" : "", run->index,
-             html_badge(page, run->verdict), html_ms(page, headline.switchover_ms),
+             html_ending(page, page->document, run->verdict), html_ms(page, headline.switchover_ms),
              html_ms(page, headline.outage_ms), run == worst ? " · the worst" : "",
              run->superseded ? " · replaced by a rerun" : "");
 }

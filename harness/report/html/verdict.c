@@ -130,7 +130,7 @@ void html_verdict(const struct page *page)
              "<p class=\"brand\">bascule report%s</p>\n"
              "<h1 id=\"title\">%s <bdi>%s</bdi>%s%s</h1>\n",
              document->verdict, document_words_simulated(document) ? TEXT_IN_VIRTUAL_TIME : "",
-             html_ending(page, document), html_text(page, document->name),
+             html_ending(page, document, document->verdict), html_text(page, document->name),
              note[0] == '\0' ? "" : " <small>", note[0] == '\0' ? "" : note_end);
     if (document->description[0] != '\0') {
         html_put(page, "<p class=\"about\" id=\"description\">%s</p>\n",

@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "report/document/words.h"
-#include "report/text/story.h"
 #include "report/words/human.h"
 #include "report/words/markup.h"
 #include "report/words/quoted.h"
@@ -146,7 +145,7 @@ double html_step(double least)
 
 /* Each has a shape of its own, for those who see no colours. */
 static const struct {
-    const char *verdict;
+    const char *style;
     const char *word;
     const char *path;
 } badges[] = {
@@ -162,19 +161,18 @@ static const struct {
 const char *html_badge(const struct page *page, const char *verdict)
 {
     for (size_t i = 0; i < sizeof(badges) / sizeof(badges[0]); i++) {
-        if (text_equal(badges[i].verdict, verdict)) {
+        if (text_equal_caseless(badges[i].word, verdict)) {
             return arena_printf(page->arena,
                                 "<span class=\"badge badge-%s\"><svg viewBox=\"0 0 16 16\" "
                                 "aria-hidden=\"true\"><path d=\"%s\"/></svg>%s</span>",
-                                badges[i].verdict, badges[i].path, badges[i].word);
+                                badges[i].style, badges[i].path, badges[i].word);
         }
     }
     return html_text(page, verdict);
 }
 
-const char *html_ending(const struct page *page, const struct document *document)
+const char *html_ending(const struct page *page, const struct document *document,
+                        const char *verdict)
 {
-    enum told_verdict told = story_headline(page->arena, document).told;
-
-    return html_badge(page, told == TOLD_NOT_SHOWN ? "not-shown" : told_word(told));
+    return html_badge(page, told_word(document_words_told(document, verdict)));
 }

@@ -126,7 +126,7 @@ static void write_html_rows(const struct page *page, const struct survey_table *
         html_put(page,
                  "<tr><td>%s<small>%s</small></td><th scope=\"row\"><a href=\"%s.html\" "
                  "title=\"%s\">%s</a></th>",
-                 html_ending(page, row->document), world_of(row),
+                 html_ending(page, row->document, row->document->verdict), world_of(row),
                  markup_link(page->arena, row->document->name),
                  html_text(page, row->document->description), html_text(page, row->way));
         for (size_t k = 0; k < SURVEY_COLUMNS; k++) {

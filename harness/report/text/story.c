@@ -29,15 +29,12 @@ const char *story_note(const struct scenario *scenario)
 struct headline story_headline(struct arena *arena, const struct document *document)
 {
     struct document_headline worst = document_headline(document);
-    const char *note = document_words_note(document);
-    enum verdict verdict = document_words_verdict(document->verdict);
 
     return (struct headline){
         .name = utf8_printable(arena, document->name),
-        .verdict = verdict,
-        .told = told_of(verdict, document->expectation_count > 0 || note[0] != '\0',
-                        document_has_reason(document, "not_shown")),
-        .note = note,
+        .verdict = document_words_verdict(document->verdict),
+        .told = document_words_told(document, document->verdict),
+        .note = document_words_note(document),
         .switchover = document_words_number(UNIT_NANOS, worst.switchover_ms),
         .downtime = document_words_number(UNIT_NANOS, worst.downtime_ms),
         .outage = document_words_number(UNIT_NANOS, worst.outage_ms),

@@ -129,7 +129,7 @@
 #define TEXT_HISTORY_LEGEND                                                                        \
     "\nA column a report: its worst run, from 0 to the highest;\n"                                 \
     "! never, blank: no such figure.\n"                                                            \
-    "Verdicts: . pass, F fail, k known, ? inconclusive, s skipped\n"
+    "Verdicts: . pass, m measured, F fail, k known, ? inconclusive, s skipped\n"
 
 /* ---- The head of a page: why it ended so, and the figure that decides ---- */
 
