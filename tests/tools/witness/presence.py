@@ -6,7 +6,7 @@ from __future__ import annotations
 from . import streams
 from .ability import Effect
 from .faults import MAY_DRAIN, OF_THE_PROCESS, Fault
-from .journal import NEVER, NOBODY, Event, Run
+from .journal import NEVER, NOBODY, Event, Run, never
 from .requests import Request
 
 Moment = tuple[int, int]  # time and sequence number: what has the same time is in order, too
@@ -111,7 +111,11 @@ class Arrivals:
             return set()
         called = {self.run.node(event) for event in self.run.events["called"]
                   if made[-window] - CALLS_APART <= event["at"] < moment[0]}
-        return nodes - called if called else set()
+        begun = [event["started"] for event in self.run.events["request"] if 0 <= event["at"]
+                 and never(event["started"]) < moment[0] < self.ends.get(event["request"], (NEVER,))[0]]
+        at_work = {self.run.node(event) for event in self.run.events["called"]
+                   if any(-CALLS_APART <= event["at"] - start < CALLS_APART for start in begun)}
+        return nodes - called - at_work if called else set()
 
     def is_at(self, targets: set[int], moment: Moment) -> bool:
         nodes = range(len(self.run.nodes))

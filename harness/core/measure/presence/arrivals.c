@@ -116,6 +116,21 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
     return false;
 }
 
+/* Did bytes come to it just when a request began that is still open? */
+static bool may_be_at_work(const struct measure_state *m, uint16_t node, nanos now)
+{
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        if (record->started < now && record->ended > now &&
+            measure_presence_was_called(m, node,
+                                        (struct interval){record->started - JOURNAL_CALLS_APART,
+                                                          record->started + JOURNAL_CALLS_APART})) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16_t node,
                                            struct moment now)
 {
@@ -132,7 +147,8 @@ bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16
     for (size_t other = 0; other < m->scenario->node_count; other++) {
         was_another_called |= measure_presence_was_called(m, (uint16_t)other, lately);
     }
-    return was_another_called && !measure_presence_was_called(m, node, lately);
+    return was_another_called && !measure_presence_was_called(m, node, lately) &&
+           !may_be_at_work(m, node, now.at);
 }
 
 bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node)

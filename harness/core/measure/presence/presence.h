@@ -75,7 +75,8 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
 const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
                                            const struct fault_record *fault);
 
-/* Did bytes come to other nodes while the last requests were made, and none to this one? */
+/* Did bytes come to other nodes while the last requests were made, and none to this one, nor when
+   one began that is still open? */
 bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16_t node,
                                            struct moment now);
 /* By node: is it told which requests reach it? */
