@@ -11,6 +11,7 @@
      early_failover.c      had callers left the node before its fault came?
      untried_faults.c      did a fault leave untried what it is there to try?
      untried_kinds.c       ... in a way of its own kind?
+     untried_flaps.c       ... or since it did not flap?
      untried_shares.c      ... or since its share held only health checks?
      untried_writes.c      ... or writes?
      untried_upgrades.c    ... or an upgrade?
@@ -58,6 +59,8 @@ const char *verdict_why_finds_prove_nothing(const struct review *review);
 const char *verdict_untried_writes(const struct review *review, const struct fault *fault);
 /* Likewise of the highest rate, where the load rises. */
 const char *verdict_peak_without_writes(const struct review *review);
+/* Returns why that fault, if it is a flap, has tried nothing, or NULL. */
+const char *verdict_untried_flap(const struct review *review, uint32_t index);
 /* Returns which fault left untried what it is there to try, or NULL. */
 const char *verdict_unfelt_fault(const struct review *review);
 /* Returns which fault met nobody because its node had been given up before, or NULL. */

@@ -117,27 +117,6 @@ static bool has_held_no_close(const struct review *review, const struct fault_re
            record->stream_hold_up <= QUIET_NS / 2;
 }
 
-/* Phases that are each too short to be missed may all fall between two requests. */
-static bool has_flapped_unseen(const struct review *review, uint32_t index)
-{
-    const struct scenario *scenario = review->scenario;
-    const struct fault *fault = &scenario->faults[index];
-
-    if (fault->kind != FAULT_FLAP || fault->by_chance || scenario->client.page.given ||
-        scenario_judges_streams(scenario)) {
-        return false;
-    }
-    nanos down = 0;
-    for (size_t i = 0; i < review->measurement->fault_count; i++) {
-        const struct fault_record *phase = &review->measurement->faults[i];
-        if (phase->fault == index && verdict_met_by(review, phase).any) {
-            return false;
-        }
-        down += phase->fault == index ? fault->parameters.down : 0;
-    }
-    return down >= VERDICT_BLINK_NS;
-}
-
 static bool has_any_met_requests(const struct measurement *measurement)
 {
     for (size_t i = 0; i < measurement->fault_count; i++) {
@@ -254,13 +233,8 @@ const char *verdict_unfelt_fault(const struct review *review)
         }
     }
     for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
-        if (has_flapped_unseen(review, i)) {
-            return arena_printf(review->arena,
-                                "no request came in any down phase of fault '%s'; lengthen 'down', "
-                                "or raise the rate",
-                                review->scenario->faults[i].id);
-        }
-        const char *text = verdict_untried_writes(review, &review->scenario->faults[i]);
+        const char *text = verdict_untried_flap(review, i);
+        text = text != NULL ? text : verdict_untried_writes(review, &review->scenario->faults[i]);
         if (text != NULL) {
             return text;
         }
