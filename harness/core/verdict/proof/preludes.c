@@ -8,37 +8,13 @@
      without it    ───────────── the past ──────────├─ none was ────┤
 
    So the run is judged once more with the later fault as its first, and has to pass both ways.
-   A rise of the load ends the past too, and so is a prelude to the first fault. And each rise may
-   itself be what matters, after a ramp-up or a fault. Where these come too early to leave a past,
-   the first answers and events are taken for one.
+   turning_points.c tells at which moments that is done.
    A backdrop (backdrop.c) may last, or come later. So the run is also judged as if it had never
    come.
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/page.h"
 #include "core/verdict/proof/proof.h"
-#include "scenario/rate.h"
-
-enum { MEASUREMENTS_MAX = 4 }; /* Each takes as long as that of the run. */
-
-/* Is it the first phase of a written fault that met callers? The start of a dead node only ends
-   an earlier one. */
-static bool may_matter(const struct review *review, const struct fault_record *record)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct fault *fault = &review->scenario->faults[record->fault];
-
-    if (record->is_bystander || record->applied >= measurement->traffic_end || fault->by_chance ||
-        (!record->opens && fault_kind_class(fault->kind) != FAULT_CLASS_CLIENT)) {
-        return false;
-    }
-    for (const struct fault_record *other = measurement->faults; other < record; other++) {
-        if (other->fault == record->fault) {
-            return false;
-        }
-    }
-    return true;
-}
 
 /* Where all other faults are orders, a bound on disturbances can only mean the ignored ones. */
 static bool is_on_ignored_fault(const struct measurement *measurement,
@@ -92,9 +68,9 @@ bool verdict_find_hollow_again(const struct review *later, struct run_result *ru
                : verdict_find_hollow(later, run);
 }
 
-/* Judges the run again with that first fault. Each reason that it adds begins with the preface. */
-static bool is_hollow_from(const struct review *review, struct run_result run, nanos first_fault,
-                           const char *preface)
+/* Judges the run again as if its first fault had come then. */
+static bool is_hollow_from(const struct review *review, struct run_result run,
+                           const struct turning_point *point)
 {
     struct arena scratch;
     struct reason_list reasons = {.count = 0};
@@ -105,93 +81,27 @@ static bool is_hollow_from(const struct review *review, struct run_result run, n
                                  .reasons = &reasons};
 
     arena_init(&scratch, 0);
-    measure_with_longer_past(&scratch, review->scenario, review->journal, first_fault,
+    measure_with_longer_past(&scratch, review->scenario, review->journal, point->at,
                              review->measurement->ignored_faults, &run.measurement);
     bool is_hollow = find_lost_bound(review, &later) || verdict_find_hollow_again(&later, &run);
     for (size_t i = 0; i < reasons.count; i++) {
-        VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s%s", preface, reasons.items[i].text);
+        VERDICT_ADD_REASON(review, reasons.items[i].reason, "%s%s", point->preface,
+                           reasons.items[i].text);
     }
     arena_done(&scratch);
     return is_hollow;
 }
 
-/* Is that change of the rate a rise, and among the highest? Of equal ones the first count. */
-static bool is_high_rise(const struct traffic *traffic, size_t index)
+bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run)
 {
-    const struct rate_change *changes = traffic->changes;
-    size_t higher = 0;
+    const struct turning_points points = verdict_find_turning_points(review);
 
-    for (size_t i = 0; i < traffic->change_count; i++) {
-        higher += rate_next_rise(traffic, changes[i].at) == changes[i].at &&
-                  (changes[i].rate_micro > changes[index].rate_micro ||
-                   (changes[i].rate_micro == changes[index].rate_micro && i < index));
-    }
-    return rate_next_rise(traffic, changes[index].at) == changes[index].at &&
-           higher < MEASUREMENTS_MAX;
-}
-
-/* A peak may follow a ramp-up or a fault, and what it spoils must not be the past of the next
-   fault. */
-static bool is_hollow_from_a_rise(const struct review *review, const struct run_result *run)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct traffic *traffic = &review->scenario->traffic;
-
-    for (size_t i = 0; i < traffic->change_count; i++) {
-        nanos rise = traffic->changes[i].at;
-        bool has_past = rise + review->scenario->warmup >= VERDICT_BLINK_NS;
-        if (!has_past || rise == measurement->first_fault || rise >= measurement->traffic_end ||
-            !is_high_rise(traffic, i)) {
-            continue;
-        }
-        const char *preface =
-            arena_printf(review->arena, "with the rise of the load at %s as the first fault: ",
-                         verdict_nanos_text(review->arena, rise));
-        if (is_hollow_from(review, *run, rise, preface)) {
+    for (size_t i = 0; i < points.count; i++) {
+        if (is_hollow_from(review, *run, &points.items[i])) {
             return true;
         }
     }
     return false;
-}
-
-/* A fault or ramp at the very start leaves no past, and what decays later would never be news. */
-static bool is_hollow_after_a_past(const struct review *review, const struct run_result *run,
-                                   nanos until)
-{
-    return until > review->measurement->first_fault &&
-           is_hollow_from(review, *run, until,
-                          arena_printf(review->arena, "with the first %s as what is usual: ",
-                                       verdict_nanos_text(review->arena, until)));
-}
-
-bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run)
-{
-    const struct measurement *measurement = review->measurement;
-    nanos past_until = measurement->first_fault;
-    size_t count = 0;
-
-    if (measurement->fault_count > 0 && measurement->faults[0].applied < measurement->traffic_end &&
-        rate_next_rise(&review->scenario->traffic, 0) < past_until &&
-        is_hollow_from(review, *run, measurement->faults[0].applied, "")) {
-        return true;
-    }
-    for (size_t i = 1; i < measurement->fault_count && count < MEASUREMENTS_MAX; i++) {
-        const struct fault_record *record = &measurement->faults[i];
-        if (record->applied < nanos_add(past_until, VERDICT_BLINK_NS) ||
-            !may_matter(review, record)) {
-            continue;
-        }
-        const char *preface = arena_printf(review->arena, "with '%s' as the first fault: ",
-                                           review->scenario->faults[record->fault].id);
-        if (is_hollow_from(review, *run, record->applied, preface)) {
-            return true;
-        }
-        past_until = record->applied;
-        count++;
-    }
-    return is_hollow_from_a_rise(review, run) ||
-           is_hollow_after_a_past(review, run, measurement->past_for_answers) ||
-           is_hollow_after_a_past(review, run, measurement->past_for_streams);
 }
 
 bool verdict_rests_on_backdrop(const struct review *review, struct run_result *run)

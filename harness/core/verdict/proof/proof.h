@@ -32,6 +32,7 @@
      hidden_outage.c       ... or for `outage`, which the answers of others end?
      bystanders.c          was a bound kept only because of a fault that met nobody?
      preludes.c            ... or of a harmless one that ended the past early?
+     turning_points.c      when else may the harm have begun?
      drains.c              ... or of a process that served on for a while?
      leases.c              ... or of a leader that did?
      early_returns.c       ... or of one that was back before it counted as ready?
@@ -186,6 +187,20 @@ const char *const *verdict_find_unearned_in_pools(const struct review *review,
                                                   const struct run_result *run);
 /* Is verdict_find_hollow, or the same of a page, for a run that is judged once more. */
 bool verdict_find_hollow_again(const struct review *later, struct run_result *run);
+
+/* So many faults and as many rises are looked at, since each takes a measurement of the run. */
+enum { TURNING_POINTS_OF_A_KIND = 4 };
+
+/* The moments at which a run is judged again, as if its first fault had come then. */
+struct turning_points {
+    struct turning_point {
+        nanos at;
+        const char *preface;                   /* of each reason that is found so */
+    } items[2 * TURNING_POINTS_OF_A_KIND + 3]; /* with the first fault, and two ends of a past */
+    size_t count;
+};
+
+struct turning_points verdict_find_turning_points(const struct review *review);
 /* Adds the reasons for which the run would be no pass with a later fault as its first. */
 bool verdict_rests_on_prelude(const struct review *review, const struct run_result *run);
 /* Likewise without its backdrop. That may show the run to be idle. */
