@@ -346,6 +346,10 @@ static inline uint64_t measure_arrived_form(const struct event *event)
 void measure_answers_judge(struct measure_state *m);
 /* Was the caller served? Requests of the warm-up can be asked about as well. */
 bool measure_answers_served(const struct measure_state *m, const struct event *request_end);
+/* Returns the entry of the mix of such a request, else SIZE_MAX. */
+size_t measure_answers_served_entry(const struct measure_state *m, const struct event *request_end);
+/* So many answers to an entry tell what is usual for it. */
+enum { USUAL_ANSWERS = 10 };
 /* What an answer of that status is to the callers of an entry, if its body is right. */
 enum service measure_answers_judge_status(const struct traffic_request *entry, uint16_t status);
 /* Find answers that looked right and were not: redirects that lead nowhere, and answers that were

@@ -14,8 +14,8 @@ nanos measure_past_usual_until(const struct measure_state *m)
         (m->ret->fault_count == 0 || rise < m->ret->faults[0].applied)) {
         return *m->later_fault; /* The first measurement has judged that rise. */
     }
-    if (m->past == NULL && ends->count > QUIET_REQUESTS && ends->events[0]->at >= rise) {
-        rise = ends->events[QUIET_REQUESTS]->at;
+    if (m->past == NULL && ends->count > USUAL_ANSWERS && ends->events[0]->at >= rise) {
+        rise = ends->events[USUAL_ANSWERS]->at;
     }
     nanos until = nanos_min(m->ret->first_fault, rise);
 
@@ -38,9 +38,8 @@ void measure_past_fill(struct measure_state *m)
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
-        size_t mix =
-            measure_answers_served(m, end) ? m->replies[end->request_end.request].mix : SIZE_MAX;
-        if (mix < entries && ++answers[mix] == QUIET_REQUESTS) {
+        size_t mix = measure_answers_served_entry(m, end);
+        if (mix < entries && ++answers[mix] == USUAL_ANSWERS) {
             lengthen(m, &m->ret->past_for_answers, end);
         }
     }

@@ -93,3 +93,9 @@ bool measure_answers_served(const struct measure_state *m, const struct event *r
 
     return service == SERVICE_RIGHT || service == SERVICE_UNJUDGED;
 }
+
+size_t measure_answers_served_entry(const struct measure_state *m, const struct event *request_end)
+{
+    return measure_answers_served(m, request_end) ? m->replies[request_end->request_end.request].mix
+                                                  : SIZE_MAX;
+}

@@ -150,8 +150,7 @@ static bool has_binary_text(const struct event_list *served)
 static size_t entry_served(const struct measure_state *m, const struct event *end)
 {
     const struct traffic *traffic = &m->scenario->traffic;
-    size_t mix =
-        measure_answers_served(m, end) ? m->replies[end->request_end.request].mix : SIZE_MAX;
+    size_t mix = measure_answers_served_entry(m, end);
 
     return mix < traffic->request_count && traffic->requests[mix].right.has == NULL ? mix
                                                                                     : SIZE_MAX;

@@ -1,8 +1,5 @@
 #include "core/measure/answers/lengths.h"
 
-/* So many answers tell how long those of an entry are. */
-#define LENGTHS_MIN 10
-
 /* Of the answers that served the callers of an entry before the first fault. */
 struct usual_lengths {
     uint32_t least, most;
@@ -33,7 +30,7 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
          i--) {
         const struct event *end = ends->events[i - 1];
         if (measure_answers_has_length(m, end) &&
-            (end->at >= 0 || all[m->replies[end->request_end.request].mix].count < LENGTHS_MIN)) {
+            (end->at >= 0 || all[m->replies[end->request_end.request].mix].count < USUAL_ANSWERS)) {
             struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
             uint32_t length = end->request_end.answer.length;
             usual->least = usual->count++ == 0 || length < usual->least ? length : usual->least;
@@ -55,7 +52,7 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
     const struct usual_lengths *usual = &all[m->replies[end->request_end.request].mix];
     uint64_t length = end->request_end.answer.length;
 
-    return usual->count >= LENGTHS_MIN &&
+    return usual->count >= USUAL_ANSWERS &&
            length + (usual->most - usual->least) + measure_answers_slack(usual->least) <
                usual->least;
 }
@@ -74,7 +71,7 @@ static bool is_seen_whole(const struct measure_state *m, const struct usual_leng
 
 static bool is_steady(const struct usual_lengths *usual)
 {
-    return usual->count >= LENGTHS_MIN &&
+    return usual->count >= USUAL_ANSWERS &&
            usual->most - usual->least <= measure_answers_slack(usual->least);
 }
 

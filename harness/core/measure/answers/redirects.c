@@ -285,8 +285,7 @@ static void look_for_new_leads(struct measure_state *m, const struct event_list 
 static size_t entry_served(const struct measure_state *m, const struct event *end)
 {
     const struct traffic *traffic = &m->scenario->traffic;
-    size_t mix =
-        measure_answers_served(m, end) ? m->replies[end->request_end.request].mix : SIZE_MAX;
+    size_t mix = measure_answers_served_entry(m, end);
 
     return mix < traffic->request_count && takes_redirects(&traffic->requests[mix]) ? mix
                                                                                     : SIZE_MAX;

@@ -85,7 +85,7 @@ uint64_t measure_answers_count_spliced(const struct measure_state *m,
             continue;
         }
         const struct whole_answers *whole = &all[m->replies[request].mix];
-        count += whole->before >= QUIET_REQUESTS &&
+        count += whole->before >= USUAL_ANSWERS &&
                  is_too_long(end->request_end.answer.length, &signs[request], whole);
     }
     return count;
