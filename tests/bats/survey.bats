@@ -421,7 +421,6 @@ YAML
     scenario mute <<<$'warmup: 200ms\ntraffic: {rate: 10/s}\nexpect: {switchover: < 1s, detection: < 100ms}'
     run bascule survey --quick --only kill --port-base "$(free_ports 3)" -o out \
         --client "$python $root/tests/clients/echo --bad=plain" mute.yaml
-    echo "$output"
     { [ "$status" = 77 ] && says '1 passed, 1 skipped'; } || are_busy out
 }
 
@@ -480,6 +479,21 @@ YAML
     run bascule run "${ports[@]}" -o short behind.yaml --set duration=7s --set 'expect={lost: at most 99}' \
         --set 'faults=[{at: 500ms, for: 500ms, kill: a}]'
     report short/behind.json 'is_busy or (.notes | tostring | contains("callers had not returned"))'
+}
+
+@test "survey: the first node is taken away too, if another one serves" {
+    local moody="$root/tests/situations/moody, '\$(address)', '\$(port)'"
+    scenario standby <<YAML
+nodes:
+  - {name: standby, command: [$moody, status=503, wstatus=503]}
+  - {name: master, command: [$moody, "peer=\$(address.standby):\$(port.standby)"]}
+client: {attempt_timeout: 400ms, health_check: {path: /items, interval: 200ms}}
+traffic: {rate: 20/s, requests: [{method: POST, path: /x, body: {id: "\$(request)"}, idempotent: true}]}
+expect: {downtime: < 1s, switchover: < 1s}
+YAML
+    run bascule survey --quick --only kill --port-base "$(free_ports 2)" -o out standby.yaml
+    [[ $output == *"running 1 more, as 'standby' was not the node that served"* ]]
+    report out/survey-kill-standby.json '.runs[-1].faults[0].targets == ["standby"] and .verdict != "pass"'
 }
 
 @test "survey: an interruption leaves the table so far, and no process" {

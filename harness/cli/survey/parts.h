@@ -81,6 +81,10 @@ struct scenario *survey_read_with(const struct survey_command *survey, const str
 
 /* Fills the table with a row for each way that fits. */
 void survey_add_ways(struct survey_command *survey);
+/* The first node is taken for the one that serves. If the reports show that another did, this adds
+   rows that kill and freeze it, SURVEY_LATE_ROWS at most. */
+void survey_add_first_node(struct survey_command *survey);
+enum { SURVEY_LATE_ROWS = 2 };
 
 /* Removes what an earlier survey left, which would pass for a part of this one. */
 void survey_remove_old(const struct survey_command *survey);

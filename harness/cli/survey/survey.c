@@ -271,6 +271,26 @@ static void run_for_real(struct survey_command *survey, struct survey_row **rows
     run_rows(survey, command, rows);
 }
 
+static void run_first_node(struct survey_command *survey, struct survey_row **rows)
+{
+    struct run_command *command = &survey->command;
+    size_t done = survey->table.count;
+
+    survey_add_first_node(survey);
+    if (survey->table.count == done) {
+        return;
+    }
+    command->inputs.count = command->endings.count = 0;
+    for (size_t i = done; i < survey->table.count; i++) {
+        rows[i - done] = &survey->table.rows[i];
+        command->inputs.scenarios[command->inputs.count++] = survey->table.rows[i].scenario;
+    }
+    (void)printf("running %zu more, as '%s' was not the node that served\n", command->inputs.count,
+                 survey->frame.nodes[0].name);
+    (void)fflush(stdout);
+    run_rows(survey, command, rows);
+}
+
 /* Did it pass by a budget of failures? The survey's own is only for those of a switchover. */
 static bool has_passed_by_budget(const struct survey_command *survey, const struct survey_row *row)
 {
@@ -339,7 +359,8 @@ static int prepare(struct survey_command *survey, struct error *reterr)
     command->simulated = options_has(command->options, "simulate");
     command->has_seed = false; /* Each row has its own seed and number of runs. */
     command->repeat = 0;
-    command->inputs.scenarios = ARENA_ARRAY(survey->arena, struct scenario *, survey->table.count);
+    command->inputs.scenarios =
+        ARENA_ARRAY(survey->arena, struct scenario *, survey->table.count + SURVEY_LATE_ROWS);
     for (size_t i = 0; i < survey->table.count; i++) {
         command->inputs.scenarios[command->inputs.count++] = survey->table.rows[i].scenario;
     }
@@ -406,13 +427,17 @@ static int run(struct arena *arena, const struct options *options)
                       utf8_printable(arena, error.text));
         return STATUS_INCONCLUSIVE;
     }
-    struct survey_row **rows = ARENA_ARRAY(arena, struct survey_row *, survey.table.count);
+    struct survey_row **rows =
+        ARENA_ARRAY(arena, struct survey_row *, survey.table.count + SURVEY_LATE_ROWS);
     survey_remove_old(&survey);
     if (survey.can_simulate) {
         simulate_rows(&survey, rows);
     }
     if (!command->simulated && command->endings.signal == 0) {
         run_for_real(&survey, rows);
+    }
+    if (!survey.can_simulate && !survey.frame.client.page.given && command->endings.signal == 0) {
+        run_first_node(&survey, rows);
     }
     if (command->endings.signal == 0) {
         rerun_felt_spares(&survey, rows);

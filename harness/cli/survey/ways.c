@@ -35,8 +35,28 @@ struct role {
     const char *word;
     const char *target;
     bool is_spare;
-    bool is_minor; /* It is only killed and frozen. */
+    bool is_minor;   /* It is only killed and frozen. */
+    bool is_pending; /* Its rows are made only if the others turn out to miss its node. */
 };
+
+/* A node or service that has no other role goes by its name, where that can name a scenario. */
+static struct role minor_role(const struct survey_command *survey, size_t process)
+{
+    const struct scenario *frame = &survey->frame;
+    const char *name = frame->nodes[process].name;
+    bool is_node = process < frame->node_count;
+    const char *numbered =
+        is_node ? arena_printf(survey->arena, "node-%zu", process + 1)
+                : arena_printf(survey->arena, "service-%zu", process - frame->node_count + 1);
+    bool is_fit = strlen(name) <= ROLE_MAX &&
+                  name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0' &&
+                  !text_equal(name, "serving") && !text_equal(name, "spare") &&
+                  !(frame->leader.enabled && text_equal(name, "leader"));
+
+    return (struct role){is_fit ? name : numbered, name,
+                         .is_spare = is_node && !scenario_client_spreads(&frame->client),
+                         .is_minor = true};
+}
 
 static size_t find_roles(const struct survey_command *survey, struct role *roles)
 {
@@ -63,19 +83,10 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
         first = 2;
     }
     for (size_t i = first; i < frame->process_count; i++) {
-        const char *name = frame->nodes[i].name;
-        const char *numbered =
-            i < frame->node_count
-                ? arena_printf(survey->arena, "node-%zu", i + 1)
-                : arena_printf(survey->arena, "service-%zu", i - frame->node_count + 1);
-        bool is_fit = strlen(name) <= ROLE_MAX &&
-                      name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0' &&
-                      !text_equal(name, "serving") && !text_equal(name, "spare") &&
-                      !(frame->leader.enabled && text_equal(name, "leader"));
-        roles[count++] =
-            (struct role){is_fit ? name : numbered, name,
-                          .is_spare = !spreads && i < frame->node_count, .is_minor = true};
+        roles[count++] = minor_role(survey, i);
     }
+    roles[count] = minor_role(survey, 0);
+    roles[count++].is_pending = true;
     return count;
 }
 
@@ -85,7 +96,8 @@ static bool is_tried(const struct survey_command *survey, enum fault_kind kind,
 {
     bool is_minor = role->is_minor || (role->is_spare && survey->quick && !survey->can_simulate);
 
-    return !survey->left_out[kind] && (!is_minor || kind == FAULT_KILL || kind == FAULT_PAUSE);
+    return !survey->left_out[kind] && !role->is_pending &&
+           (!is_minor || kind == FAULT_KILL || kind == FAULT_PAUSE);
 }
 
 /* The reader's sentences begin with the kind. Without it, one sentence serves for many. */
@@ -185,7 +197,7 @@ static bool does_load_fall(const struct survey_command *survey)
 
 void survey_add_ways(struct survey_command *survey)
 {
-    struct role *roles = ARENA_ARRAY(survey->arena, struct role, survey->frame.process_count + 2);
+    struct role *roles = ARENA_ARRAY(survey->arena, struct role, survey->frame.process_count + 3);
     size_t role_count = find_roles(survey, roles);
     char time[NANOS_TEXT_MAX];
     const char *late = arena_printf(survey->arena, "by: %s",
@@ -221,6 +233,36 @@ void survey_add_ways(struct survey_command *survey)
             const struct variant plain = {kind,
                                           .keys = fault_kind_needs(kind, FAULT_KEY_BY) ? late : ""};
             add_variant(survey, &plain, roles, role_count);
+        }
+    }
+}
+
+/* Did a row of that kind hit the node? NULL stands for any. */
+static bool was_hit(const struct survey_table *table, enum fault_kind kind, const char *node)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        const struct document *report = table->rows[i].document;
+        for (size_t k = 0; table->rows[i].scenario->faults[0].kind == kind && k < report->run_count;
+             k++) {
+            const struct document_run *run = &report->runs[k];
+            if (run->fault_count > 0 && run->faults[0].targets.count > 0 &&
+                (node == NULL || text_equal(run->faults[0].targets.items[0], node))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+void survey_add_first_node(struct survey_command *survey)
+{
+    static const enum fault_kind kinds[SURVEY_LATE_ROWS] = {FAULT_KILL, FAULT_PAUSE};
+    const struct survey_table tried = survey->table;
+    const struct role first = minor_role(survey, 0);
+
+    for (size_t i = 0; i < SURVEY_LATE_ROWS; i++) {
+        if (!was_hit(&tried, kinds[i], first.target) && was_hit(&tried, kinds[i], NULL)) {
+            add_variant(survey, &(struct variant){kinds[i], .keys = ""}, &first, 1);
         }
     }
 }
