@@ -243,6 +243,11 @@ nanos verdict_first_besides_backdrop(const struct review *review, const bool *ba
 void verdict_note_entries(const struct review *review, struct run_result *run);
 void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run);
+/* Of a fault of the proxy: names another node that is told the port of a target, or returns NULL.
+ */
+const char *verdict_node_behind_proxy(const struct scenario *scenario, struct arena *arena,
+                                      const struct fault_record *record);
+void verdict_note_bypassed_faults(struct arena *arena, struct run_result *run);
 void verdict_note_services(struct arena *arena, struct run_result *run);
 #define VERDICT_COUNTS_EVENTS                                                                      \
     "the client counts events itself; in 'event' it has to tell the number that the node gave"

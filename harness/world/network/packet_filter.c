@@ -127,10 +127,11 @@ static void add_rule(struct text *command, uint32_t number, char side,
     text_printf(command, " counter name n%u drop\n", number);
 }
 
-/* Both directions of a loopback connection pass the input hook, and both between nodes the forward
-   hook. Of a drop in the output hook the sender would be told, as it is of none on a wire. */
+/* Both directions of a connection pass the hook before routing, on loopback too, and only those
+   between nodes the forward hook. Of a drop in the output hook the sender would be told, as it is
+   of none on a wire. */
 int packet_filter_drop(struct packet_filter *filter, uint32_t number,
-                       const struct packet_filter_way *way,
+                       const struct packet_filter_way *ways, size_t way_count,
                        const struct fault_parameters *parameters, struct error *reterr)
 {
     char buffer[COMMAND_MAX];
@@ -138,12 +139,14 @@ int packet_filter_drop(struct packet_filter *filter, uint32_t number,
     text_init(&command, buffer, sizeof buffer);
     text_printf(&command, "add counter inet bascule n%u\n", number);
     text_printf(&command, "add chain inet bascule c%u { type filter hook %s priority 0; }\n",
-                number, parameters->between == BETWEEN_NODES ? "forward" : "input");
-    if (parameters->direction != DIRECTION_OUT) {
-        add_rule(&command, number, 'd', way, parameters);
-    }
-    if (parameters->direction != DIRECTION_IN) {
-        add_rule(&command, number, 's', way, parameters);
+                number, parameters->between == BETWEEN_NODES ? "forward" : "prerouting");
+    for (size_t i = 0; i < way_count; i++) {
+        if (parameters->direction != DIRECTION_OUT) {
+            add_rule(&command, number, 'd', &ways[i], parameters);
+        }
+        if (parameters->direction != DIRECTION_IN) {
+            add_rule(&command, number, 's', &ways[i], parameters);
+        }
     }
     return run(filter, &command, reterr);
 }
@@ -294,7 +297,7 @@ int packet_filter_try(bool with_loss, struct error *reterr)
     if (filter == NULL) {
         return -1;
     }
-    int status = packet_filter_drop(filter, 0, &way, &half, reterr) < 0 ||
+    int status = packet_filter_drop(filter, 0, &way, 1, &half, reterr) < 0 ||
                          packet_filter_pass(filter, 0, &packets, reterr) < 0
                      ? -1
                      : 0;

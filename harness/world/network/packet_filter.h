@@ -37,7 +37,7 @@ struct packet_filter_way {
    chosen by the client's port, so that all packets of one share its fate; ratio_ppm is the chance
    of each packet. number tells the rules apart; one a fault and node. */
 int packet_filter_drop(struct packet_filter *filter, uint32_t number,
-                       const struct packet_filter_way *way,
+                       const struct packet_filter_way *ways, size_t way_count,
                        const struct fault_parameters *parameters, struct error *reterr);
 
 /* Who may exchange packets with whom: the groups of nodes, each node with a network of its own. */

@@ -55,14 +55,17 @@ static bool may_have_dropped_writes(const struct scenario *scenario)
 
 bool real_is_resending(struct world *world, nanos within)
 {
-    const struct scenario *scenario = ((struct real *)(void *)world)->settings.scenario;
+    const struct real *real = (struct real *)(void *)world;
+    const struct scenario *scenario = real->settings.scenario;
 
     if (within <= 0 || !may_have_dropped_writes(scenario)) {
         return false;
     }
     for (size_t i = 0; i < scenario->process_count; i++) {
         uint16_t port = scenario->nodes[i].port;
-        if (port != 0 && port_awaits_retransmission(port, within)) {
+        uint16_t own = real->places.own[i].port;
+        if ((port != 0 && port_awaits_retransmission(port, within)) ||
+            (own != port && port_awaits_retransmission(own, within))) {
             return true;
         }
     }

@@ -89,6 +89,17 @@ static bool ops_is_used(void *context, uint16_t service)
                                                  : real_is_port_used(real, service, NANOS_PER_S);
 }
 
+/* Other nodes ask a program at its own port, and another fault that brings the proxy in must not
+   save them. But a share would be drawn twice for those who come through the proxy. */
+static bool drops_behind_proxy(const struct real *real, uint16_t node,
+                               const struct fault_parameters *parameters)
+{
+    return real->proxy != NULL && node < real->settings.scenario->node_count &&
+           real->settings.scenario->nodes[node].kind == NODE_COMMAND &&
+           parameters->between == BETWEEN_CLIENTS && parameters->of_ppm == RATIO_ONE &&
+           parameters->ratio_ppm == RATIO_ONE;
+}
+
 static int ops_drop(void *context, uint32_t rule, uint16_t node,
                     const struct fault_parameters *parameters, struct error *reterr)
 {
@@ -97,13 +108,20 @@ static int ops_drop(void *context, uint32_t rule, uint16_t node,
         return real_rules_drop(real, rule, node, parameters, reterr);
     }
     CHECK(real->filter != NULL);
-    struct packet_filter_way way = {.interface = "lo", .port = real->places.seen[node].port};
+    const struct node_place *seen = &real->places.seen[node];
+    const struct node_place *own = &real->places.own[node];
+    struct packet_filter_way ways[] = {
+        {.interface = "lo", .port = seen->port},
+        {.address = real->networks != NULL ? own->address : 0, .port = own->port},
+    };
     if (parameters->between == BETWEEN_NODES) {
-        way = (struct packet_filter_way){.address = real->places.own[node].address};
+        ways[0] = (struct packet_filter_way){.address = own->address};
     } else if (real->resolver != NULL) { /* All nodes may have that port. */
-        way.address = real->places.seen[node].address;
+        ways[0].address = seen->address;
     }
-    return packet_filter_drop(real->filter, rule, &way, parameters, reterr);
+    return packet_filter_drop(real->filter, rule, ways,
+                              drops_behind_proxy(real, node, parameters) ? 2 : 1, parameters,
+                              reterr);
 }
 
 static uint64_t ops_move_name(void *context, const struct host *host, uint16_t node)

@@ -361,6 +361,7 @@ void verdict_note_faults(struct arena *arena, const struct journal *journal, str
         note_thin_chaos(arena, run);
         note_unasked_paths(arena, journal, run);
         note_upgraded_service(arena, run);
+        verdict_note_bypassed_faults(arena, run);
     }
     verdict_note_restarts(arena, journal, run);
 }
