@@ -421,6 +421,7 @@ YAML
     scenario mute <<<$'warmup: 200ms\ntraffic: {rate: 10/s}\nexpect: {switchover: < 1s, detection: < 100ms}'
     run bascule survey --quick --only kill --port-base "$(free_ports 3)" -o out \
         --client "$python $root/tests/clients/echo --bad=plain" mute.yaml
+    echo "$output"
     { [ "$status" = 77 ] && says '1 passed, 1 skipped'; } || are_busy out
 }
 

@@ -7,4 +7,4 @@ register:
   read: {get: "/api/values/$(key)", field: value}
 traffic: {rate: 5/s}
 faults: [{at: 500ms, pause: primary}, {at: 5500ms, kill: backup-1}]
-expect: {downtime: < 3s, stale_reads: 0, lost: 0}
+expect: {downtime: < 3s, stale_reads: at most 1, lost: 0}

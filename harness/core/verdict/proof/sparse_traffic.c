@@ -95,12 +95,23 @@ static const char *switchover_text(const struct review *review, const struct exp
     return NULL;
 }
 
+/* Whoever allows no stale read does not mean to allow a copy that is a second behind. */
+static bool limits_staleness(const struct expectation *bound)
+{
+    return verdict_is_upper_bound(bound) &&
+           (bound->metric == METRIC_STALENESS ||
+            (bound->metric == METRIC_STALE_READS &&
+             verdict_shortfall(figure_of(1), bound->comparison, bound->limit) > 0));
+}
+
 static const char *staleness_text(const struct review *review, const struct expectation *bound)
 {
     nanos resolution = review->measurement->registers.resolution;
+    nanos needed = bound->metric == METRIC_STALENESS
+                       ? nanos_add(bound->limit, STALENESS_RESOLUTION_NS)
+                       : QUIET_NS;
 
-    if (resolution == NANOS_NEVER ||
-        resolution <= nanos_add(bound->limit, STALENESS_RESOLUTION_NS)) {
+    if (resolution == NANOS_NEVER || resolution <= needed) {
         return NULL;
     }
     return arena_printf(
@@ -118,7 +129,7 @@ const char *verdict_sparse_traffic(const struct review *review)
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_SWITCHOVER) {
             text = switchover_text(review, bound);
-        } else if (bound->metric == METRIC_STALENESS && verdict_is_upper_bound(bound)) {
+        } else if (limits_staleness(bound)) {
             text = staleness_text(review, bound);
         }
     }
