@@ -515,3 +515,20 @@ YAML
     bascule simulate --journal -o cut.reports cut.yaml
     journal cut "$holds"
 }
+
+@test "wire: a pass says which node went past the proxy" {
+    local moody="$root/tests/situations/moody, '\$(address)', '\$(port)'"
+    scenario peers <<YAML
+duration: 2s
+nodes:
+  - {name: first, command: [$moody, "peer=\$(address.second):\$(port.second)"]}
+  - {name: second, command: [$moody]}
+client: {health_check: {interval: 100ms}}
+traffic: {rate: 20/s, requests: [{method: POST, path: /x, body: {id: "\$(request)"}}]}
+faults: [{at: 500ms, for: 1s, cut_off: second}]
+expect: {failed_requests: 0}
+YAML
+    start peers --port-base "$(free_ports 2)" peers.yaml
+    finish peers 0 3
+    report peers.reports/peers.json 'passed and (.notes | tostring | contains("did not touch what '"'first'"' asks"))'
+}
