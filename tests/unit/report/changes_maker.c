@@ -4,7 +4,7 @@
 
 #include "unit/test.h"
 
-static struct document_figure figure_of(double value)
+static struct document_figure document_figure_of(double value)
 {
     if (value < 0) {
         bool never = value > MISSING;
@@ -15,7 +15,7 @@ static struct document_figure figure_of(double value)
 
 void set_run(struct archive_report *report, size_t run, enum archive_metric metric, double value)
 {
-    report->runs[run].figures[metric] = figure_of(value);
+    report->runs[run].figures[metric] = document_figure_of(value);
 }
 
 void set_figure(struct archive_report *report, enum archive_metric metric, double value)

@@ -167,6 +167,26 @@ static bool has_missed_the_serving(const struct review *review, const struct fau
            !verdict_met_by(review, record).disturbed;
 }
 
+static const char *why_name_is_unfelt(const struct review *review,
+                                      const struct fault_record *record)
+{
+    if (record->hits == 0) {
+        return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
+               "stop the old node too";
+    }
+    if (record->was_shunned_by_programs) {
+        return "the name was looked up, but your programs stayed with the old node, and none came "
+               "to the new one; stop the old one too, to see whether they can follow";
+    }
+    if (record->was_shunned &&
+        (record->was_met || (record->was_active && !verdict_met_by(review, record).disturbed))) {
+        return "the name was looked up, but some or all callers stayed with the old node, or none "
+               "came to the new one; if the old one lives, stop it too, to see whether they can "
+               "follow";
+    }
+    return NULL;
+}
+
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record)
 {
@@ -204,19 +224,8 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
         return "its 'path' is not among the calls that 'from' names, and no others are looked at; "
                "leave one of the two out";
     }
-    if (fault->kind == FAULT_NAME && record->hits == 0) {
-        return "nobody looked the name up while it held; hold it for longer than the 'ttl', or "
-               "stop the old node too";
-    }
-    if (fault->kind == FAULT_NAME && record->was_shunned_by_programs) {
-        return "the name was looked up, but your programs stayed with the old node, and none came "
-               "to the new one; stop the old one too, to see whether they can follow";
-    }
-    if (fault->kind == FAULT_NAME && record->was_shunned &&
-        (record->was_met || (record->was_active && !verdict_met_by(review, record).disturbed))) {
-        return "the name was looked up, but some or all callers stayed with the old node, or none "
-               "came to the new one; if the old one lives, stop it too, to see whether they can "
-               "follow";
+    if (fault->kind == FAULT_NAME) {
+        return why_name_is_unfelt(review, record);
     }
     if (fault->kind == FAULT_UPGRADE) {
         return verdict_why_upgrade_is_unfelt(review, record);
