@@ -54,6 +54,27 @@ static void apply_ending(struct injector *injector, struct injection *injection,
     injection_applied(injector, injection, at);
 }
 
+static bool holds_down(const struct injector *injector, const struct injection *injection,
+                       uint16_t node)
+{
+    enum fault_kind kind = injection_kind(injector, injection);
+
+    return injection->node == node && (kind == FAULT_KILL || kind == FAULT_TERMINATE) &&
+           (injection->stage == STAGE_EXIT || injection->stage == STAGE_HOLDS) &&
+           !injection->wants_start;
+}
+
+void injector_start_unless_held(struct injector *injector, struct injection *injection)
+{
+    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+        if (holds_down(injector, i, injection->node)) {
+            return;
+        }
+    }
+    injection->stage = STAGE_START;
+    injector_node_start(injector, injection->node);
+}
+
 static void apply_pause(struct injector *injector, struct injection *injection)
 {
     if (injector_node_state(injector, injection->node) != PROCESS_READY) {
@@ -90,6 +111,9 @@ static void apply_restart(struct injector *injector, struct injection *injection
     if (injector->settings.scenario->faults[injection->fault].kind == FAULT_UPGRADE) {
         choose_version(injector, injection);
     }
+    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+        i->wants_start |= holds_down(injector, i, injection->node);
+    }
     if (is_down && injector->died[injection->node] && !node->may_end) {
         injection_failed(injector, injection,
                          "it had ended by itself: it is started, which shows no restart");
@@ -97,7 +121,7 @@ static void apply_restart(struct injector *injector, struct injection *injection
         return;
     }
     if (!is_down) {
-        injection->start_when_down = true;
+        injection->wants_start = true;
         apply_ending(injector, injection, node->kind != NODE_STUB ? node->stop.signal : SIGTERM);
         return;
     }
@@ -245,11 +269,12 @@ static void clear(struct injector *injector, struct injection *injection)
         packets_clear(injector, injection);
     } else if (injection_kind(injector, injection) == FAULT_PAUSE) {
         injector_continue(injector, injection);
-    } else if (injection->stage == STAGE_EXIT) {
-        injection->start_when_down = true;
-    } else if (injector_node_state(injector, injection->node) == PROCESS_DOWN) {
-        injection->stage = STAGE_START;
-        injector_node_start(injector, injection->node);
+    } else {
+        injection->wants_start = true;
+        if (injection->stage != STAGE_EXIT &&
+            injector_node_state(injector, injection->node) == PROCESS_DOWN) {
+            injector_start_unless_held(injector, injection);
+        }
     }
 }
 

@@ -96,7 +96,7 @@ static void saw_exit(struct injector *injector, const struct process_event *even
             continue;
         }
         injection_saw_exit(injector, i, event, planned);
-        if (i->start_when_down && i->stage == STAGE_HOLDS) {
+        if (planned && i->wants_start && i->stage == STAGE_HOLDS) {
             restart = i;
             disk_lose_data(injector, i);
         }
@@ -106,8 +106,7 @@ static void saw_exit(struct injector *injector, const struct process_event *even
         tell_death(injector, event);
     }
     if (restart != NULL) {
-        restart->stage = STAGE_START;
-        injector_node_start(injector, event->node);
+        injector_start_unless_held(injector, restart);
     }
 }
 

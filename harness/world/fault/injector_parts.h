@@ -34,8 +34,7 @@ struct injection {
     bool effective_told;
     bool continue_when_stopped; /* the end of a pause came before it was seen: a continuation would
                                    take back the stop itself */
-    bool
-        start_when_down; /* a restart, or the end of its `for`, came before its process had ended */
+    bool wants_start;           /* it is a restart, or one followed it, or its `for` is over */
 };
 
 struct injector {
@@ -75,6 +74,9 @@ void injection_failed(struct injector *injector, struct injection *injection, co
 
 /* Gives the stub the order. Returns its sequence, or 0 if the node could not take it. */
 uint64_t injector_order_set(struct injector *injector, const struct injection *injection);
+
+/* Starts the node, which is down, unless another fault that ended it is still to hold. */
+void injector_start_unless_held(struct injector *injector, struct injection *injection);
 
 /* Ends a pause; over when the kernel says so. */
 void injector_continue(struct injector *injector, struct injection *injection);
