@@ -103,7 +103,7 @@ async function start(options) {
         if (flaw) {
             return giveUp(flaw);
         }
-        if (number === options.tabs && options.onsets > 1 && canLieOpen(options) && await person.canBeginTask()) {
+        if (number === options.tabs && canLieOpen(options) && await person.canBeginTask()) {
             hasRegular = await person.rehearseReuse(starving);
             isUnrepeated = !hasRegular;
         }

@@ -5,8 +5,9 @@
 // A click uses a page up, and the next fault may come while it loads anew, or may have turned new callers away already.
 // So from the second fault on the visitor also clicks a spare page, the one that has lain open for longest.
 //
-// What a page has learned in one fault may harm it in the next, as a list of failed nodes does. So where the task can
-// be done again without a load, a regular's page is clicked after each fault, and is not loaded anew.
+// What a page has learned from a click may harm it later, as its choice of a node or a list of failed ones does. So
+// where the task can be done again without a load, a regular's page stays as its rehearsal has left it, is clicked after
+// each fault, and is not loaded anew.
 //
 // Yet another one is mostly looked at: see watched-page.mjs. Where there is nothing to click, it is the only one.
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -33,7 +34,7 @@ export class EarlyVisitor {
     /** @type {Person | undefined} */ #fresh;
     /** @type {Person[]} */ #spares = [];
     /** @type {Person | undefined} */ #regular;
-    #isRegularUsed = false; // since its load
+    #isRegularUsed = true; // since its load
     #faultAt = Infinity; // of the first fault since the last click
     #lastFaultAt = Infinity;
     #visits = 0;
@@ -63,7 +64,11 @@ export class EarlyVisitor {
     async arrive(limit) {
         for (const page of this.pages) {
             page.tab.network.isRehearsing = false;
-            await this.#open(page);
+            if (page === this.#regular) {
+                this.#loads.set(page, Promise.resolve(true));
+            } else {
+                await this.#open(page);
+            }
         }
         if (await within(limit - now(), Promise.all(this.#loads.values())) === undefined) {
             return false;
@@ -86,9 +91,8 @@ export class EarlyVisitor {
 
     /** The pages that the next visit clicks. */
     get #next() {
-        const spare = this.#spares[this.#visits % this.#spares.length];
-        const pages = this.#visits === 0 ? [this.#regular ?? this.#fresh] : [this.#fresh, this.#regular, spare];
-        return pages.filter((page) => page !== undefined);
+        const spare = this.#visits === 0 ? undefined : this.#spares[this.#visits % this.#spares.length];
+        return [this.#fresh, this.#regular, spare].filter((page) => page !== undefined);
     }
 
     async #isTroubleNew() {
@@ -134,10 +138,6 @@ export class EarlyVisitor {
         }
         if (clicked === this.#watched.person) {
             this.#watched.forget();
-        } else if (this.#fresh && !this.#clicked.has(this.#fresh)) {
-            // The regular has stood in for the fresh page, which is to be loaded between two faults.
-            this.#clicked.add(this.#fresh);
-            await this.#open(this.#fresh);
         }
     }
 

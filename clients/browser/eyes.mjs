@@ -2,7 +2,7 @@
 // is shown.
 import { readError, saysError } from './errors.mjs';
 import { isHabit, narrowHabits } from './habits.mjs';
-import { lacksOwnData, ownData } from './own-calls.mjs';
+import { isAwaitedByTask, lacksOwnData, ownData } from './own-calls.mjs';
 import { findText, overview, read } from './screen.mjs';
 import { now } from './tell.mjs';
 
@@ -86,7 +86,7 @@ export class Eyes {
         }
         // The same result once more need not change the page.
         if (sight.isReused && !sight.step && !lacksOwnData(this.#expectedCalls(sight), data) &&
-            sight.error === undefined && !network.awaited &&
+            sight.error === undefined && !network.awaited.some((call) => isAwaitedByTask(call, data)) &&
             (sight.content !== undefined || this.options.see === undefined)) {
             sight.changedAt ??= own?.at;
         }

@@ -91,7 +91,7 @@ export function diagnose(sight, { network, loads, dialogs }, options) {
     if (sight.thrown !== undefined) {
         return { reason: 'page_error', text: `the task threw: ${oneLine(sight.thrown)}` };
     }
-    const { awaited } = network;
+    const [awaited] = network.awaited;
     const cause = awaited ? `; ${awaited.name} has no answer from ${awaited.place}` : failure ? `; ${failure}` : '';
     if (error !== undefined || whole?.isBlank) {
         return { reason: 'page_error', text: shown + cause };

@@ -109,9 +109,9 @@ export class Network {
         return Math.min(...times.filter((at) => at >= lastData));
     }
 
-    /** A request for data that has no whole answer yet. */
+    /** The requests for data that have no whole answer yet. */
     get awaited() {
-        return [...this.open.values()].find((call) => call.isData && !call.failure && !(call.isStream && call.status));
+        return [...this.open.values()].filter((call) => call.isData && !call.failure && !(call.isStream && call.status));
     }
 
     /** Some request has not even the head of its answer yet. */

@@ -55,3 +55,9 @@ export function lacksOwnData(calls, data) {
     return ![...otherQuestions].some((question) => answered.has(question)) &&
         calls.some(({ question }) => usualQuestions?.has(question) && !answered.has(question));
 }
+
+/** Does the task wait for that call? Not for a poll, nor for one that has lost a race to another node.
+ * @param {Call} call @param {{ call: Call }[]} data since the click */
+export const isAwaitedByTask = (call, data) =>
+    (usualQuestions === undefined || usualQuestions.has(call.question) || otherQuestions.has(call.question)) &&
+    !data.some(({ call: winner }) => winner.wording === call.wording && winner.node !== call.node);

@@ -168,7 +168,7 @@ export class Person {
             this.#tell(look, now());
         }
         if (flaw && flaw.reason !== this.#told.reason) {
-            const where = sight.isReused ? 'on a page that has been in use since an earlier fault, ' : '';
+            const where = sight.isReused ? 'on a page that was in use before the fault, ' : '';
             this.#tell('flaw', now(), { ...flaw, text: where + flaw.text });
         }
         this.#told = { look, reason: flaw?.reason };
@@ -222,7 +222,7 @@ export class Person {
                 this.#load();
                 limit = now() + patience;
             } else if (click !== undefined && sight.error !== undefined && !sight.step && !sight.isWatching &&
-                sight.changedAt === undefined && !this.tab.network.awaited && now() > this.#triedAt + RETRY) {
+                sight.changedAt === undefined && !this.tab.network.awaited.length && now() > this.#triedAt + RETRY) {
                 this.#tryAgain(click).catch(() => {}); // it ends with its page at the latest
             }
         }

@@ -288,25 +288,36 @@ expect: {page_well: 100%}
 YAML
 }
 
+@test "page: one that chooses its node at the first click fails those who had clicked before the fault" {
+    page "open: /lazy.html, click: Search, see: Found, not: role=alert, every: 500ms" <<'YAML'
+duration: 8s
+faults: [{at: 1s, kill: primary}]
+expect: {page_well: 100%}
+YAML
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use before the fault"))'
+}
+
 @test "page: what one has learned in a fault meets the next" {
     in_turn unforgiving
     judge it.yaml
     skip_if_busy
-    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use before the fault"))'
 }
 
 @test "page: a poll does not vouch for the result that its last click has left" {
     in_turn taciturn
     judge it.yaml
     skip_if_busy
-    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use before the fault"))'
 }
 
 @test "page: nor does another call of that click" {
     in_turn tracking
     judge it.yaml
     skip_if_busy
-    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use since an earlier fault"))'
+    report "$result" '.verdict == "fail" and (.reasons | tostring | contains("in use before the fault"))'
 }
 
 @test "page: one that keeps its data for a while cannot stay in use, and a note says so" {

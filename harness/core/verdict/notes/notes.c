@@ -177,7 +177,7 @@ static void note_calls_of_page(struct arena *arena, struct run_result *run)
     if (run->measurement.page.is_unrepeated) {
         add(arena, run,
             "a second click without a load brought no data, so no page stayed in use, and nobody "
-            "knows whether what it learns in one fault harms it in the next; if it keeps its "
+            "knows whether what it learns from a click harms it in a fault; if it keeps its "
             "data for a while, switch that off for the test");
     }
 }
