@@ -320,6 +320,7 @@ refuses() { # refuses WORDS ARGUMENT...
 @test "watch: a mistake is one sentence, and nothing is started" {
     refuses 'begin it with http://' localhost:3000 -- touch started
     refuses 'put -- before a command' "$url" touch started
+    refuses "no command follows '--'" "$url" --for 3s --
     refuses --allow-remote http://shop.invalid/ -- touch started
     refuses "no program './deploy.sh'" "$url" -- ./deploy.sh
     refuses "'downtime'" "$url" --expect 'downtme < 1s' -- touch started

@@ -143,7 +143,6 @@ int options_parse(struct options *options, struct arena *arena, const char *cons
                   size_t count, struct error *reterr)
 {
     struct option_reader reader = {.arguments = arguments, .count = count, .options = options};
-    bool only_operands = false;
 
     options->uses = ARENA_ARRAY(arena, struct option_use, count);
     options->operands = ARENA_ARRAY(arena, const char *, count);
@@ -151,11 +150,11 @@ int options_parse(struct options *options, struct arena *arena, const char *cons
     while (!options->help && reader.next < count) {
         const char *argument = arguments[reader.next++];
         int taken = 0;
-        if (only_operands || argument[0] != '-' || argument[1] == '\0') {
+        if (options->has_dashes || argument[0] != '-' || argument[1] == '\0') {
             options->operands[options->operand_count++] = argument;
-            options->dashed_count += only_operands;
+            options->dashed_count += options->has_dashes;
         } else if (text_equal(argument, "--")) {
-            only_operands = true;
+            options->has_dashes = true;
         } else if (argument[1] == '-') {
             taken = take_long(&reader, arena, argument, reterr);
         } else {

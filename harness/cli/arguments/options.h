@@ -56,6 +56,7 @@ struct options {
     const char **operands;
     size_t operand_count;
     size_t dashed_count; /* the last so many of them stood behind "--" */
+    bool has_dashes;     /* even if nothing stood behind them */
     bool help;           /* --help or -h was among them; then nothing else was judged */
 };
 

@@ -23,6 +23,10 @@ static int take_arguments(struct watch_command *watch, struct run_command *comma
             reterr, "name 1 to %d URLs, as in: bascule watch http://localhost:3000/ -- ./deploy.sh",
             WATCH_URLS_MAX);
     }
+    if (options->has_dashes && options->dashed_count == 0) {
+        return error_plain(reterr, "no command follows '--' (is a variable empty?); to watch "
+                                   "without one, leave it out");
+    }
     if (run_options_take(command, reterr) < 0 || watch_scenario_make(watch, reterr) < 0) {
         return -1;
     }
