@@ -63,6 +63,17 @@ static void command_clients(struct engine *engine, uint32_t fault, uint16_t node
     record_fault(engine, EVENT_FAULT_EFFECTIVE, engine->ops->now(engine->world), node, fault);
 }
 
+static bool is_isolated(const struct engine *engine, uint16_t node)
+{
+    for (uint32_t i = 0; i < engine->scenario->fault_count; i++) {
+        if (engine->scenario->faults[i].kind == FAULT_ISOLATE && !engine->faults[i].is_undone &&
+            engine_fault_has_struck(engine, i, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void engine_undo_fault(struct engine *engine, uint32_t fault)
 {
     struct fault_slot *slot = &engine->faults[fault];
@@ -72,7 +83,9 @@ void engine_undo_fault(struct engine *engine, uint32_t fault)
         if (engine->scenario->faults[fault].kind == FAULT_ISOLATE) {
             record_fault(engine, EVENT_FAULT_CLEARED, engine->ops->now(engine->world),
                          slot->nodes[i], fault);
-            tell_clients(engine, INPUT_RELEASE, fault, slot->nodes[i]);
+            if (!is_isolated(engine, slot->nodes[i])) {
+                tell_clients(engine, INPUT_RELEASE, fault, slot->nodes[i]);
+            }
         } else {
             engine->ops->clear_fault(engine->world, fault, slot->nodes[i]);
         }
