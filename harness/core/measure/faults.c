@@ -15,17 +15,22 @@ static bool is_process_fault(enum fault_kind kind)
     return fault_kind_class(kind) == FAULT_CLASS_PROCESS;
 }
 
-/* A fault on a killed node is over when somebody starts it again, whoever that is. */
+/* A fault on a killed node is over when somebody starts it again, whoever that is. A frozen
+   process that goes on only to end was not started. */
 nanos measure_faults_next_ready(const struct measure_state *m, uint16_t node, nanos after)
 {
     const struct event_list *list = &m->events[EVENT_NODE];
+    bool was_stopped = false;
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
-        if (event->node == node && event->at > after &&
-            event->node_change.state == NODE_STATE_READY) {
+        if (event->node != node) {
+            continue;
+        }
+        if (event->at > after && event->node_change.state == NODE_STATE_READY && !was_stopped) {
             return event->at;
         }
+        was_stopped = event->node_change.state == NODE_STATE_STOPPED;
     }
     return NANOS_NEVER;
 }

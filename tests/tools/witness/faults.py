@@ -227,8 +227,9 @@ def note(fault: Fault, node: int, word: str, event: Event) -> None:
 
 def next_ready(run: Run, target: OnTarget) -> int:
     """Where nothing says that it was cleared, somebody else may have started the node again."""
-    return min((event["at"] for event in run.events["node"]
-                if run.node(event) == target.node and event["state"] == "ready"
+    own = [event for event in run.events["node"] if run.node(event) == target.node]
+    return min((event["at"] for before, event in zip([None, *own], own, strict=False)
+                if event["state"] == "ready" and (before is None or before["state"] != "stopped")
                 and event["at"] > target.applied), default=NEVER)
 
 
