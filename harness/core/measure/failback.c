@@ -296,14 +296,29 @@ static bool is_driven_back(const struct measure_state *m, struct homecoming home
     return is_driven;
 }
 
-static struct figure failback_on(const struct measure_state *m, uint16_t node, nanos able,
-                                 bool *is_open)
+/* The requests that a fault held may time out so late that nobody sees whether callers return. */
+static bool ends_undecided(const struct measure_state *m, uint16_t node, nanos able, nanos success,
+                           nanos limit)
+{
+    const nanos decided = last_bad_news(m, able);
+
+    return success < decided && success_since(m, node, decided, limit) > limit &&
+           (scenario_client_spreads(&m->scenario->client) || is_preferred(m, node, limit)) &&
+           !was_told_to_leave(m, node, (struct interval){able, limit});
+}
+
+static struct figure failback_on(const struct measure_state *m, struct fault_record *fault,
+                                 uint16_t node, nanos able, bool *is_open)
 {
     nanos limit = next_fault_on(m, node, able);
     nanos success = lasting_success(m, node, able, limit);
 
     if (success <= limit) {
-        *is_open |= ends_with_trial(m, node, success);
+        const nanos leave_by = nanos_max(success, last_bad_news(m, able)) + QUIET_NS;
+        fault->was_returned_to |= measure_has_left_and_returned(
+            m, node, (struct absence){fault->applied, able, leave_by, limit});
+        *is_open |=
+            ends_with_trial(m, node, success) || ends_undecided(m, node, able, success, limit);
         return figure_of(success - able);
     }
     bool is_never = limit - able >= QUIET_NS && !is_needless(m, node, able, able + QUIET_NS);
@@ -329,7 +344,7 @@ struct figure measure_failback_of(struct measure_state *m, const struct disturba
             nanos able = cleared == NANOS_NEVER ? NANOS_NEVER : able_from(m, node, cleared);
 
             if (able < m->ret->traffic_end) {
-                struct figure own = failback_on(m, node, able, &is_open);
+                struct figure own = failback_on(m, fault, node, able, &is_open);
                 fault->least_failback = measure_figures_worse(fault->least_failback, own);
                 fault->was_driven_back |=
                     own.state == FIGURE_VALUE &&

@@ -162,6 +162,7 @@ struct fault_record {
     bool fell_between_events;     /* no stream that it met had an event due meanwhile, or ended */
     bool spared_writes;           /* a page writes to its targets, but did not while it held */
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
+    bool was_returned_to; /* Callers had left one of its targets, and came back. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
     const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */
     const char *survivor; /* a target that served on, though it was dead or frozen; NULL */

@@ -27,6 +27,7 @@
      figures.c            what does each disturbance measure?
        detection.c          how soon did the client give a node up?
        failback.c           how soon did a node serve again that had returned?
+         departure.c          had callers left it at all?
      client.c             what did the client do that it should not have done?
        client_silence.c     did it tell what it believes at all?
      executions.c         was anything executed twice, lost or corrupted?
@@ -535,6 +536,16 @@ void measure_quiet_add_aftermaths(struct measure_state *m);
 void measure_figures_fill(struct measure_state *m);
 void measure_detection_fill(const struct measure_state *m, struct disturbance *disturbance);
 struct figure measure_failback_of(struct measure_state *m, const struct disturbance *disturbance);
+/* The time in which callers may have left a node and come back. */
+struct absence {
+    nanos from; /* when its fault came */
+    nanos able;
+    nanos leave_by; /* who goes later has another reason */
+    nanos limit;    /* its next fault, or the end of traffic */
+};
+
+bool measure_has_left_and_returned(const struct measure_state *m, uint16_t node,
+                                   struct absence absence);
 /* The larger of both. Unrecovered is larger than any value, absent is smaller. */
 struct figure measure_figures_worse(struct figure a, struct figure b);
 

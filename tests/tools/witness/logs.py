@@ -12,8 +12,9 @@ from collections.abc import Callable, Iterable
 
 from . import load
 from .ability import States
-from .disturbance_figures import failback, outage, outage_begins
+from .disturbance_figures import outage, outage_begins
 from .disturbances import Disturbance, Scene
+from .failback import failback
 from .journal import MS, S, Event, Figure, Run
 
 LEAST_TOLERANCE_NS = 250 * MS  # an answer may wait that long for its caller on a busy machine

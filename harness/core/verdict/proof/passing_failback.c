@@ -6,7 +6,7 @@
    Or on the node of another fault, which the one that is meant has joined? Or on one of several
    nodes, while another never came back? Or on a later fault, which drove callers back? Or
    on the faults after which it was quick? Or on an instance of the client that had never left? Or
-   on a node that counted as able only once they were back?
+   on a node that counted as able only once they were back? Or on faults that callers sat out?
 
    docs/metrics.md, "When a run may pass". */
 #include "core/verdict/proof/proof.h"
@@ -186,6 +186,40 @@ static const char *overdue_text(const struct review *review, const struct expect
     return NULL;
 }
 
+static bool is_judged(const struct review *review, const struct expectation *bound, uint32_t index)
+{
+    return bound->metric == METRIC_FAILBACK &&
+           review->measurement->disturbances[index].was_active &&
+           verdict_is_upper_bound_on(review, bound, index);
+}
+
+/* One return is enough for a bound at the top: a blip beside a failover takes nothing from it. */
+static const char *sat_out_text(const struct review *review, const struct expectation *bound)
+{
+    const struct measurement *measurement = review->measurement;
+    const char *sat_out = NULL;
+
+    for (uint32_t k = 0; k < measurement->disturbance_count; k++) {
+        const struct disturbance *disturbance = &measurement->disturbances[k];
+        for (size_t i = 0; is_judged(review, bound, k) && i < disturbance->fault_count; i++) {
+            const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
+            if (record->was_returned_to) {
+                return NULL;
+            }
+            if (record->least_failback.state == FIGURE_VALUE) {
+                sat_out = review->scenario->faults[record->fault].id;
+            }
+        }
+    }
+    return sat_out == NULL
+               ? NULL
+               : arena_printf(
+                     review->arena,
+                     "'%s' was not tried: callers never left the node of '%s', so a client "
+                     "that does not return would keep it too; lengthen 'for', or use 'kill'",
+                     bound->name, sat_out);
+}
+
 const char *verdict_passing_failback(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -194,14 +228,14 @@ const char *verdict_passing_failback(const struct review *review)
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         for (uint32_t k = 0; text == NULL && k < measurement->disturbance_count; k++) {
-            if (bound->metric == METRIC_FAILBACK && measurement->disturbances[k].was_active &&
-                verdict_is_upper_bound_on(review, bound, k)) {
+            if (is_judged(review, bound, k)) {
                 text = failback_text(review, bound, k);
                 text = text != NULL ? text : borrowed_text(review, bound, k);
                 text = text != NULL ? text : unearned_text(review, bound, k);
                 text = text != NULL ? text : overdue_text(review, bound, k);
             }
         }
+        text = text != NULL ? text : sat_out_text(review, bound);
     }
     return text;
 }
