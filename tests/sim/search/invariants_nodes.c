@@ -332,17 +332,19 @@ void belief_told(struct invariants *invariants, const struct event *event)
 
 /* ---- the operator's commands ---- */
 
-/* `isolated`: from now on the node is out, until it is released. What was begun before says nothing
-   any more. */
+/* `isolated`: from now on the node is out, until the last of its isolations ends. What was begun
+   before says nothing any more. */
 void isolation_ordered(struct invariants *invariants, const struct event *event)
 {
     for (uint16_t client = 0; client < invariants->settings->instances; client++) {
         struct view *view = view_of(invariants, client, event->node);
+        view->isolations += event->kind == EVENT_FAULT_APPLIED;
+        view->isolations -= event->kind == EVENT_FAULT_CLEARED;
         if (event->kind == EVENT_FAULT_APPLIED && !view->isolated) {
             view->isolated = true;
             view->generation += view->belief == BELIEF_FAILED;
             view->duty = DUTY_NONE;
-        } else if (event->kind == EVENT_FAULT_CLEARED && view->isolated) {
+        } else if (event->kind == EVENT_FAULT_CLEARED && view->isolated && view->isolations == 0) {
             view->isolated = false;
             view->released_at = invariants->now;
             view->duty = DUTY_RETURN;

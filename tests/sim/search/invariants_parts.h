@@ -51,7 +51,8 @@ struct view {
     uint32_t probe;  /* under way, ATTEMPT_NONE */
     uint32_t trials; /* under way */
     uint32_t trials_passed;
-    uint32_t beaten; /* in a row, by hedges */
+    uint32_t beaten;     /* in a row, by hedges */
+    uint32_t isolations; /* that have not ended yet */
     enum belief belief;
     enum duty duty;
     enum outcome cause; /* of the last blame */
