@@ -96,7 +96,7 @@ class Tabled(Told):
             run = by_index[int(re.match(r"\d+", row[0])[0])]
             what = f"run {run['index']}"
             self.same(f"{what}: seed", row[1], str(run["seed"]))
-            self.same(f"{what}: verdict", row[2].lower(), run["verdict"])
+            self.same(f"{what}: verdict", row[2].lower(), self.badge(run["verdict"]))
             for words, wanted in zip(row[3:6], self.worst_figures(run)):
                 self.figure(what, words, wanted)
             self.figure(f"{what}: failed", row[6], run["metrics"]["failed_requests"])

@@ -15,12 +15,8 @@ class Told(Page):
         title = self.top.by_id("title")
         scenario = self.report["scenario"]
         self.same("title", title.first("bdi").text(), scenario["name"])
-        verdict = self.report["verdict"]
-        if verdict == "pass" and not self.report["expectations"]:
-            verdict = "measured"
-        elif self.is_not_shown():
-            verdict = "not shown"
-        self.same("verdict", title.first("span", "badge").text().lower(), verdict)
+        self.same("verdict", title.first("span", "badge").text().lower(),
+                  self.badge(self.report["verdict"]))
         about = self.top.by_id("description")
         self.same("description", about.text() if about else "", scenario["description"])
         self.same("scenario", self.top.first("pre", "source").text(), scenario["text"])
@@ -28,6 +24,12 @@ class Told(Page):
                  for one in self.top.first("dl", "facts").children if isinstance(one, Element)}
         self.same("seed", facts["seed"], str(scenario["seed"]))
         self.same("kernel", facts["kernel"], self.report["environment"]["kernel"])
+
+    def badge(self, verdict):
+        """The word for that verdict of the scenario, or of one of its runs."""
+        if verdict == "pass" and not self.report["expectations"]:
+            return "measured"
+        return "not shown" if self.is_not_shown() else verdict
 
     def is_not_shown(self):
         return any(one["code"] == "not_shown" for one in self.report["reasons"])
