@@ -1,7 +1,7 @@
 # The leader is cut off from callers for good. They stay with the first node, and both have all writes.
 # Right: pass.
 name: writes-beside-a-leader-that-callers-cannot-reach
-duration: 3s
+duration: 5s
 nodes:
   - {name: blue, port: 8080, command: [../server, "$(address)", "$(port)", lacks=404, leads=1000,
      "ships=$(address.green):$(port.green)"]}

@@ -203,8 +203,7 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
     if (record->hits == 0 &&
         verdict_node_behind_proxy(review->scenario, review->arena, record) != NULL) {
         return "it hit nothing, and other nodes reach its node behind the proxy; use 'blackhole', "
-               "or "
-               "list the nodes that ask under 'services'";
+               "or list the nodes that ask under 'services'";
     }
     if (fault->kind == FAULT_GRAY && has_failed_health_checks(review, record)) {
         return "health checks failed too, as it spares only /api/health; let them ask for that";
