@@ -243,6 +243,28 @@ static uint64_t count_answers(const struct journal *journal)
     return count;
 }
 
+/* Health checks that are as frequent as requests must not pass for callers without numbers. */
+static void rule_out_idle_times(const struct real *real, const struct journal *journal)
+{
+    nanos idle_since = INT64_MIN;
+    size_t waiting = 0;
+
+    for (size_t i = 0; i < journal->count; i++) {
+        const struct event *event = journal_at(journal, i);
+        if (event->kind == EVENT_REQUEST && event->request.started != NANOS_NEVER &&
+            waiting++ == 0) {
+            arrivals_rule_out(real->arrivals, idle_since, real->t0 + event->at);
+        }
+        if (event->kind == EVENT_REQUEST_END && event->request_end.outcome != OUTCOME_UNSENT) {
+            waiting--;
+            idle_since = real->t0 + event->at;
+        }
+    }
+    if (waiting == 0) {
+        arrivals_rule_out(real->arrivals, idle_since, NANOS_NEVER);
+    }
+}
+
 /* As with requests that start late, one in a hundred is too many. */
 static void tell_held(struct real *real, const struct journal *journal)
 {
@@ -279,6 +301,7 @@ void real_finish(struct world *world, struct journal *journal)
     let_commands_stop(real);
     real_containers_finish(real);
     if (sees_arrivals) {
+        rule_out_idle_times(real, journal);
         arrivals_tell_watched(real->arrivals, count_answers(journal));
     }
     struct log_reading reading = {.real = real, .journal = journal};

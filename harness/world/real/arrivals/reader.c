@@ -55,6 +55,14 @@ struct open_request {
     bool is_awaited; /* by the client, whom an answer that we have seen may not have reached */
 };
 
+/* When plain requests came that are like none of the traffic, for as long as none had a number. */
+struct strangers {
+    nanos *times;
+    size_t count;
+    size_t capacity;
+    size_t next; /* the first one that may still be ruled out */
+};
+
 struct arrival_reader {
     struct arrivals_settings settings;
     struct cut_line cut_lines[CUT_LINES_MAX];
@@ -67,6 +75,7 @@ struct arrival_reader {
     bool any_number;     /* ... and did any of them bring the number of a request? */
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
+    struct strangers strangers;
     /* By outline: it was seen with a number, so it is a caller's path as a proxy rewrites it. */
     bool was_numbered[REQUEST_FORM_OUTLINE + 1];
     nanos asked_from; /* In this time bytes may be what a service makes of our questions. */
@@ -182,6 +191,23 @@ static bool may_be_caused_by_us(const struct arrival_reader *arrivals, nanos at)
     return at >= arrivals->asked_from && (arrivals->overlookers > 0 || at < arrivals->asked_until);
 }
 
+static void note_stranger(struct arrival_reader *arrivals, nanos at)
+{
+    struct strangers *strangers = &arrivals->strangers;
+
+    ARENA_GROW(arrivals->settings.arena, strangers->times, strangers->count, strangers->capacity);
+    strangers->times[strangers->count++] = at;
+}
+
+void arrivals_rule_out(struct arrival_reader *arrivals, nanos from, nanos to)
+{
+    struct strangers *strangers = &arrivals->strangers;
+
+    while (strangers->next < strangers->count && strangers->times[strangers->next] < to) {
+        arrivals->packets -= strangers->times[strangers->next++] > from;
+    }
+}
+
 void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
                          const char *bytes, size_t size, nanos at)
 {
@@ -226,6 +252,9 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
         *open_request_of(arrivals, &flow) =
             (struct open_request){.request = REQUEST_NONE, .is_open = true};
     } else if (begins_request && !has_number) {
+        if (!arrivals->any_number) {
+            note_stranger(arrivals, at);
+        }
         open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
     bool is_rewritten = !is_ours && arrivals->was_numbered[form & REQUEST_FORM_OUTLINE];
@@ -342,7 +371,7 @@ void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answe
 {
     const struct arrivals_settings *settings = &arrivals->settings;
     /* A load balancer may drop the header. Then packets come for callers, half as many as they got
-       answers or more, and never a number. The few of health checks do not look like that. */
+       answers or more, and never a number. Health checks are fewer, or were ruled out. */
     bool are_numbered = arrivals->any_number || answers == 0 || 2 * arrivals->packets < answers;
     uint64_t nameless = 0;
     for (uint16_t node = 0; node < settings->scenario->node_count; node++) {

@@ -58,6 +58,9 @@ void arrivals_end_overlooking(struct arrival_reader *arrivals, nanos at);
 /* A caller has sent bytes that TLS hides, or that have no number. */
 void arrivals_note_call(struct arrival_reader *arrivals, uint16_t node, nanos at);
 
+/* At the end of a run, in the order of time: no caller was waiting then, so a request that is like
+   none of theirs was no caller's under another path. */
+void arrivals_rule_out(struct arrival_reader *arrivals, nanos from, nanos to);
 /* At the end of a run in which callers got so many answers: reports an ARRIVED with REQUEST_NONE
    for each node of which it is known which requests came there. */
 void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answers);
