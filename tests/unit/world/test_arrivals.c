@@ -192,6 +192,26 @@ static int packets_without_a_number(void)
     return 0;
 }
 
+/* Three requests without numbers would do for five answers, and two would not. */
+static int checks_while_nobody_waits(void)
+{
+    static const char check[] = "GET /health HTTP/1.1\r\n\r\n";
+    open_fixture();
+    for (nanos at = 1; at <= 4; at++) {
+        arrivals_read_bytes(fixture.arrivals, (struct packet_flow){.node = SECOND}, check,
+                            strlen(check), at * NANOS_PER_S);
+    }
+    fixture.told_count = 0;
+    /* The first comes as one caller is answered, and the third as the next one asks. */
+    arrivals_rule_out(fixture.arrivals, 1 * NANOS_PER_S, 3 * NANOS_PER_S);
+    arrivals_tell_watched(fixture.arrivals, 5);
+    WANT(fixture.told_count == 1 && fixture.told[0].node == FIRST);
+    arrivals_rule_out(fixture.arrivals, 3 * NANOS_PER_S, NANOS_NEVER);
+    arrivals_tell_watched(fixture.arrivals, 5);
+    WANT(fixture.told_count == 3 && fixture.told[2].node == SECOND);
+    return 0;
+}
+
 /* A node passes a request on without its number before it answers. The two connections may come
    from the same port, or from two that a hash of port and node would confuse. */
 static int answers_are_kept_apart(void)
@@ -236,6 +256,11 @@ TEST(requests_are_seen_on_their_way)
 TEST(packets_without_a_number)
 {
     pass_inside(packets_without_a_number);
+}
+
+TEST(checks_while_nobody_waits)
+{
+    pass_inside(checks_while_nobody_waits);
 }
 
 TEST(answers_are_kept_apart)
