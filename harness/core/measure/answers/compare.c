@@ -309,6 +309,11 @@ static void add_lack_of_data(struct answer_survey *survey)
         add_odd_node(survey, kinds, &node);
     } else if (measure_answers_find_emptied(survey, &survey->changes[survey->change_count])) {
         survey->change_count++;
+    } else {
+        kinds = measure_answers_find_foreign_node(survey->m, survey->entries, &node);
+        if (kinds != 0) {
+            add_odd_node(survey, kinds, &node);
+        }
     }
 }
 

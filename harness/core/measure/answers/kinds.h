@@ -61,6 +61,11 @@ bool measure_answers_find_odd_node(const struct measure_state *m, const struct e
 uint32_t measure_answers_find_empty_node(const struct measure_state *m,
                                          const struct entry_answers *entries,
                                          struct answer_change *ret);
+/* nodes.c: has one node answered mostly with media types that no other gave for the same entries?
+   Returns these kinds of `ret->mix`, whose usual kind becomes one of the other nodes, or 0. */
+uint32_t measure_answers_find_foreign_node(const struct measure_state *m,
+                                           struct entry_answers *entries,
+                                           struct answer_change *ret);
 /* nodes.c: did one node give only flawed answers, and another only sound ones? counts has two
    numbers for each node: its sound answers, then its flawed ones. */
 bool measure_answers_has_flawed_node(const struct measure_state *m, const size_t *counts);
