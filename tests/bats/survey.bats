@@ -188,6 +188,22 @@ YAML
     grep -E '^kill spare .* (FAIL|INCONCLUSIVE)$' <<<"$output"
 }
 
+@test "survey: a standby whose queue grows for as long as the fault holds is no pass, and a run says so in a note" {
+    scenario small <<'YAML'
+duration: 10s
+nodes: [{name: a}, {name: b, stub: {capacity: 97/s}}]
+faults: [{at: 1s, for: 6s, kill: a}]
+expect: {switchover: < 5s}
+YAML
+    run -3 bascule survey --simulate --only kill small.yaml
+    says "kill serving: a queue grew until a fault was over"
+    run -0 bascule simulate --seed 1 small.yaml
+    says "note: a queue grew until a fault was over, so the other nodes may not bear a longer one; try 'kill-1'"
+    run -3 bascule simulate --seed 1 small.yaml --set 'faults=[{at: 1s, kill: a}]'
+    sed -i 's|97/s|120/s|' small.yaml
+    run -0 bascule survey --simulate --only kill small.yaml
+}
+
 @test "survey: the worst_latency of a spare holds for latency.max" {
     scenario bound <<<'expect: {worst_latency: < 900ms}'
     bascule survey --simulate --only kill -o out bound.yaml

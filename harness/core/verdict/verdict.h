@@ -92,6 +92,9 @@ struct run_result {
 void verdict_run(struct arena *arena, const struct scenario *scenario,
                  const struct journal *journal, struct run_result *run);
 
+/* How the note begins that puts a row of a survey in doubt, since nobody chose its `for`. */
+#define VERDICT_QUEUE_UNDER_FAULT "a queue grew until a fault was over"
+
 /* Fills the notes of a run. */
 void verdict_take_notes(struct arena *arena, const struct journal *journal, struct run_result *run);
 void verdict_note_disks(struct arena *arena, const struct journal *journal, struct run_result *run);

@@ -80,10 +80,23 @@ static enum survey_result result_of(const struct document *document, enum fault_
     return verdict == VERDICT_PASS ? SURVEY_PASS : SURVEY_INCONCLUSIVE;
 }
 
+static const char *doubt_of_queue(const struct document *document)
+{
+    for (size_t i = 0; i < document->notes.count; i++) {
+        if (text_has_prefix(document->notes.items[i], VERDICT_QUEUE_UNDER_FAULT) &&
+            document_words_verdict(document->verdict) == VERDICT_PASS) {
+            return VERDICT_QUEUE_UNDER_FAULT ", so the other nodes may not bear a longer one; give "
+                                             "them room for all callers";
+        }
+    }
+    return NULL;
+}
+
 void survey_row_take(struct arena *arena, struct survey_row *row, const struct document *document,
                      const struct scenario_ending *ending)
 {
-    const char *doubt = survey_doubt_of_spare(arena, row, document);
+    const char *of_spare = survey_doubt_of_spare(arena, row, document);
+    const char *doubt = of_spare != NULL ? of_spare : doubt_of_queue(document);
     enum survey_result result =
         doubt != NULL ? SURVEY_INCONCLUSIVE : result_of(document, row->scenario->faults[0].kind);
 

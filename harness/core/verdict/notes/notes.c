@@ -189,12 +189,16 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
         .arena = arena, .scenario = run->scenario, .measurement = &run->measurement};
     const char *answers = verdict_suspected_answers(&review);
     const char *vouched = verdict_vouched_for_by_right(&review);
+    const char *queue = verdict_queue_under_fault(&review);
 
     if (answers != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);
     }
     if (vouched != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", vouched);
+    }
+    if (queue != NULL) {
+        reason_list_add(&run->notes, arena, REASONS, "fault", queue);
     }
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const char *leftover = verdict_failed_leftover(&review, &run->measurement.faults[i]);

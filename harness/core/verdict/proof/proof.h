@@ -120,6 +120,8 @@ nanos verdict_time_beyond_percentile(const struct measurement *measurement,
                                      const struct expectation *bound);
 /* Names waits that were still growing then. */
 const char *verdict_growing_queue(const struct review *review);
+/* For a note: the same at the end of a fault. */
+const char *verdict_queue_under_fault(const struct review *review);
 
 /* Names a way in which callers were harmed that no expectation bounds, and the line that is missing
    in `expect`. NULL if there is none. */

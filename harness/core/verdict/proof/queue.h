@@ -14,6 +14,7 @@ enum { QUEUE_STEPS = 4, QUEUE_ALL_ENTRIES = UINT16_MAX };
 struct answer_source {
     uint16_t node; /* NODE_NONE: nobody knows who served */
     size_t mix;
+    nanos until; /* Only requests that were due before count. */
 };
 
 static inline bool verdict_went_through(const struct request_record *record,
@@ -23,9 +24,10 @@ static inline bool verdict_went_through(const struct request_record *record,
            (queue.mix == QUEUE_ALL_ENTRIES || record->mix == queue.mix);
 }
 
-/* Both return the growth a second, or 0. `samples` has room for the requests of the last steps. */
+/* These return the growth a second, or 0. `samples` has room for the requests of the last steps. */
 nanos verdict_growth_by_steps(const struct measurement *measurement, struct answer_source queue,
                               int64_t *samples);
-nanos verdict_growth_by_trend(const struct review *review, struct answer_source queue);
+nanos verdict_growth_by_trend(const struct measurement *measurement, struct answer_source queue,
+                              nanos since_first, nanos since_last);
 
 #endif

@@ -4,6 +4,7 @@
      the quickest answer in each      210 ms  263 ms  316 ms  368 ms     no bound is proved
 
    The quickest answer tells the length of the queue, where a busy machine delays only some. */
+#include "base/search.h"
 #include "core/stats.h"
 #include "core/verdict/proof/queue.h"
 
@@ -77,13 +78,11 @@ static nanos growth_at_end(const struct measurement *measurement, struct answer_
                            struct slope slope, int64_t *samples)
 {
     struct waits steps[QUEUE_STEPS];
-    size_t i = measurement->request_count;
+    size_t i = COUNT_UP_TO(measurement->requests, measurement->request_count, due, queue.until);
 
     for (nanos back = 1; back <= QUEUE_STEPS; back++) {
         size_t count = 0;
-        for (; i > 0 &&
-               measurement->requests[i - 1].due >= measurement->traffic_end - back * slope.step;
-             i--) {
+        for (; i > 0 && measurement->requests[i - 1].due >= queue.until - back * slope.step; i--) {
             const struct request_record *record = &measurement->requests[i - 1];
             if (verdict_went_through(record, queue)) {
                 samples[count++] = record->ended - record->started;
