@@ -1,5 +1,5 @@
-/* A fault may hit only a share of the connections or requests, and health checks are among these.
-   Did it hit nothing else? docs/metrics.md, "Faults". */
+/* A fault may hit only a share of the connections, requests or packets, and health checks are among
+   these. Did it hit nothing else? docs/metrics.md, "Faults". */
 #include "core/verdict/proof/proof.h"
 
 /* How long did answers take anyway, at most? Without a past the quickest under the fault tells. */
@@ -19,7 +19,8 @@ static nanos usual_wait(const struct review *review, struct requests_met met)
 
 static bool silences(const struct fault *fault)
 {
-    return fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE;
+    return fault->kind == FAULT_CUT_OFF || fault->kind == FAULT_BLACKHOLE ||
+           fault->kind == FAULT_LOSS;
 }
 
 /* Returns how long a caller waits at least whom the fault hits, and whose attempt does not fail.
@@ -95,8 +96,10 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
                                         const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
-    const bool is_of_requests = fault->kind == FAULT_SLOW;
-    const uint32_t share = is_of_requests ? fault->parameters.ratio_ppm : fault->parameters.of_ppm;
+    const bool has_ratio =
+        fault->kind == FAULT_SLOW ||
+        (fault->kind == FAULT_LOSS && fault->parameters.between == BETWEEN_CLIENTS);
+    const uint32_t share = has_ratio ? fault->parameters.ratio_ppm : fault->parameters.of_ppm;
 
     if (fault->kind == FAULT_RESPOND && has_refused_no_caller(review, record)) {
         return "no attempt of a caller failed, so it hit only health checks; raise 'ratio' or the "
@@ -111,7 +114,7 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
               : has_held_up_no_caller(review, record))) {
         return NULL;
     }
-    return is_of_requests
+    return has_ratio
                ? "no caller had to wait, so it may have hit only health checks; raise 'ratio' or "
                  "the rate"
                : "no caller had to wait, so it may have hit only health checks; raise 'of'";
