@@ -93,21 +93,6 @@ static void note_bypassed_entry(struct arena *arena, struct run_result *run)
     }
 }
 
-static void note_no_single_write(struct arena *arena, struct run_result *run)
-{
-    const struct scenario *scenario = run->scenario;
-    bool is_asked = false;
-
-    for (size_t i = 0; i < scenario->expectation_count; i++) {
-        is_asked |= scenario->expectations[i].metric == METRIC_DUPLICATES;
-    }
-    if (is_asked && !measure_has_single_writes(&scenario->traffic)) {
-        reason_list_add(&run->notes, arena, REASONS, "mix",
-                        "every request may be repeated, so 'duplicates' says nothing; add a POST "
-                        "to 'traffic.requests'");
-    }
-}
-
 void verdict_note_untried_mix(struct arena *arena, struct run_result *run)
 {
     if (run->scenario->traffic.request_count > 1) {
@@ -115,5 +100,4 @@ void verdict_note_untried_mix(struct arena *arena, struct run_result *run)
         note_bypassed_entry(arena, run);
     }
     note_untried_version(arena, run);
-    note_no_single_write(arena, run);
 }

@@ -197,6 +197,12 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     if (vouched != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "mix", vouched);
     }
+    for (size_t i = 0; i < run->scenario->expectation_count; i++) {
+        const char *why = verdict_why_unmissable(&review, run->scenario->expectations[i].metric);
+        if (why != NULL) {
+            reason_list_add(&run->notes, arena, REASONS, "mix", why);
+        }
+    }
     if (queue != NULL) {
         reason_list_add(&run->notes, arena, REASONS, "fault", queue);
     }

@@ -260,29 +260,6 @@ static const char *needless_reset_text(const struct review *review)
                        : NULL;
 }
 
-/* Does the scenario only count what its traffic does not have? Returns NULL if it asks for more. */
-static const char *unmissable_text(const struct review *review)
-{
-    const struct scenario *scenario = review->scenario;
-    bool may_repeat_all = !measure_has_single_writes(&scenario->traffic);
-    const char *text = NULL;
-
-    for (size_t i = 0; i < scenario->expectation_count; i++) {
-        enum metric metric = scenario->expectations[i].metric;
-        if (metric == METRIC_FAILED_REQUESTS && review->measurement->request_count == 0) {
-            text = "no request could have failed, as there are only streams; add to expect: "
-                   "'stream_gap: < 5s'";
-        } else if (metric == METRIC_DUPLICATES && may_repeat_all) {
-            text = "nothing could have been a duplicate, as every request may be repeated; add a "
-                   "POST to 'traffic.requests'";
-        } else if (metric != METRIC_REQUESTS &&
-                   (metric != METRIC_LOST || measure_has_writes(&scenario->traffic))) {
-            return NULL;
-        }
-    }
-    return text;
-}
-
 /* "500m" is minutes. Was a bound kept that is far longer than the run, and that would have been
    missed with the "s" that it may lack? */
 const char *verdict_minutes_by_mistake(const struct review *review)
@@ -404,7 +381,7 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run)
         add_if_any(review, REASON_NOT_MEASURED, verdict_sparse_traffic(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_peak_without_writes(review)) ||
         add_if_any(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review)) ||
-        add_if_any(review, REASON_NOT_MEASURED, unmissable_text(review))) {
+        add_if_any(review, REASON_NOT_MEASURED, verdict_only_unmissable(review))) {
         return true;
     }
     run->idle = is_idle(review->scenario, run, run->verdict == VERDICT_INCONCLUSIVE);

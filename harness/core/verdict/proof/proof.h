@@ -18,6 +18,7 @@
      commits.c             ... or an `after_commit`, in all runs?
      stakes.c              was there a write to lose when a node was taken away?
      sparse_traffic.c      were callers too rare to show what a bound asks for?
+     unmissable.c          could anything have raised the counts that are bounded?
      unbounded_harm.c      was anybody harmed in a way that no expectation bounds?
      unbounded_waits.c     ... by waiting, or by a stream that said nothing?
      slow_stretches.c      ... by many shorter waits?
@@ -183,6 +184,10 @@ const char *verdict_late_failover(const struct review *review, uint32_t index);
 /* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */
 bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit);
 const char *verdict_minutes_by_mistake(const struct review *review);
+/* Returns why nothing in this run could have raised that count, or NULL. */
+const char *verdict_why_unmissable(const struct review *review, enum metric metric);
+/* Likewise if the scenario bounds no other figures than such. */
+const char *verdict_only_unmissable(const struct review *review);
 const char *verdict_unearned_figure(const struct review *review);
 /* Tells by expectation why the run's figures for that pool prove nothing, or NULL. */
 const char *const *verdict_find_unearned_in_pools(const struct review *review,
