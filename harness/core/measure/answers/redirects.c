@@ -259,7 +259,9 @@ static const struct event *find_broken_lead(const struct measure_state *m,
         found = is_broken ? end : found;
         count += is_broken;
         is_new &= !is_broken || i >= past;
-        if (node < m->scenario->node_count && is_redirect(end->request_end.status)) {
+        /* Only another redirect shows that an inward address is not the meant one. */
+        if (node < m->scenario->node_count &&
+            (where != ASTRAY_INWARD || is_redirect(end->request_end.status))) {
             by_node[2 * node + is_broken]++;
         }
     }
