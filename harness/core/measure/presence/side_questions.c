@@ -54,6 +54,21 @@ static const nanos *find_first_answers(const struct measure_state *m)
     return firsts;
 }
 
+/* By request: did it come as it is written, before the fault? */
+static const bool *find_unchanged(const struct measure_state *m)
+{
+    bool *unchanged = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < m->ret->usual_until;
+         i++) {
+        uint32_t request = measure_arrived_request(m->arrivals.events[i]);
+        uint32_t outline = measure_arrived_form(m->arrivals.events[i]) & REQUEST_FORM_OUTLINE;
+        unchanged[request] |=
+            outline != REQUEST_FORM_UNKNOWN && measure_forms_is_as_written(m, request, outline);
+    }
+    return unchanged;
+}
+
 /* Returns the places by outline. What comes to another node before the first has answered may be a
    hedge. */
 static const uint8_t *learn_places(const struct measure_state *m)
@@ -61,6 +76,7 @@ static const uint8_t *learn_places(const struct measure_state *m)
     /* What follows an error or a redirect is the same question once more. */
     const bool *turned_away = measure_presence_find_turned_away(m, 300);
     const nanos *answered = find_first_answers(m);
+    const bool *unchanged = find_unchanged(m);
     uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
     uint16_t *nodes = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     uint8_t *places = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
@@ -78,7 +94,13 @@ static const uint8_t *learn_places(const struct measure_state *m)
         }
         if (!measure_forms_is_as_written(m, request, firsts[request])) {
             places[firsts[request]] |= CAME_ASIDE;
-            places[outline] |= CAME_ITSELF;
+            if (!unchanged[request] || measure_forms_is_as_written(m, request, outline)) {
+                places[outline] |= CAME_ITSELF;
+            }
+            if (unchanged[request]) { /* The rest is held against this one. */
+                firsts[request] = outline;
+                nodes[request] = m->arrivals.events[i]->node;
+            }
         } else if (m->arrivals.events[i]->node == nodes[request] ||
                    m->arrivals.events[i]->at > answered[request]) {
             places[outline] |= CAME_ASIDE | CAME_BEHIND;
