@@ -73,7 +73,7 @@ void measure_presence_mark_outnumbered(struct measure_state *m)
     bool *is_surplus = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     size_t successes = 0;
 
-    if (m->events[EVENT_REPLIED].count > 0 || !are_all_overheard(m->scenario)) {
+    if (m->events[EVENT_ANSWERED].count == 0 || !are_all_overheard(m->scenario)) {
         return;
     }
     bool prefetches = mark_surplus(m, before, false, is_surplus, &successes) > 0;

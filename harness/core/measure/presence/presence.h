@@ -101,7 +101,10 @@ void measure_presence_mark_substitutes(struct measure_state *m);
 /* By outline: did it use to follow requests that had come as they are written, as an audit does? */
 const bool *measure_presence_find_sequels(const struct measure_state *m);
 /* By request: since when it has come in its last form. Earlier answers are not to that. */
-const nanos *measure_presence_find_last_questions(const struct measure_state *m, const nanos *ends);
+const nanos *measure_presence_find_last_questions(const struct measure_state *m,
+                                                  const struct event_list *own, const nanos *ends);
+/* By event `replied`: was it to a side question? */
+const bool *measure_presence_find_side_replies(const struct measure_state *m);
 /* By request: did it get more from the nodes than an error, or nothing at all? */
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached);
 /* Returns `reached`, and with them the successes of the past that reached no node, if each of these

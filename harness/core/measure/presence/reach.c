@@ -113,19 +113,21 @@ static void mark_arrivals(const struct measure_state *m, const struct event_list
 }
 
 /* Where the answers of nodes are seen, it is not enough that a request came to one. */
-static void keep_replied(const struct measure_state *m, const nanos *ends, bool *reached)
+static void keep_replied(const struct measure_state *m, const struct event_list *own,
+                         const nanos *ends, bool *reached)
 {
     const struct event_list *list = &m->events[EVENT_REPLIED];
     size_t mixes = m->scenario->traffic.request_count;
     bool *used_to_redirect = ARENA_ARRAY(m->scratch, bool, mixes + 1);
     const bool *replaced = measure_presence_find_replaced(m);
-    const nanos *asked = measure_presence_find_last_questions(m, ends);
+    const nanos *asked = measure_presence_find_last_questions(m, own, ends);
+    const bool *is_aside = measure_presence_find_side_replies(m);
     bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         uint32_t request = event->arrived.request;
-        if (request >= m->request_ids || m->replies[request].mix >= mixes) {
+        if (request >= m->request_ids || m->replies[request].mix >= mixes || is_aside[i]) {
             continue;
         }
         bool *is_usual = &used_to_redirect[m->replies[request].mix];
@@ -156,7 +158,7 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     mark_arrivals(m, &own, EVENT_ARRIVED, ends, minds_answers, reached);
     if (minds_answers) {
         const bool *early = measure_presence_find_early(m);
-        keep_replied(m, ends, reached);
+        keep_replied(m, &own, ends, reached);
         for (size_t i = 0; i < own.count; i++) {
             uint32_t request = measure_arrived_request(own.events[i]);
             reached[request] |= early[request];

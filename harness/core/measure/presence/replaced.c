@@ -53,7 +53,7 @@ static enum passage compare(const struct measure_state *m, const struct event *r
 }
 
 static void mark_replaced(const struct measure_state *m, const struct event *const *ends,
-                          enum sign sign, bool *ret)
+                          const bool *is_aside, enum sign sign, bool *ret)
 {
     const struct event_list *replies = &m->events[EVENT_REPLIED];
     size_t mixes = m->scenario->traffic.request_count;
@@ -65,7 +65,7 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
     for (size_t i = 0; i < replies->count; i++) {
         const struct event *replied = replies->events[i];
         uint32_t request = replied->arrived.request;
-        if (request >= m->request_ids || ends[request] == NULL ||
+        if (is_aside[i] || request >= m->request_ids || ends[request] == NULL ||
             m->replies[request].mix >= mixes) {
             continue;
         }
@@ -97,8 +97,9 @@ const bool *measure_presence_find_replaced(const struct measure_state *m)
             ends[all->events[i]->request_end.request] = all->events[i];
         }
     }
+    const bool *is_aside = measure_presence_find_side_replies(m);
     for (enum sign sign = 0; sign < SIGNS; sign++) {
-        mark_replaced(m, ends, sign, replaced);
+        mark_replaced(m, ends, is_aside, sign, replaced);
     }
     return replaced;
 }

@@ -125,6 +125,15 @@ const bool *measure_presence_find_sequels(const struct measure_state *m)
     return is_sequel;
 }
 
+static bool is_side_question(const struct measure_state *m, const uint8_t *places,
+                             const struct event *arrival)
+{
+    uint32_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
+
+    return is_always_aside(places[outline]) &&
+           !measure_forms_is_as_written(m, measure_arrived_request(arrival), outline);
+}
+
 struct event_list measure_presence_without_side_questions(const struct measure_state *m)
 {
     if (scenario_client_is_seen(&m->scenario->client)) {
@@ -135,27 +144,46 @@ struct event_list measure_presence_without_side_questions(const struct measure_s
         .events = ARENA_ARRAY(m->scratch, const struct event *, m->arrivals.count + 1)};
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
-        const struct event *arrival = m->arrivals.events[i];
-        uint32_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
-        if (!is_always_aside(places[outline]) ||
-            measure_forms_is_as_written(m, measure_arrived_request(arrival), outline)) {
-            own.events[own.count++] = arrival;
+        if (!is_side_question(m, places, m->arrivals.events[i])) {
+            own.events[own.count++] = m->arrivals.events[i];
         }
     }
     return own;
 }
 
-const nanos *measure_presence_find_last_questions(const struct measure_state *m, const nanos *ends)
+/* A reply is taken for that to the last arrival of its request, if that was at its node. */
+const bool *measure_presence_find_side_replies(const struct measure_state *m)
 {
-    const struct event_list *list = &m->events[EVENT_ARRIVED];
+    const struct event_list *replies = &m->events[EVENT_REPLIED];
+    const uint8_t *places = learn_places(m);
+    const struct event **last = ARENA_ARRAY(m->scratch, const struct event *, m->request_ids + 1);
+    bool *is_aside = ARENA_ARRAY(m->scratch, bool, replies->count + 1);
+    size_t next = 0;
+
+    for (size_t i = 0; i < replies->count; i++) {
+        const struct event *reply = replies->events[i];
+        for (; next < m->arrivals.count && m->arrivals.events[next]->at < reply->at; next++) {
+            last[measure_arrived_request(m->arrivals.events[next])] = m->arrivals.events[next];
+        }
+        const struct event *arrival =
+            reply->arrived.request < m->request_ids ? last[reply->arrived.request] : NULL;
+        is_aside[i] =
+            arrival != NULL && arrival->node == reply->node && is_side_question(m, places, arrival);
+    }
+    return is_aside;
+}
+
+const nanos *measure_presence_find_last_questions(const struct measure_state *m,
+                                                  const struct event_list *own, const nanos *ends)
+{
     nanos *since = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
     uint32_t *outlines = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
 
-    for (size_t i = 0; i < list->count; i++) {
-        const struct event *event = list->events[i];
-        uint32_t request = event->arrived.request;
-        uint32_t outline = event->arrived.form & REQUEST_FORM_OUTLINE;
-        if (request < m->request_ids && event->at <= ends[request] &&
+    for (size_t i = 0; i < own->count; i++) {
+        const struct event *event = own->events[i];
+        uint32_t request = measure_arrived_request(event);
+        uint32_t outline = measure_arrived_form(event) & REQUEST_FORM_OUTLINE;
+        if (event->kind == EVENT_ARRIVED && event->at <= ends[request] &&
             outline != REQUEST_FORM_UNKNOWN && outline != outlines[request]) {
             since[request] = outlines[request] == REQUEST_FORM_UNKNOWN ? INT64_MIN : event->at;
             outlines[request] = outline;

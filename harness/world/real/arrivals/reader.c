@@ -73,6 +73,7 @@ struct arrival_reader {
     nanos began;
     uint64_t packets;    /* to all nodes ... */
     bool any_number;     /* ... and did any of them bring the number of a request? */
+    bool any_own_number; /* ... under a path that is not seen to be foreign to the traffic? */
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
     struct strangers strangers;
@@ -236,6 +237,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     while (request_id_next(&search, &bytes, end, &run, &request)) {
         if (run == arrivals->settings.run) {
             arrivals->any_number = has_number = true;
+            arrivals->any_own_number |= is_nameless || !begins_request;
             if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
                 bool is_get = is_read && form != REQUEST_FORM_UNKNOWN;
                 open_request_of(arrivals, &flow)->is_get = is_get;
@@ -248,7 +250,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
     if (!is_ours && !arrivals->any_number) {
         arrivals_note_call(arrivals, flow.node, at);
     }
-    if (begins_request && is_nameless && !arrivals->any_number) {
+    if (begins_request && is_nameless && !arrivals->any_own_number) {
         *open_request_of(arrivals, &flow) =
             (struct open_request){.request = REQUEST_NONE, .is_open = true};
     } else if (begins_request && !has_number) {
@@ -370,18 +372,20 @@ struct arrival_reader *arrivals_new(const struct arrivals_settings *settings)
 void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answers)
 {
     const struct arrivals_settings *settings = &arrivals->settings;
-    /* A load balancer may drop the header. Then packets come for callers, half as many as they got
-       answers or more, and never a number. Health checks are fewer, or were ruled out. */
-    bool are_numbered = arrivals->any_number || answers == 0 || 2 * arrivals->packets < answers;
     uint64_t nameless = 0;
     for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
         nameless += arrivals->nameless[node];
     }
+    /* A load balancer may drop the header. Then packets come for callers, half as many as they got
+       answers or more, and never a number. Health checks are fewer, or were ruled out. */
+    bool are_numbered = arrivals->any_own_number || answers == 0 ||
+                        (!arrivals->any_number && 2 * arrivals->packets < answers);
+    /* Numbers under other paths are those of requests that it rewrites, or of side questions. */
+    bool do_paths_tell = arrivals->any_number || 2 * nameless >= answers;
     for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
-        bool is_known =
-            !arrivals->called[node] ||
-            (!settings->places->own[node].is_tls &&
-             (are_numbered || (2 * nameless >= answers && arrivals->nameless[node] == 0)));
+        bool is_known = !arrivals->called[node] ||
+                        (!settings->places->own[node].is_tls &&
+                         (are_numbered || (do_paths_tell && arrivals->nameless[node] == 0)));
         if (arrivals->watched[node] && is_known) {
             tell(arrivals, node, REQUEST_NONE, REQUEST_FORM_UNKNOWN, false, arrivals->began);
         }
