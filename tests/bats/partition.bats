@@ -144,7 +144,7 @@ YAML
     folder=$(mktemp -d)
     cp plain.yaml "$folder"
     chmod 777 "$folder"
-    setpriv --reuid=65534 --regid=65534 --clear-groups "$program" --version >/dev/null 2>&1 ||
+    setpriv --reuid=65534 --regid=65534 --clear-groups test -x "$program" ||
         skip "the programs are where an ordinary user cannot start them"
     setpriv --reuid=65534 --regid=65534 --clear-groups env BASCULE_TEST_MARK="$mark.plain." \
         "$program" run -o "$folder/reports" "$folder/plain.yaml" || are_busy "$folder/reports"
