@@ -119,6 +119,9 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
 void measure_presence_mark_outnumbered(struct measure_state *m);
 /* By event `replied`: did the caller get another body? */
 const bool *measure_presence_find_replaced(const struct measure_state *m);
+/* By event `replied`: was it to a GET behind a write, whose caller may have got this very answer?
+ */
+const bool *measure_presence_find_read_backs(const struct measure_state *m);
 /* By request: was a node seen to give its answer while it still counted as down? One that comes
    back may serve callers before the harness knows of it. */
 const bool *measure_presence_find_early(const struct measure_state *m);

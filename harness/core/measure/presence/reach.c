@@ -122,12 +122,14 @@ static void keep_replied(const struct measure_state *m, const struct event_list 
     const bool *replaced = measure_presence_find_replaced(m);
     const nanos *asked = measure_presence_find_last_questions(m, own, ends);
     const bool *is_aside = measure_presence_find_side_replies(m);
+    const bool *is_read_back = measure_presence_find_read_backs(m);
     bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         uint32_t request = event->arrived.request;
-        if (request >= m->request_ids || m->replies[request].mix >= mixes || is_aside[i]) {
+        if (request >= m->request_ids || m->replies[request].mix >= mixes ||
+            (is_aside[i] && !is_read_back[i])) {
             continue;
         }
         bool *is_usual = &used_to_redirect[m->replies[request].mix];

@@ -82,24 +82,74 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
     }
 }
 
-const bool *measure_presence_find_replaced(const struct measure_state *m)
+/* By request. */
+static const struct event *const *find_ends(const struct measure_state *m)
 {
     const struct event_list *all = &m->events[EVENT_REQUEST_END];
     const struct event **ends = ARENA_ARRAY(m->scratch, const struct event *, m->request_ids + 1);
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->events[i]->request_end.request < m->request_ids) {
+            ends[all->events[i]->request_end.request] = all->events[i];
+        }
+    }
+    return ends;
+}
+
+const bool *measure_presence_find_replaced(const struct measure_state *m)
+{
     bool *replaced = ARENA_ARRAY(m->scratch, bool, m->events[EVENT_REPLIED].count + 1);
 
     /* What `corrupt` does to bodies has a rule of its own (answers/damage.c). */
     if (scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
         return replaced;
     }
-    for (size_t i = 0; i < all->count; i++) {
-        if (all->events[i]->request_end.request < m->request_ids) {
-            ends[all->events[i]->request_end.request] = all->events[i];
-        }
-    }
+    const struct event *const *ends = find_ends(m);
     const bool *is_aside = measure_presence_find_side_replies(m);
     for (enum sign sign = 0; sign < SIGNS; sign++) {
         mark_replaced(m, ends, is_aside, sign, replaced);
     }
     return replaced;
+}
+
+/* By request: since when a node has had it as a write. */
+static const nanos *find_writes(const struct measure_state *m)
+{
+    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
+    const struct traffic *traffic = &m->scenario->traffic;
+    nanos *since = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
+
+    for (size_t i = 0; i < m->request_ids; i++) {
+        since[i] = NANOS_NEVER;
+    }
+    for (size_t i = 0; i < arrived->count; i++) {
+        const struct event *event = arrived->events[i];
+        uint32_t request = event->arrived.request;
+        if (request < m->request_ids && !event->arrived.is_get &&
+            m->replies[request].mix < traffic->request_count &&
+            method_is_write(traffic->requests[m->replies[request].mix].method)) {
+            since[request] = nanos_min(since[request], event->at);
+        }
+    }
+    return since;
+}
+
+/* Whether the write itself was taken is another matter (swallowed.c). */
+const bool *measure_presence_find_read_backs(const struct measure_state *m)
+{
+    const struct event_list *replies = &m->events[EVENT_REPLIED];
+    const struct event *const *ends = find_ends(m);
+    const nanos *written = find_writes(m);
+    bool *is_read_back = ARENA_ARRAY(m->scratch, bool, replies->count + 1);
+
+    for (size_t i = 0; i < replies->count; i++) {
+        const struct event *replied = replies->events[i];
+        uint32_t request = replied->arrived.request;
+        is_read_back[i] = replied->arrived.is_get && request < m->request_ids &&
+                          replied->at > written[request] && ends[request] != NULL;
+        for (enum sign sign = 0; is_read_back[i] && sign < SIGNS; sign++) {
+            is_read_back[i] = compare(m, replied, ends[request], sign) != PASSAGE_CHANGED;
+        }
+    }
+    return is_read_back;
 }
