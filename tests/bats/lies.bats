@@ -849,3 +849,11 @@ YAML
         report "$fault.reports/$fault.json" 'any(.reasons[]; .text | contains("as another user goes on"))'
     done
 }
+
+@test "lies: under TLS the second witness, too, tells a spare with health checks from a node that took over" {
+    local file
+    for file in lying/tls-spare-killed-just-after-its-health-check honest/tls-node-killed-that-had-just-taken-over; do
+        sed "s|\.\./|$situations/|g" "$situations/$file.yaml" >"${file#*/}.yaml"
+        witnessed "${file#*/}"
+    done
+}

@@ -1,7 +1,8 @@
 /* May a write have been executed twice, where no log shows it? Servers that keep no log do not tell
    what they executed, but one that must not be repeated may have come to them twice. */
+#include "base/request_form.h"
 #include "base/status_line.h"
-#include "core/measure/parts.h"
+#include "core/measure/presence/presence.h"
 
 static bool is_single(const struct measure_state *m, const struct request_record *record)
 {
@@ -85,24 +86,45 @@ static bool is_beside_a_write(const struct measure_state *m, const struct event 
            method_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
 }
 
-/* By request: how often was a node seen to turn the request itself away? */
-static uint8_t *count_turned_away(const struct measure_state *m)
+/* Or it follows each write with another one, such as a line for an audit. */
+static bool is_behind_a_write(const struct measure_state *m, const bool *is_sequel,
+                              const struct event *arrived)
 {
+    uint32_t request = arrived->arrived.request;
+    uint32_t outline = arrived->arrived.form & REQUEST_FORM_OUTLINE;
+
+    return request < m->request_ids && is_sequel[outline] &&
+           !measure_forms_is_as_written(m, request, outline);
+}
+
+/* By request: how often was a node seen to turn the request itself away? Once a sequel has come, an
+   answer may be to that. */
+static uint8_t *count_turned_away(const struct measure_state *m, const bool *is_sequel)
+{
+    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *replied = &m->events[EVENT_REPLIED];
     uint8_t *counts = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+    bool *has_sequel = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    size_t next = 0;
 
     for (size_t i = 0; i < replied->count; i++) {
         const struct event *event = replied->events[i];
-        if (event->arrived.request < m->request_ids && is_turned_away(event->arrived.status) &&
-            !is_beside_a_write(m, event) && counts[event->arrived.request] < UINT8_MAX) {
-            counts[event->arrived.request]++;
+        uint32_t request = event->arrived.request;
+        for (; next < arrived->count && arrived->events[next]->at < event->at; next++) {
+            if (is_behind_a_write(m, is_sequel, arrived->events[next])) {
+                has_sequel[arrived->events[next]->arrived.request] = true;
+            }
+        }
+        if (request < m->request_ids && is_turned_away(event->arrived.status) &&
+            !is_beside_a_write(m, event) && !has_sequel[request] && counts[request] < UINT8_MAX) {
+            counts[request]++;
         }
     }
     return counts;
 }
 
 /* What came to servers of the user's, and what the stubs among the nodes have executed. */
-static struct event_list collect_deliveries(const struct measure_state *m)
+static struct event_list collect_deliveries(const struct measure_state *m, const bool *is_sequel)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
@@ -110,7 +132,8 @@ static struct event_list collect_deliveries(const struct measure_state *m)
                                                    arrived->count + executed->count + 1)};
 
     for (size_t i = 0; i < arrived->count; i++) {
-        if (!is_beside_a_write(m, arrived->events[i])) {
+        if (!is_beside_a_write(m, arrived->events[i]) &&
+            !is_behind_a_write(m, is_sequel, arrived->events[i])) {
             all.events[all.count++] = arrived->events[i];
         }
     }
@@ -126,9 +149,10 @@ static struct event_list collect_deliveries(const struct measure_state *m)
    before the first fault, as it is where a node asks for a password first. */
 static uint64_t count_arrived_twice(const struct measure_state *m)
 {
-    const struct event_list arrived = collect_deliveries(m);
+    const bool *is_sequel = measure_presence_find_sequels(m);
+    const struct event_list arrived = collect_deliveries(m, is_sequel);
     uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
-    uint8_t *turned_away = count_turned_away(m);
+    uint8_t *turned_away = count_turned_away(m, is_sequel);
     /* The warm-up does not count here, so a rate that rises at once would leave no past. */
     nanos usual_until = nanos_min(m->ret->first_fault, nanos_max(m->ret->usual_until, QUIET_NS));
     bool is_usual = false;

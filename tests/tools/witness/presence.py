@@ -13,6 +13,7 @@ Moment = tuple[int, int]  # time and sequence number: what has the same time is 
 LATER_THAN_ALL = (NEVER, 0)
 WINDOW_PER_NODE = 4
 CALLS_APART = 100_000_000  # A node is told to be called at most once in 100 ms.
+SHARES_SPAN = 1_000_000_000
 
 
 def moment_of(event: Event) -> Moment:
@@ -102,20 +103,28 @@ class Arrivals:
         return {node for node, kind in enumerate(self.run.scenario["node_kinds"])
                 if kind != "stub" and node not in watched}
 
+    def called_in(self, start: int, end: int) -> set[int]:
+        return {self.run.node(event) for event in self.run.events["called"]
+                if start - CALLS_APART <= event["at"] < end}
+
     def left(self, moment: Moment) -> set[int]:
-        """The nodes to which no bytes came during the last requests, if some came to another."""
+        """The nodes to which bytes came rarely or never during the last requests, if some came to another."""
         nodes = set(range(len(self.run.nodes)))
-        made = sorted(event["at"] for event in self.run.events["request"] if moment_of(event) < moment)
+        made = sorted((event["at"], min(moment[0], self.ends.get(event["request"], (NEVER,))[0]))
+                      for event in self.run.events["request"] if moment_of(event) < moment)
         window = WINDOW_PER_NODE * len(nodes)
         if len(made) < window or self.run.scenario["streams"]:
             return set()
-        called = {self.run.node(event) for event in self.run.events["called"]
-                  if made[-window] - CALLS_APART <= event["at"] < moment[0]}
+        called = self.called_in(made[-window][0], moment[0])
+        recent = max(window, sum(start >= moment[0] - SHARES_SPAN for start, _ in made))
+        places = [self.called_in(*time) for time in made[-recent:]]
+        rare = {node for node in nodes if called - {node} and places[-1] - {node}
+                and 2 * len(nodes) * sum(node in place for place in places) <= recent}
         begun = [event["started"] for event in self.run.events["request"] if 0 <= event["at"]
                  and never(event["started"]) < moment[0] < self.ends.get(event["request"], (NEVER,))[0]]
         at_work = {self.run.node(event) for event in self.run.events["called"]
                    if any(-CALLS_APART <= event["at"] - start < CALLS_APART for start in begun)}
-        return nodes - called - at_work if called else set()
+        return (nodes - called | rare) - at_work if called else set()
 
     def is_at(self, targets: set[int], moment: Moment) -> bool:
         nodes = range(len(self.run.nodes))

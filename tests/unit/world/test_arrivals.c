@@ -3,6 +3,7 @@
 
 #include "world/network/isolation.h"
 #include "world/real/arrivals/packets.h"
+#include "world/real/arrivals/senders.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -278,4 +279,22 @@ TEST(nobody_to_watch)
     const struct arrivals_settings settings = {.scenario = &scenario, .places = &own};
     assert_null(packet_tap_new(&settings, NULL));
     assert_null(packet_tap_free(NULL));
+}
+
+#define IS_TLS_OVERHEAD(text)                                                                      \
+    arrivals_is_tls_overhead((const unsigned char *)(text), sizeof(text) - 1)
+#define HELLO        "\x16\x03\x01\x00\x02hi"
+#define CIPHER       "\x14\x03\x03\x00\x01\x01"
+#define HIDDEN_ALERT "\x17\x03\x03\x00\x13nineteen bytes long"
+#define DATA         "\x17\x03\x03\x00\x03xyz"
+
+TEST(a_handshake_that_fails_is_no_call)
+{
+    assert_true(IS_TLS_OVERHEAD(HELLO));
+    assert_true(IS_TLS_OVERHEAD(CIPHER HIDDEN_ALERT));
+    assert_false(IS_TLS_OVERHEAD(DATA));
+    assert_false(IS_TLS_OVERHEAD(HELLO CIPHER DATA)); /* A false start sends them together. */
+    assert_false(IS_TLS_OVERHEAD(HELLO "\x17"));
+    assert_false(IS_TLS_OVERHEAD("\x16\x03\x01\x00\x09hi"));
+    assert_false(IS_TLS_OVERHEAD("GET / HTTP/1.1\r\n"));
 }

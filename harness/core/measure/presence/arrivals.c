@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#define WINDOW_PER_NODE 4 /* so many arrivals for each node show how load is spread */
-
 struct arrival_presence {
     struct measure_state *m;
     struct presence presence;
@@ -114,41 +112,6 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
         was_elsewhere = was_elsewhere || !is_there;
     }
     return false;
-}
-
-/* Did bytes come to it just when a request began that is still open? */
-static bool may_be_at_work(const struct measure_state *m, uint16_t node, nanos now)
-{
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        if (record->started < now && record->ended > now &&
-            measure_presence_was_called(m, node,
-                                        (struct interval){record->started - JOURNAL_CALLS_APART,
-                                                          record->started + JOURNAL_CALLS_APART})) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16_t node,
-                                           struct moment now)
-{
-    const struct event_list *requests = &m->events[EVENT_REQUEST];
-    size_t window = WINDOW_PER_NODE * m->scenario->node_count;
-    size_t made = measure_events_before(requests, now);
-    bool was_another_called = false;
-
-    if (made < window || m->scenario->traffic.stream_count > 0) {
-        return false; /* An open stream sends its node nothing. */
-    }
-    const struct interval lately = {requests->events[made - window]->at - JOURNAL_CALLS_APART,
-                                    now.at};
-    for (size_t other = 0; other < m->scenario->node_count; other++) {
-        was_another_called |= measure_presence_was_called(m, (uint16_t)other, lately);
-    }
-    return was_another_called && !measure_presence_was_called(m, node, lately) &&
-           !may_be_at_work(m, node, now.at);
 }
 
 bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node)

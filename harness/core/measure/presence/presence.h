@@ -2,6 +2,7 @@
      presence.c  each fault, and what follows for disturbances and the run
      client.c    where the built-in clients send their requests
      arrivals.c  where the requests of any other client arrive
+     unread.c    where they cannot be, if only bytes are seen
      reach.c     whether they arrive at all
      made_up.c   which successes no node can have given
      swallowed.c which writes none has taken
@@ -23,6 +24,8 @@
 
 /* So many successes that reach no node are no accident. */
 enum { MADE_UP_MIN = 5 };
+/* So many requests for each node show how load is spread. */
+enum { WINDOW_PER_NODE = 4 };
 
 bool measure_presence_targets(const struct fault_record *fault, uint16_t node);
 bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node);
@@ -75,8 +78,8 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
 const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
                                            const struct fault_record *fault);
 
-/* Did bytes come to other nodes while the last requests were made, and none to this one, nor when
-   one began that is still open? */
+/* Did bytes come to other nodes while the last requests were made, and to this one none, or only as
+   rarely as health checks do, and none when a request began that is still open? */
 bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16_t node,
                                            struct moment now);
 /* By node: is it told which requests reach it? */

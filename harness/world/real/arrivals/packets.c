@@ -6,6 +6,7 @@
 #include "world/network/isolation.h"
 #include "world/network/port.h"
 #include "world/network/tcp_packets.h"
+#include "world/real/arrivals/senders.h"
 
 #include <errno.h>
 #include <net/if.h>
@@ -57,18 +58,6 @@ struct packet_tap {
     struct letter letters[PACKETS_A_CALL];
     struct mmsghdr messages[PACKETS_A_CALL];
 };
-
-/* A proxy sends close_notify when it drops an idle connection, which is no call. TLS 1.3 hides the
-   type of the record, so there its length tells. */
-static bool is_tls_alert(const unsigned char *bytes, size_t size)
-{
-    static const unsigned char plain[] = {21, 3};
-    static const unsigned char hidden[] = {23, 3, 3, 0, 19};
-
-    return size > sizeof hidden &&
-           (memcmp(bytes, plain, sizeof plain) == 0 ||
-            (memcmp(bytes, hidden, sizeof hidden) == 0 && size == sizeof hidden + hidden[4]));
-}
 
 static bool is_watched(const struct arrivals_settings *settings, uint16_t node)
 {
@@ -180,7 +169,8 @@ static void read_packet(struct packet_tap *tap, const unsigned char *packet, siz
                                      .node = node,
                                      .sequence = ntohl(tcp.seq),
                                      .acknowledged = ntohl(tcp.ack_seq)};
-    if (size > head && tap->hidden[node] == 0 && !is_tls_alert(packet + head, size - head)) {
+    if (size > head && tap->hidden[node] == 0 &&
+        !arrivals_is_tls_overhead(packet + head, size - head)) {
         if (!tap->settings.places->own[node].is_tls) {
             arrivals_read_bytes(tap->reader, flow, (const char *)packet + head, size - head, at);
         } else if (ip.ttl != HTTP_CLIENT_TTL) {

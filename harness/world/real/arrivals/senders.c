@@ -49,3 +49,32 @@ bool arrivals_is_health_check(const struct scenario *scenario, const char *prefi
 
     return end > begin && bytes[end] == ' ';
 }
+
+enum {
+    TLS_CHANGE_CIPHER_SPEC = 20,
+    TLS_HANDSHAKE = 22, /* Alerts lie between the two. */
+    TLS_APPLICATION_DATA = 23,
+    TLS_MAJOR_VERSION = 3,
+    TLS_RECORD_HEAD = 5,
+    TLS_HIDDEN_ALERT = 19, /* TLS 1.3 hides the type of a record, so there its length tells. */
+};
+
+/* A proxy sends close_notify when it drops an idle connection, and greets a node whose certificate
+   it refuses as often as one that serves. */
+bool arrivals_is_tls_overhead(const unsigned char *bytes, size_t size)
+{
+    size_t next = 0;
+
+    while (next + TLS_RECORD_HEAD < size) {
+        const unsigned char *record = bytes + next;
+        size_t length = (size_t)record[3] << 8 | record[4];
+        bool is_overhead = record[0] == TLS_APPLICATION_DATA
+                               ? length == TLS_HIDDEN_ALERT
+                               : record[0] >= TLS_CHANGE_CIPHER_SPEC && record[0] <= TLS_HANDSHAKE;
+        if (!is_overhead || record[1] != TLS_MAJOR_VERSION) {
+            return false;
+        }
+        next += TLS_RECORD_HEAD + length;
+    }
+    return next == size;
+}

@@ -14,5 +14,7 @@ bool arrivals_is_like_traffic(const struct scenario *scenario, const char *prefi
                               const char *bytes, size_t size);
 bool arrivals_is_health_check(const struct scenario *scenario, const char *prefix,
                               const char *bytes, size_t size);
+/* Are these only alerts of TLS, or the part of a handshake that is sent also if it fails? */
+bool arrivals_is_tls_overhead(const unsigned char *bytes, size_t size);
 
 #endif
