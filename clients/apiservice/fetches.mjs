@@ -42,7 +42,7 @@ export class Fetches {
     #nodeOf;
 
     /**
-     * @param {typeof fetch} fetch
+     * @param {typeof globalThis.fetch} fetch
      * @param {(url: string) => string | undefined} nodeOf
      */
     constructor(fetch, nodeOf) {

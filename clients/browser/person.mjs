@@ -232,7 +232,7 @@ export class Person {
 
     /**
      * Goes through the task once, unmeasured. Returns why that is not possible, if it is not.
-     * @param {number} limit @param {Awaited<ReturnType<import('./starving.mjs').watchStarving>>} starving
+     * @param {number} limit @param {Awaited<ReturnType<typeof import('./starving.mjs').watchStarving>>} starving
      */
     async rehearse(limit, starving) {
         const { network } = this.tab;
@@ -277,7 +277,7 @@ export class Person {
     }
 
     /** Can the task, which has just been rehearsed, be done once more without a new load?
-     * @param {Awaited<ReturnType<import('./starving.mjs').watchStarving>>} starving */
+     * @param {Awaited<ReturnType<typeof import('./starving.mjs').watchStarving>>} starving */
     async rehearseReuse(starving) {
         const ownTime = () => now() - starving.sum();
         const until = ownTime() + this.options.allowed;

@@ -16,8 +16,8 @@ setup_file() {
         lacks="chromium or npm is not installed"
     elif ! unshare -Urnpmf true; then
         lacks="the page has its ports inside, and namespaces are forbidden"
-    elif ! timeout 200 tests/browser/install clients/page "$page"; then
-        lacks="npm ci failed"
+    elif ! lacks=$(timeout 200 tests/browser/install clients/page "$page" 2>&1); then
+        lacks=${lacks:-npm took too long}
     else
         (cd "$page" && node node_modules/.bin/vite build --logLevel error --outDir "$built")
         cp tests/page/*.html "$built"

@@ -1,4 +1,5 @@
-// A WebSocket (RFC 6455) of one node, by hand: Node 18 has none. Enough to listen: text, pings, a close.
+// A WebSocket (RFC 6455) of one node, by hand: Node's own tells neither pings nor the status of a refusal.
+// It is enough to listen: text, pings, a close.
 
 import http from 'node:http';
 import {randomBytes} from 'node:crypto';
