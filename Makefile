@@ -3,7 +3,7 @@
 MODE  ?= release
 BUILD ?= build/$(MODE)
 ifeq ($(origin CC),default)
-CC := gcc
+CC := $(shell tools/compiler)
 endif
 AR         ?= ar
 PKG_CONFIG ?= pkg-config
@@ -58,8 +58,10 @@ $(warning libraries or pkg-config are missing; 'make deps' installs them)
 endif
 endif
 
-LANGUAGE  := -std=c17 -D_GNU_SOURCE -Iharness -I. -I$(BUILD)
-ALL_CFLAGS = $(LANGUAGE) $(WARNINGS) $(FLAGS_$(MODE)) $(PACKAGE_CFLAGS) $(CFLAGS)
+LANGUAGE  := -std=c23 -D_GNU_SOURCE -Iharness -I. -I$(BUILD)
+# Unless it is told to, GCC leaves unset what lies beyond the initialised member of a union, and ours go through pipes.
+ZEROING   := $(if $(findstring clang,$(CC)),,-fzero-init-padding-bits=all)
+ALL_CFLAGS = $(LANGUAGE) $(ZEROING) $(WARNINGS) $(FLAGS_$(MODE)) $(PACKAGE_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(FLAGS_$(MODE)) $(LINK_FLAGS_$(MODE)) -Wl,--as-needed $(LDFLAGS)
 
 # ---- Programs ----------------------------------------------------------------------------------
@@ -118,6 +120,7 @@ $(LIBRARY): $(call objects_of,$(LIBRARY_SOURCES)) $(LIBRARY).list
 
 # Another compiler or other flags in the same folder rebuild everything.
 $(BUILD)/flags: FORCE
+	@tools/compiler $(CC)
 	@$(call write_if_changed,printf '%s\n' '$(CC) $(ALL_CFLAGS) | $(ALL_LDFLAGS)')
 
 $(BUILD)/obj/%.o: %.c Makefile $(BUILD)/flags | $(BUILD)/version.h
@@ -142,9 +145,6 @@ tables: $(BUILD)/tables
 	$(Q)$(BUILD)/tables $(TABLES_FILES)
 
 SCHEMAS := $(patsubst %,schemas/%.schema.json,scenario report journal comparison history)
-$(call objects_of,harness/cli/schema_document.c): $(SCHEMAS)
-$(call objects_of,harness/report/html/assets.c): $(wildcard harness/report/html/html.css harness/report/html/html.js)
-$(call objects_of,harness/monitor/server.c): $(wildcard harness/monitor/page/*)
 
 -include $(patsubst %.c,$(BUILD)/obj/%.d,$(ALL_SOURCES))
 
@@ -172,7 +172,7 @@ fuzz: $(FUZZ_NAMES:%=fuzz-%)
 
 $(FUZZ_NAMES:%=fuzz-%): fuzz-%: $(BUILD)/version.h
 	$(Q)mkdir -p $(BUILD)/fuzz/$*.found
-	$(call say,FUZZ,$*)clang $(LANGUAGE) -Itests $(FUZZ_FLAGS) $(PACKAGE_CFLAGS) -o $(BUILD)/fuzz/$* \
+	$(call say,FUZZ,$*)clang-22 $(LANGUAGE) -Itests $(FUZZ_FLAGS) $(PACKAGE_CFLAGS) -o $(BUILD)/fuzz/$* \
 	    tests/fuzz/fuzz_$*.c -ffunction-sections -Wl,--gc-sections $(LIBRARY_SOURCES) $(PACKAGE_LIBS)
 	$(Q)$(BUILD)/fuzz/$* -max_total_time=$(FUZZ_S) -max_len=4096 -print_final_stats=1 \
 	    -artifact_prefix=$(BUILD)/fuzz/ $(BUILD)/fuzz/$*.found tests/fuzz/corpus/$*
@@ -263,10 +263,10 @@ layers: $(BUILD)/version.h
 	    BUILD='$(BUILD)' tools/layers
 
 fmt:
-	$(Q)clang-format -i $(C_FILES)
+	$(Q)clang-format-22 -i $(C_FILES)
 
 fmt-check: deps
-	$(Q)clang-format --dry-run -Werror $(C_FILES)
+	$(Q)clang-format-22 --dry-run -Werror $(C_FILES)
 
 TIDY_FILES ?= $(filter %.c,$(C_FILES))
 tidy: $(BUILD)/version.h
@@ -382,4 +382,4 @@ help:
 #:                     those that make all, install and deb need
 #: make clean          remove build/
 #:
-#: MODE=debug|release|asan|tsan   BUILD=folder   CC=gcc|clang   V=1 (show commands)   JOBS=n
+#: MODE=debug|release|asan|tsan   BUILD=folder   CC=gcc|clang-22   V=1 (show commands)   JOBS=n

@@ -9,10 +9,10 @@
 struct api_answer {
     unsigned status;
     unsigned methods; /* a bit for each that `Allow` names */
-    char *body;       /* from malloc, ownership to the caller; NULL: none */
+    char *body;       /* from malloc, ownership to the caller; nullptr: none */
     size_t body_length;
     const char *type;               /* of the body; it lives as long as the node */
-    const struct api_route *stream; /* of one that now begins; NULL: this is all */
+    const struct api_route *stream; /* of one that now begins; nullptr: this is all */
 };
 
 /* request.object is the body, whatever it is. */

@@ -9,7 +9,7 @@ bool api_wish_interval(const struct api_wish *wish, nanos *ret)
 {
     nanos interval = API_INTERVAL_USUAL;
 
-    if (wish->interval != NULL &&
+    if (wish->interval != nullptr &&
         (!nanos_parse(wish->interval, strlen(wish->interval), &interval) ||
          interval < API_INTERVAL_MIN || interval > API_INTERVAL_MAX)) {
         return false;
@@ -23,7 +23,7 @@ uint64_t api_wish_last_event(const struct api_wish *wish)
     const char *at = wish->last_event;
     uint64_t number = 0;
 
-    if (at == NULL || *at == '\0') {
+    if (at == nullptr || *at == '\0') {
         return UINT64_MAX;
     }
     for (; *at >= '0' && *at <= '9'; at++) {
@@ -51,13 +51,13 @@ static bool starts_with_word(const char *text, const char *word)
         text++;
         word++;
     }
-    return *word == '\0' && (*text == '\0' || strchr(" \t,", *text) != NULL);
+    return *word == '\0' && (*text == '\0' || strchr(" \t,", *text) != nullptr);
 }
 
 /* Returns whether a list like "keep-alive, Upgrade" has the word, which is in lower case. */
 static bool has_word(const char *list, const char *word)
 {
-    while (list != NULL && *list != '\0') {
+    while (list != nullptr && *list != '\0') {
         list += strspn(list, " \t,");
         if (starts_with_word(list, word)) {
             return true;

@@ -5,14 +5,13 @@
 #include "backends-stub/rules/api_routes.h"
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define API_INTERVAL_USUAL NANOS_PER_S
 #define API_INTERVAL_MIN   NANOS_PER_MS
 #define API_INTERVAL_MAX   NANOS_PER_HOUR
 
-/* The texts as they came. NULL: the caller did not say. */
+/* The texts as they came. nullptr: the caller did not say. */
 struct api_wish {
     const char *interval;
     const char *last_event;

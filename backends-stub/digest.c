@@ -17,9 +17,9 @@ static void release(void)
 
 static void prepare(void)
 {
-    sha256 = EVP_MD_fetch(NULL, "SHA256", NULL);
+    sha256 = EVP_MD_fetch(nullptr, "SHA256", nullptr);
     context = EVP_MD_CTX_new();
-    CHECK(sha256 != NULL && context != NULL);
+    CHECK(sha256 != nullptr && context != nullptr);
     CHECK(atexit(release) == 0);
 }
 
@@ -28,12 +28,12 @@ uint64_t digest_first8(const void *data, size_t length)
     unsigned char digest[EVP_MAX_MD_SIZE];
     uint64_t first = 0;
 
-    if (context == NULL) {
+    if (context == nullptr) {
         prepare();
     }
-    CHECK(EVP_DigestInit_ex2(context, sha256, NULL) == 1);
+    CHECK(EVP_DigestInit_ex2(context, sha256, nullptr) == 1);
     CHECK(EVP_DigestUpdate(context, data, length) == 1);
-    CHECK(EVP_DigestFinal_ex(context, digest, NULL) == 1);
+    CHECK(EVP_DigestFinal_ex(context, digest, nullptr) == 1);
     for (size_t i = 0; i < sizeof first; i++) {
         first = first << 8 | digest[i];
     }

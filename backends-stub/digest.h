@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Big-endian, so that it reads like the start of the hex digest. data may be NULL if length is
+/* Big-endian, so that it reads like the start of the hex digest. data may be nullptr if length is
    0. */
 uint64_t digest_first8(const void *data, size_t length);
 

@@ -40,11 +40,11 @@ static bool body_add(struct request *request, const char *data, size_t length)
     }
     if (needed > request->body_capacity) {
         size_t capacity = request->body_capacity * 2 + BODY_CAPACITY_MIN;
-        char *grown = NULL;
+        char *grown = nullptr;
 
         capacity = capacity > needed ? capacity : needed;
         grown = realloc(request->body, capacity);
-        if (grown == NULL) {
+        if (grown == nullptr) {
             return false;
         }
         request->body = grown;
@@ -62,7 +62,7 @@ static enum MHD_Result request_begin(struct http *http, struct MHD_Connection *c
         MHD_get_connection_info(connection, MHD_CONNECTION_INFO_SOCKET_CONTEXT);
     struct request *request = calloc(1, sizeof *request);
 
-    if (request == NULL || info == NULL || info->socket_context == NULL) {
+    if (request == nullptr || info == nullptr || info->socket_context == nullptr) {
         free(request);
         return MHD_NO;
     }
@@ -91,7 +91,7 @@ struct api_wish request_wish(const struct request *request)
 
     return (struct api_wish){
         .interval = argument_of(request, "interval"),
-        .last_event = last_event != NULL ? last_event : argument_of(request, "lastEventId"),
+        .last_event = last_event != nullptr ? last_event : argument_of(request, "lastEventId"),
         .upgrade = header_of(request, "Upgrade"),
         .connection = header_of(request, "Connection"),
         .key = header_of(request, "Sec-WebSocket-Key"),
@@ -110,10 +110,10 @@ static enum MHD_Result add_argument(void *context, enum MHD_ValueKind kind, cons
                                     const char *value)
 {
     struct form_parts *parts = context;
-    size_t length = value != NULL ? strlen(value) : 0;
+    size_t length = value != nullptr ? strlen(value) : 0;
 
     (void)kind;
-    parts->parameters += value != NULL;
+    parts->parameters += value != nullptr;
     parts->wording = request_wording_add(parts->wording, key, strlen(key) + 1);
     parts->wording = request_wording_add(parts->wording, value, length);
     parts->digits = request_digits_add(parts->digits, key, strlen(key));
@@ -131,8 +131,8 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
         MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND, add_argument, &parts);
 
     /* A stub serves who has lost their credentials on the way, and no real server would. */
-    if (header_of(request, "Authorization") != NULL) {
-        (void)add_argument(&parts, MHD_HEADER_KIND, "Authorization", NULL);
+    if (header_of(request, "Authorization") != nullptr) {
+        (void)add_argument(&parts, MHD_HEADER_KIND, "Authorization", nullptr);
     }
     node_execute(node,
                  (struct node_request){
@@ -142,14 +142,14 @@ static enum MHD_Result request_execute(struct request *request, const char *url,
                      .digits = parts.digits,
                      .parameters = parts.parameters,
                      .has_query = arguments > 0,
-                     .id = twin != NULL ? twin : header_of(request, REQUEST_ID_HEADER),
+                     .id = twin != nullptr ? twin : header_of(request, REQUEST_ID_HEADER),
                      .key = strcmp(method, "POST") == 0
                                 ? MHD_lookup_connection_value(request->connection, MHD_HEADER_KIND,
                                                               "Idempotency-Key")
-                                : NULL,
+                                : nullptr,
                      .user = header_of(request, "X-User-Id"),
                      .is_preflight = strcmp(method, "OPTIONS") == 0 &&
-                                     header_of(request, PREFLIGHT_HEADER) != NULL,
+                                     header_of(request, PREFLIGHT_HEADER) != nullptr,
                      .body = request->body,
                      .body_length = request->body_length,
                      .body_too_large = request->body_too_large,
@@ -181,7 +181,7 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
     if (http->closing) {
         return MHD_NO;
     }
-    if (request == NULL) {
+    if (request == nullptr) {
         return request_begin(http, connection, context);
     }
     if (*upload_length > 0) {
@@ -204,16 +204,16 @@ static void on_completed(void *arg, struct MHD_Connection *connection, void **co
     (void)arg;
     (void)connection;
     (void)code;
-    if (request != NULL) {
+    if (request != nullptr) {
         CHECK(request->wait == WAIT_NOT);
         connection_rests(request->http, request->socket);
-        if (request->stream != NULL) {
+        if (request->stream != nullptr) {
             http_stream_end(request->stream);
         }
         exchange_done(&request->exchange);
         free(request->body);
         free(request);
-        *context = NULL;
+        *context = nullptr;
     }
 }
 
@@ -223,14 +223,14 @@ static void connection_begin(struct http *http, struct MHD_Connection *given, vo
         MHD_get_connection_info(given, MHD_CONNECTION_INFO_CONNECTION_FD);
     struct connection *connection = calloc(1, sizeof *connection);
 
-    if (connection == NULL || info == NULL) {
+    if (connection == nullptr || info == nullptr) {
         free(connection); /* its requests are turned away */
         return;
     }
     connection->fd = info->connect_fd;
     connection_rests(http, connection);
     http->connection_count++;
-    connection->is_greeting = http->identity != NULL;
+    connection->is_greeting = http->identity != nullptr;
     http->greeting_count += connection->is_greeting;
     *context = connection;
 }
@@ -248,9 +248,9 @@ static void on_connection(void *arg, struct MHD_Connection *connection, void **c
 {
     if (code == MHD_CONNECTION_NOTIFY_STARTED) {
         connection_begin(arg, connection, context);
-    } else if (*context != NULL) {
+    } else if (*context != nullptr) {
         connection_end(arg, *context);
-        *context = NULL;
+        *context = nullptr;
     }
 }
 
@@ -268,10 +268,10 @@ static int read_identity(struct http *http, const char *path, struct error *rete
 {
     size_t capacity = 0;
     FILE *file = fopen(path, "re");
-    bool is_read = file != NULL && getdelim(&http->identity, &capacity, '\0', file) > 0;
+    bool is_read = file != nullptr && getdelim(&http->identity, &capacity, '\0', file) > 0;
     int status = is_read ? 0 : error_os(reterr, errno, "cannot read '%s'", path);
 
-    if (file != NULL) {
+    if (file != nullptr) {
         (void)fclose(file);
     }
     return status;
@@ -281,9 +281,9 @@ struct http *http_new(struct node *node, struct http_watcher watcher, uint32_t c
                       struct error *reterr)
 {
     struct http *http = calloc(1, sizeof *http);
-    const union MHD_DaemonInfo *info = NULL;
+    const union MHD_DaemonInfo *info = nullptr;
 
-    CHECK_MEMORY(http != NULL);
+    CHECK_MEMORY(http != nullptr);
     *http = (struct http){
         .node = node,
         .watcher = watcher,
@@ -295,32 +295,32 @@ struct http *http_new(struct node *node, struct http_watcher watcher, uint32_t c
     bool has_tls = node->settings.identity[0] != '\0';
     if (has_tls && read_identity(http, node->settings.identity, reterr) < 0) {
         http_free(http);
-        return NULL;
+        return nullptr;
     }
     /* Left alone, the library insists on a curve that costs a round trip and milliseconds more. */
     char priorities[] = "NORMAL:-GROUP-ALL:+GROUP-X25519:+GROUP-SECP256R1";
-    struct MHD_OptionItem plain[] = {{MHD_OPTION_END, 0, NULL}};
+    struct MHD_OptionItem plain[] = {{MHD_OPTION_END, 0, nullptr}};
     struct MHD_OptionItem tls[] = {
         {MHD_OPTION_HTTPS_PRIORITIES, 0, priorities},
         {MHD_OPTION_HTTPS_MEM_CERT, 0, http->identity},
         {MHD_OPTION_HTTPS_MEM_KEY, 0, http->identity},
-        {MHD_OPTION_END, 0, NULL},
+        {MHD_OPTION_END, 0, nullptr},
     };
     http->daemon = MHD_start_daemon(
         MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET | MHD_USE_TURBO | MHD_ALLOW_SUSPEND_RESUME |
             MHD_ALLOW_UPGRADE | (has_tls ? MHD_USE_TLS : 0),
-        0, NULL, NULL, on_request, http, MHD_OPTION_NOTIFY_COMPLETED, on_completed, http,
+        0, nullptr, nullptr, on_request, http, MHD_OPTION_NOTIFY_COMPLETED, on_completed, http,
         MHD_OPTION_NOTIFY_CONNECTION, on_connection, http, MHD_OPTION_CONNECTION_LIMIT,
         connection_max, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_MEMORY,
         MHD_OPTION_CONNECTION_TIMEOUT, idle_seconds(node->settings.idle_close), MHD_OPTION_ARRAY,
         has_tls ? tls : plain, MHD_OPTION_END);
-    if (http->daemon != NULL) {
+    if (http->daemon != nullptr) {
         info = MHD_get_daemon_info(http->daemon, MHD_DAEMON_INFO_EPOLL_FD);
     }
-    if (info == NULL) {
+    if (info == nullptr) {
         http_free(http);
         (void)error_plain(reterr, "libmicrohttpd does not start");
-        return NULL;
+        return nullptr;
     }
     http->fd = info->epoll_fd;
     return http;
@@ -328,17 +328,17 @@ struct http *http_new(struct node *node, struct http_watcher watcher, uint32_t c
 
 void http_free(struct http *http)
 {
-    if (http == NULL) {
+    if (http == nullptr) {
         return;
     }
     http->closing = true;
-    while (http->suspended != NULL) {
+    while (http->suspended != nullptr) {
         request_go_on(http->suspended);
     }
-    for (struct http_stream *at = http->streams; at != NULL; at = at->next) {
+    for (struct http_stream *at = http->streams; at != nullptr; at = at->next) {
         http_websocket_close(at);
     }
-    if (http->daemon != NULL) {
+    if (http->daemon != nullptr) {
         http_pump(http);
         MHD_stop_daemon(http->daemon);
     }
@@ -396,7 +396,7 @@ nanos http_deadline(const struct http *http)
 
 void http_expire(struct http *http, nanos now)
 {
-    for (struct alarm *due = alarms_take(&http->alarms, now); due != NULL;
+    for (struct alarm *due = alarms_take(&http->alarms, now); due != nullptr;
          due = alarms_take(&http->alarms, now)) {
         request_go_on((struct request *)(void *)due);
     }

@@ -14,7 +14,6 @@
 #include "base/nanos.h"
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct http;

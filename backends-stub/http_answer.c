@@ -73,7 +73,7 @@ static struct MHD_Response *response_new(struct request *request)
     const struct decision *decision = &request->exchange.decision;
     struct api_answer *answer = &request->exchange.answer;
 
-    if (answer->stream != NULL) {
+    if (answer->stream != nullptr) {
         http_stream_begin(request);
         return answer->stream->form == API_WEBSOCKET ? http_websocket_response(request)
                                                      : http_events_response(request);
@@ -84,7 +84,7 @@ static struct MHD_Response *response_new(struct request *request)
     }
     if (is_in_pieces) {
         return MHD_create_response_from_callback(answer->body_length, CONTENT_BLOCK, on_content,
-                                                 request, NULL);
+                                                 request, nullptr);
     }
     /* The body lives until the request is completed, and so longer than the response. */
     return MHD_create_response_from_buffer(answer->body_length, answer->body,
@@ -152,11 +152,11 @@ static void stream_headers(struct request *request, struct MHD_Response *respons
     if (answer->status == 426) {
         header(response, "Upgrade", "websocket");
         header(response, "Sec-WebSocket-Version", "13");
-    } else if (answer->stream != NULL && answer->stream->form == API_WEBSOCKET) {
+    } else if (answer->stream != nullptr && answer->stream->form == API_WEBSOCKET) {
         header(response, "Upgrade", "websocket");
         websocket_key_accept(wish.key, accept);
         header(response, "Sec-WebSocket-Accept", accept);
-    } else if (answer->stream != NULL) {
+    } else if (answer->stream != nullptr) {
         header(response, "Content-Type", "text/event-stream");
     }
 }
@@ -168,7 +168,7 @@ enum MHD_Result request_answer(struct request *request)
     struct MHD_Response *response = response_new(request);
     enum MHD_Result queued = MHD_NO;
 
-    CHECK(response != NULL);
+    CHECK(response != nullptr);
     header(response, "X-Bascule-Node", node->settings.name);
     header(response, "Cache-Control", "no-store");
     if (answer->body_length > 0) {
@@ -178,7 +178,7 @@ enum MHD_Result request_answer(struct request *request)
         (answer->status == 405 || request->exchange.method == METHOD_OPTIONS)) {
         allow_header(response, answer->methods);
     }
-    if (node->refusing && answer->stream == NULL) {
+    if (node->refusing && answer->stream == nullptr) {
         header(response, "Connection", "close");
     }
     stream_headers(request, response);

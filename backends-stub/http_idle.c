@@ -12,9 +12,9 @@ void connection_rests(struct http *http, struct connection *connection)
     CHECK(!connection->is_idle);
     connection->is_idle = true;
     connection->idle_since = clock_now();
-    connection->next = NULL;
+    connection->next = nullptr;
     connection->previous = http->idle_last;
-    *(http->idle_last == NULL ? &http->idle : &http->idle_last->next) = connection;
+    *(http->idle_last == nullptr ? &http->idle : &http->idle_last->next) = connection;
     http->idle_last = connection;
 }
 
@@ -24,8 +24,9 @@ void connection_works(struct http *http, struct connection *connection)
         return;
     }
     connection->is_idle = false;
-    *(connection->previous == NULL ? &http->idle : &connection->previous->next) = connection->next;
-    *(connection->next == NULL ? &http->idle_last : &connection->next->previous) =
+    *(connection->previous == nullptr ? &http->idle : &connection->previous->next) =
+        connection->next;
+    *(connection->next == nullptr ? &http->idle_last : &connection->next->previous) =
         connection->previous;
 }
 
@@ -37,7 +38,8 @@ static nanos end_of(const struct http *http, const struct connection *connection
 /* The library reads the end behind all that has come, and closes the connection then. */
 void connections_expire(struct http *http, nanos now)
 {
-    for (struct connection *at = http->idle; at != NULL && end_of(http, at) <= now; at = at->next) {
+    for (struct connection *at = http->idle; at != nullptr && end_of(http, at) <= now;
+         at = at->next) {
         if (!at->is_closing) {
             (void)shutdown(at->fd, SHUT_RD);
             at->is_closing = true;
@@ -48,8 +50,8 @@ void connections_expire(struct http *http, nanos now)
 nanos connections_deadline(const struct http *http)
 {
     const struct connection *at = http->idle;
-    while (at != NULL && at->is_closing) {
+    while (at != nullptr && at->is_closing) {
         at = at->next;
     }
-    return at == NULL ? NANOS_NEVER : end_of(http, at);
+    return at == nullptr ? NANOS_NEVER : end_of(http, at);
 }

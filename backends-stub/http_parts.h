@@ -39,7 +39,7 @@ struct http_stream {
     bool is_websocket;
 
     /* The rest is a WebSocket's. */
-    struct MHD_UpgradeResponseHandle *upgraded; /* NULL: not yet, or no more */
+    struct MHD_UpgradeResponseHandle *upgraded; /* nullptr: not yet, or no more */
     struct http_watch watch;
     struct websocket_frames *frames;
     bool is_ending; /* when what waits has left */
@@ -55,7 +55,7 @@ struct request {
     struct request *previous;
     enum wait wait;
     struct http_watch watch;
-    struct http_stream *stream; /* NULL: none */
+    struct http_stream *stream; /* nullptr: none */
     bool executed;
     bool given_up; /* nothing more is sent */
     char *body;
@@ -70,7 +70,7 @@ struct http {
     struct node *node;
     struct http_watcher watcher;
     struct MHD_Daemon *daemon;
-    char *identity; /* certificate and key as PEM; NULL: no TLS */
+    char *identity; /* certificate and key as PEM; nullptr: no TLS */
     struct arena arena;
     struct alarms alarms;
     struct connection *idle;

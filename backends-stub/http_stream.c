@@ -18,7 +18,7 @@
 static void link_stream(struct http *http, struct http_stream *stream)
 {
     stream->next = http->streams;
-    if (stream->next != NULL) {
+    if (stream->next != nullptr) {
         stream->next->previous = stream;
     }
     http->streams = stream;
@@ -45,7 +45,7 @@ void http_stream_begin(struct request *request)
     nanos interval = API_INTERVAL_USUAL;
     nanos now = clock_now();
 
-    CHECK(stream != NULL && api_wish_interval(&wish, &interval));
+    CHECK(stream != nullptr && api_wish_interval(&wish, &interval));
     stream->request = request;
     stream->route = exchange->answer.stream;
     stream->is_websocket = stream->route->form == API_WEBSOCKET;
@@ -60,13 +60,13 @@ void http_stream_begin(struct request *request)
 
 void http_stream_end(struct http_stream *stream)
 {
-    CHECK(stream->upgraded == NULL);
-    if (stream->previous == NULL) {
+    CHECK(stream->upgraded == nullptr);
+    if (stream->previous == nullptr) {
         stream->request->http->streams = stream->next;
     } else {
         stream->previous->next = stream->next;
     }
-    if (stream->next != NULL) {
+    if (stream->next != nullptr) {
         stream->next->previous = stream->previous;
     }
     stream->frames = websocket_frames_free(stream->frames);
@@ -144,7 +144,7 @@ void http_streams_expire(struct http *http, nanos now)
         return;
     }
     http->streams_wake = NANOS_NEVER;
-    for (struct http_stream *at = http->streams; at != NULL; at = at->next) {
+    for (struct http_stream *at = http->streams; at != nullptr; at = at->next) {
         if (at->wake <= now) {
             go_on(at);
         } else {
@@ -155,7 +155,7 @@ void http_streams_expire(struct http *http, nanos now)
 
 void http_streams_look(struct http *http)
 {
-    for (struct http_stream *at = http->streams; at != NULL; at = at->next) {
+    for (struct http_stream *at = http->streams; at != nullptr; at = at->next) {
         if (at->stream.phase == STREAM_RUNS) {
             go_on(at);
         }
@@ -178,7 +178,7 @@ static ssize_t on_events(void *arg, uint64_t position, char *buffer, size_t spac
     struct request *request = arg;
     struct http_stream *stream = request->stream;
     nanos now = clock_now();
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = 0;
 
     (void)position;
@@ -210,5 +210,5 @@ static ssize_t on_events(void *arg, uint64_t position, char *buffer, size_t spac
 struct MHD_Response *http_events_response(struct request *request)
 {
     return MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, EVENTS_BLOCK, on_events, request,
-                                             NULL);
+                                             nullptr);
 }

@@ -11,9 +11,9 @@ static void suspend(struct request *request, enum wait wait)
 
     CHECK(request->wait == WAIT_NOT);
     request->wait = wait;
-    request->previous = NULL;
+    request->previous = nullptr;
     request->next = http->suspended;
-    if (request->next != NULL) {
+    if (request->next != nullptr) {
         request->next->previous = request;
     }
     http->suspended = request;
@@ -50,12 +50,12 @@ void request_go_on(struct request *request)
         watch_peer(request, 0);
     }
     request->wait = WAIT_NOT;
-    if (request->previous == NULL) {
+    if (request->previous == nullptr) {
         http->suspended = request->next;
     } else {
         request->previous->next = request->next;
     }
-    if (request->next != NULL) {
+    if (request->next != nullptr) {
         request->next->previous = request->previous;
     }
     MHD_resume_connection(request->connection);

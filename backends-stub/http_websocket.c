@@ -28,7 +28,7 @@ void http_websocket_say(struct http_stream *stream, uint64_t event)
 
 void http_websocket_fill(struct http_stream *stream, nanos now)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = websocket_frames_output(stream->frames, &bytes);
 
     if (length == 0 || stream->stream.phase != STREAM_RUNS ||
@@ -52,12 +52,12 @@ void http_websocket_close(struct http_stream *stream)
     char ignored[READ_MAX];
     struct MHD_UpgradeResponseHandle *upgraded = stream->upgraded;
 
-    if (upgraded == NULL) {
+    if (upgraded == nullptr) {
         return;
     }
     watch(stream, 0);
     stream->wake = NANOS_NEVER;
-    stream->upgraded = NULL;
+    stream->upgraded = nullptr;
     (void)shutdown(stream->watch.fd, SHUT_WR);
     /* Bytes that are left unread would turn the end into a reset. */
     (void)recv(stream->watch.fd, ignored, sizeof ignored, MSG_DONTWAIT);
@@ -67,7 +67,7 @@ void http_websocket_close(struct http_stream *stream)
 /* Sends what is ready. Returns false if the peer is gone. */
 static bool send_ready(struct http_stream *stream, nanos now, bool *ret_blocked)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = stream_ready(&stream->stream, now, &bytes);
     ssize_t sent = send(stream->watch.fd, bytes, length, MSG_NOSIGNAL | MSG_DONTWAIT);
 
@@ -82,7 +82,7 @@ static bool send_ready(struct http_stream *stream, nanos now, bool *ret_blocked)
 /* Returns whether all that waited has been sent, and nothing more will come. */
 static bool is_over(struct http_stream *stream)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
 
     return (stream->is_ending || websocket_frames_is_over(stream->frames)) &&
            stream->stream.sent == stream->stream.length &&
@@ -117,7 +117,7 @@ void http_websocket_go_on(struct http_stream *stream)
 {
     bool refusing = stream->request->http->node->refusing;
 
-    if (stream->upgraded == NULL) {
+    if (stream->upgraded == nullptr) {
         return;
     }
     if (refusing && stream->stream.phase == STREAM_RUNS) {
@@ -134,15 +134,15 @@ void http_websocket_go_on(struct http_stream *stream)
 static void on_message(void *arg, const struct websocket_message *message)
 {
     struct http_stream *stream = arg;
-    json_t *body = NULL;
-    const json_t *resume = NULL;
+    json_t *body = nullptr;
+    const json_t *resume = nullptr;
     char bytes[STREAM_BYTES_MAX];
     struct text text;
 
     if (message->kind != WEBSOCKET_TEXT) {
         return;
     }
-    body = json_loadb(message->bytes, message->length, 0, NULL);
+    body = json_loadb(message->bytes, message->length, 0, nullptr);
     resume = json_object_get(body, "resume");
     if (json_is_integer(resume) && json_integer_value(resume) >= 0) {
         uint64_t from =
@@ -159,7 +159,7 @@ static void on_message(void *arg, const struct websocket_message *message)
 /* A peer that breaks the rules is told so by a close. */
 static void take(struct http_stream *stream, const char *bytes, size_t length)
 {
-    struct error error = {0};
+    struct error error = {};
 
     if (websocket_frames_feed(stream->frames, bytes, length, &error) != 0) {
         stream->is_ending = true;

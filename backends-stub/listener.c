@@ -61,7 +61,7 @@ int listener_open(uint32_t address, uint16_t port, uint32_t backlog, nanos patie
     int fd = open_once(&where, backlog);
 
     while (fd < 0 && errno == EADDRINUSE && clock_now() < until) {
-        (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_PERIOD}, NULL);
+        (void)nanosleep(&(struct timespec){.tv_nsec = RETRY_PERIOD}, nullptr);
         fd = open_once(&where, backlog);
     }
     if (fd < 0) {

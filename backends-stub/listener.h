@@ -6,7 +6,6 @@
 #include "base/nanos.h"
 
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The address in host byte order. Tries again for so long while the port is taken. -1: *reterr has

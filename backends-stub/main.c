@@ -22,7 +22,7 @@ static const char usage[] =
    the system's function, and lets it find the error by reading or writing. */
 int epoll_wait(int epfd, struct epoll_event *events, int maxevents, int timeout)
 {
-    int count = epoll_pwait(epfd, events, maxevents, timeout, NULL);
+    int count = epoll_pwait(epfd, events, maxevents, timeout, nullptr);
 
     for (int i = 0; i < count; i++) {
         if ((events[i].events & EPOLLERR) != 0) {

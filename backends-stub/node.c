@@ -39,15 +39,15 @@ static bool replay(const struct node *node, struct node_request request, struct 
                    struct api_answer *ret)
 {
     const struct replay *kept =
-        request.key != NULL ? replays_find(&node->replays, request.key) : NULL;
+        request.key != nullptr ? replays_find(&node->replays, request.key) : nullptr;
 
-    if (kept == NULL || !decision->execute) {
+    if (kept == nullptr || !decision->execute) {
         return false;
     }
     decision->execute = false;
     *ret = (struct api_answer){.status = kept->status, .type = kept->type};
-    ret->body = kept->body != NULL ? strdup(kept->body) : NULL;
-    ret->body_length = ret->body != NULL ? kept->body_length : 0;
+    ret->body = kept->body != nullptr ? strdup(kept->body) : nullptr;
+    ret->body_length = ret->body != nullptr ? kept->body_length : 0;
     return true;
 }
 
@@ -74,12 +74,12 @@ static struct api_answer execute(struct node *node, struct node_request request,
         .is_preflight = request.is_preflight,
         .misses = misses(node, request, method),
     };
-    struct api_answer answer = {0};
+    struct api_answer answer = {};
     struct api_call failure;
 
     if (!replay(node, request, decision, &answer) && decision->execute) {
         answer = api_execute(&node->api, asked, &request.wish);
-        if (request.key != NULL) {
+        if (request.key != nullptr) {
             replays_keep(&node->replays, request.key,
                          (struct replay){.body = answer.body,
                                          .body_length = answer.body_length,
@@ -127,7 +127,7 @@ static bool is_logged(struct node *node, struct node_request request,
     if (is_probe(node, request) || exchange->method == HTTP_METHODS) {
         return false;
     }
-    return named || (exchange->answer.stream != NULL && add_feed(node, request));
+    return named || (exchange->answer.stream != nullptr && add_feed(node, request));
 }
 
 static void log_exchange(struct node *node, struct node_request request, struct exchange *exchange,
@@ -145,7 +145,7 @@ static void log_exchange(struct node *node, struct node_request request, struct 
         return;
     }
     exchange->record = execution_log_begin(&node->log);
-    if (exchange->record == NULL) {
+    if (exchange->record == nullptr) {
         return;
     }
     exchange->record->run = is_named ? run : UINT32_MAX;
@@ -174,12 +174,12 @@ static void log_hang(struct node *node, struct node_request request, nanos start
     uint32_t run = 0;
     uint32_t number = 0;
 
-    if (request.key != NULL || is_probe(node, request) ||
+    if (request.key != nullptr || is_probe(node, request) ||
         !request_id_parse(request.id, &run, &number)) {
         return;
     }
     struct execution_record *record = execution_log_begin(&node->log);
-    if (record != NULL) {
+    if (record != nullptr) {
         record->run = run;
         record->request = number;
         record->flags = EXECUTION_HUNG;
@@ -246,12 +246,12 @@ size_t node_event(struct node *node, const struct api_route *route, uint64_t eve
 
 void exchange_note_end(struct exchange *exchange)
 {
-    if (exchange->record != NULL) {
+    if (exchange->record != nullptr) {
         if (exchange->is_trickling) {
             exchange->record->flags |= EXECUTION_CUT;
         }
         atomic_store_explicit(&exchange->record->end, clock_now(), memory_order_release);
-        exchange->record = NULL;
+        exchange->record = nullptr;
     }
 }
 
@@ -259,5 +259,5 @@ void exchange_done(struct exchange *exchange)
 {
     exchange_note_end(exchange);
     free(exchange->answer.body);
-    *exchange = (struct exchange){0};
+    *exchange = (struct exchange){};
 }

@@ -35,10 +35,10 @@ struct node {
 struct node_request {
     const char *method;
     const char *path; /* without the query */
-    const char *id;   /* X-Request-Id, NULL: none */
-    const char *key;  /* Idempotency-Key, NULL: none */
-    const char *user; /* X-User-Id, NULL: none */
-    const char *body; /* NULL: none */
+    const char *id;   /* X-Request-Id, nullptr: none */
+    const char *key;  /* Idempotency-Key, nullptr: none */
+    const char *user; /* X-User-Id, nullptr: none */
+    const char *body; /* nullptr: none */
     size_t body_length;
     bool body_too_large;
     uint64_t query_wording; /* see base/request_form.h */
@@ -54,7 +54,7 @@ struct exchange {
     enum http_method method;
     struct decision decision;
     struct api_answer answer;
-    struct execution_record *record; /* NULL: not logged, or ended */
+    struct execution_record *record; /* nullptr: not logged, or ended */
     bool is_trickling;               /* the last byte of the body has not been let out yet */
 };
 

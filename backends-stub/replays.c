@@ -21,7 +21,7 @@ const struct replay *replays_find(const struct replays *replays, const char *key
     uint64_t hash = piece_hash(piece_of(key));
     const struct replay *found = id_map_find(&replays->generations[0].answers, hash);
 
-    return found != NULL ? found : id_map_find(&replays->generations[1].answers, hash);
+    return found != nullptr ? found : id_map_find(&replays->generations[1].answers, hash);
 }
 
 void replays_keep(struct replays *replays, const char *key, struct replay answer)
@@ -36,7 +36,7 @@ void replays_keep(struct replays *replays, const char *key, struct replay answer
     }
     struct replay *replay = ARENA_NEW(&young->arena, struct replay);
     *replay = answer;
-    if (answer.body != NULL) {
+    if (answer.body != nullptr) {
         replay->body = arena_copy(&young->arena, answer.body, answer.body_length);
     }
     id_map_add(&young->answers, piece_hash(piece_of(key)), replay);

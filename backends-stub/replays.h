@@ -14,7 +14,7 @@
 #define REPLAYS_BYTES ((size_t)14 << 20)
 
 struct replay {
-    const char *body; /* NULL: none */
+    const char *body; /* nullptr: none */
     size_t body_length;
     const char *type; /* is not copied */
     unsigned status;
@@ -31,7 +31,8 @@ struct replays {
 };
 
 void replays_init(struct replays *replays);
-/* Returns the answer to that key, good until the next is kept; NULL if it is new or forgotten. */
+/* Returns the answer to that key, good until the next is kept; nullptr if it is new or forgotten.
+ */
 const struct replay *replays_find(const struct replays *replays, const char *key);
 /* Keeps a copy of the body for a key that is new. */
 void replays_keep(struct replays *replays, const char *key, struct replay answer);

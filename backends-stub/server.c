@@ -36,7 +36,7 @@ void server_watch(struct server *server, int fd, uint32_t events, void *tag)
 
 void server_unwatch(struct server *server, int fd)
 {
-    CHECK(epoll_ctl(server->epoll_fd, EPOLL_CTL_DEL, fd, NULL) == 0);
+    CHECK(epoll_ctl(server->epoll_fd, EPOLL_CTL_DEL, fd, nullptr) == 0);
 }
 
 static void watch_for_http(void *arg, struct http_watch *watched, uint32_t events)
@@ -84,7 +84,7 @@ static int take_settings(struct server *server, const struct control_order *orde
 {
     struct node *node = &server->node;
 
-    if (server->http != NULL) {
+    if (server->http != nullptr) {
         return error_plain(reterr, "settings came twice");
     }
     node->settings = order->settings;
@@ -115,7 +115,7 @@ static int take_settings(struct server *server, const struct control_order *orde
     }
     server->http = http_new(node, (struct http_watcher){.arg = server, .watch = watch_for_http},
                             server->connection_max, reterr);
-    if (server->http == NULL) {
+    if (server->http == nullptr) {
         return -1;
     }
     server_watch(server, http_descriptor(server->http), EPOLLIN, server->http);
@@ -132,7 +132,7 @@ static int obey(struct server *server, const struct control_order *order, struct
     if (order->kind == CONTROL_SETTINGS) {
         return take_settings(server, order, reterr);
     }
-    if (server->http == NULL || order->kind > CONTROL_CLEAR) {
+    if (server->http == nullptr || order->kind > CONTROL_CLEAR) {
         return error_plain(reterr, "an order of kind %u came out of place", (unsigned)order->kind);
     }
     if (order->kind == CONTROL_CLEAR) {
@@ -171,7 +171,7 @@ static int expire(struct server *server, struct error *reterr)
 {
     nanos now = clock_now();
 
-    if (server->http == NULL || server->done) {
+    if (server->http == nullptr || server->done) {
         return 0;
     }
     http_expire(server->http, now);
@@ -186,9 +186,9 @@ static int expire(struct server *server, struct error *reterr)
 static void arm_timer(struct server *server)
 {
     nanos at = nanos_min(nanos_min(server->listen_at, server->exit_at), server->accept_at);
-    struct itimerspec spec = {0};
+    struct itimerspec spec = {};
 
-    if (server->http != NULL) {
+    if (server->http != nullptr) {
         at = nanos_min(at, http_deadline(server->http));
     }
     if (at == server->armed_at) {
@@ -199,7 +199,7 @@ static void arm_timer(struct server *server)
         spec.it_value.tv_sec = at / NANOS_PER_S;
         spec.it_value.tv_nsec = at % NANOS_PER_S;
     }
-    CHECK(timerfd_settime(server->timer_fd, TFD_TIMER_ABSTIME, &spec, NULL) == 0);
+    CHECK(timerfd_settime(server->timer_fd, TFD_TIMER_ABSTIME, &spec, nullptr) == 0);
 }
 
 static void timer_rang(struct server *server)
@@ -214,9 +214,9 @@ static void timer_rang(struct server *server)
 static void wait_for_events(struct server *server, struct turn *turn)
 {
     struct epoll_event events[EVENTS_MAX];
-    int timeout_ms = server->http == NULL ? -1 : http_timeout_ms(server->http);
+    int timeout_ms = server->http == nullptr ? -1 : http_timeout_ms(server->http);
     /* The epoll_wait of main.c would hide errors. */
-    int count = epoll_pwait(server->epoll_fd, events, EVENTS_MAX, timeout_ms, NULL);
+    int count = epoll_pwait(server->epoll_fd, events, EVENTS_MAX, timeout_ms, nullptr);
 
     CHECK(count >= 0 || errno == EINTR);
     for (int i = 0; i < count; i++) {
@@ -240,7 +240,7 @@ static void wait_for_events(struct server *server, struct turn *turn)
 
 static int run_turn(struct server *server, struct error *reterr)
 {
-    struct turn turn = {0};
+    struct turn turn = {};
 
     arm_timer(server);
     wait_for_events(server, &turn);
@@ -260,7 +260,7 @@ static int run_turn(struct server *server, struct error *reterr)
     if (turn.listener && server->listen_fd >= 0 && server->accept_at == NANOS_NEVER) {
         server_listen_accept(server, ACCEPTS_MAX);
     }
-    if (server->http != NULL && !server->done) {
+    if (server->http != nullptr && !server->done) {
         http_pump(server->http);
     }
     return 0;
@@ -272,7 +272,7 @@ static struct server *server_new(int control_fd, int log_fd, uint32_t descriptor
     struct server *server = calloc(1, sizeof *server);
     sigset_t signals;
 
-    CHECK_MEMORY(server != NULL);
+    CHECK_MEMORY(server != nullptr);
     server->control_fd = control_fd;
     server->listen_fd = -1;
     server->listen_at = NANOS_NEVER;
@@ -284,16 +284,16 @@ static struct server *server_new(int control_fd, int log_fd, uint32_t descriptor
                                  : SERVER_CONNECTIONS_MAX;
     if (execution_log_open(&server->node.log, log_fd, reterr) != 0) {
         free(server);
-        return NULL;
+        return nullptr;
     }
     CHECK(sigemptyset(&signals) == 0 && sigaddset(&signals, SIGTERM) == 0);
-    CHECK(sigprocmask(SIG_SETMASK, &signals, NULL) == 0);
+    CHECK(sigprocmask(SIG_SETMASK, &signals, nullptr) == 0);
     server->epoll_fd = epoll_create1(EPOLL_CLOEXEC);
     server->timer_fd = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
     server->signal_fd = signalfd(-1, &signals, SFD_NONBLOCK | SFD_CLOEXEC);
     CHECK(server->epoll_fd >= 0 && server->timer_fd >= 0 && server->signal_fd >= 0);
     /* libcrypto takes a millisecond the first time, which shall not fall into a request. */
-    (void)digest_first8(NULL, 0);
+    (void)digest_first8(nullptr, 0);
     server_watch(server, server->control_fd, EPOLLIN, &server->control_fd);
     server_watch(server, server->timer_fd, EPOLLIN, &server->timer_fd);
     server_watch(server, server->signal_fd, EPOLLIN, &server->signal_fd);
@@ -318,12 +318,12 @@ static void server_free(struct server *server)
 int server_run(int control_fd, int log_fd, uint32_t descriptor_max, struct error *reterr)
 {
     struct server *server = server_new(control_fd, log_fd, descriptor_max, reterr);
-    int status = server == NULL ? -1 : 0;
+    int status = server == nullptr ? -1 : 0;
 
     while (status == 0 && !server->done) {
         status = run_turn(server, reterr);
     }
-    if (server != NULL) {
+    if (server != nullptr) {
         server_free(server);
     }
     (void)close(log_fd);

@@ -7,13 +7,12 @@
 #include "backends-stub/node.h"
 #include "backends-stub/server.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct server {
     struct node node;
     struct arena routes;
-    struct http *http; /* NULL before the settings came */
+    struct http *http; /* nullptr before the settings came */
     int epoll_fd;
     int timer_fd;
     int signal_fd;

@@ -20,10 +20,10 @@ static const char mark[] = "table: ";
 static char *read_file(const char *path)
 {
     FILE *file = fopen(path, "re");
-    char *text = NULL;
+    char *text = nullptr;
     size_t size = 0;
 
-    if (file == NULL || getdelim(&text, &size, '\0', file) < 0) {
+    if (file == nullptr || getdelim(&text, &size, '\0', file) < 0) {
         perror(path);
         exit(1);
     }
@@ -67,8 +67,8 @@ static void write_marked(const char *path, const char *text, FILE *out)
         if (!in_table && text_has_prefix(comment, mark)) {
             const char *name = comment + strlen(mark);
             const char *end = strstr(name, " -->");
-            name =
-                arena_copy(&arena, name, end != NULL ? (size_t)(end - name) : strcspn(name, "\n"));
+            name = arena_copy(&arena, name,
+                              end != nullptr ? (size_t)(end - name) : strcspn(name, "\n"));
             in_table = true;
             if (!tables_markdown(&arena, name, out) && !tables_options(&arena, name, out)) {
                 refuse(path, name);
@@ -83,13 +83,13 @@ static void write_marked(const char *path, const char *text, FILE *out)
 static void renew(const char *path, json_t *value)
 {
     const char *comment = json_string_value(json_object_get(value, "$comment"));
-    const char *key = NULL;
-    json_t *item = NULL;
+    const char *key = nullptr;
+    json_t *item = nullptr;
     size_t index = 0;
 
-    if (comment != NULL && text_has_prefix(comment, mark)) {
+    if (comment != nullptr && text_has_prefix(comment, mark)) {
         json_t *made = tables_json(comment + strlen(mark));
-        if (made == NULL) {
+        if (made == nullptr) {
             refuse(path, comment + strlen(mark));
         }
         json_object_update_recursive(value, made);
@@ -113,7 +113,7 @@ static size_t write_entry(const char *key, json_t *item, size_t indent, size_t c
 {
     json_t *name = json_string(key);
     char *line = json_dumps(item, JSON_ENCODE_ANY | JSON_REAL_PRECISION(17));
-    size_t length = strlen(line) + (key != NULL ? strlen(key) + strlen("\"\": ") : 0);
+    size_t length = strlen(line) + (key != nullptr ? strlen(key) + strlen("\"\": ") : 0);
 
     free(line);
     if (column > indent && column + strlen(", ") + length < COLUMNS) {
@@ -121,7 +121,7 @@ static size_t write_entry(const char *key, json_t *item, size_t indent, size_t c
     } else {
         column = (size_t)fprintf(out, "\n%*s", (int)indent, "") - 1;
     }
-    if (key != NULL) {
+    if (key != nullptr) {
         column = write_json(name, 0, column, out) + (size_t)fprintf(out, ": ");
     }
     return write_json(json_incref(item), indent, column, out);
@@ -132,11 +132,11 @@ static size_t write_entry(const char *key, json_t *item, size_t indent, size_t c
 static size_t write_json(json_t *value, size_t indent, size_t column, FILE *out)
 {
     char *line = json_dumps(value, JSON_ENCODE_ANY | JSON_REAL_PRECISION(17));
-    const char *key = NULL;
-    json_t *item = NULL;
+    const char *key = nullptr;
+    json_t *item = nullptr;
     size_t index = 0;
 
-    CHECK(line != NULL);
+    CHECK(line != nullptr);
     size_t end = column + strlen(line);
     if (end < COLUMNS || json_is_string(value)) {
         (void)fputs(line, out);
@@ -151,7 +151,7 @@ static size_t write_json(json_t *value, size_t indent, size_t column, FILE *out)
         json_array_foreach(value, index, item)
         {
             end += index > 0 ? (size_t)fprintf(out, ",") : 0;
-            end = write_entry(NULL, item, indent + 2, end, out);
+            end = write_entry(nullptr, item, indent + 2, end, out);
         }
         (void)fprintf(out, "\n%*s%c", (int)indent, "", json_is_object(value) ? '}' : ']');
         end = COLUMNS; /* what follows begins a line of its own */
@@ -166,7 +166,7 @@ static void write_schema(const char *path, const char *text, FILE *out)
     json_error_t error;
     json_t *schema = json_loads(text, 0, &error);
 
-    if (schema == NULL) {
+    if (schema == nullptr) {
         (void)fprintf(stderr, "%s:%d: %s\n", path, error.line, error.text);
         exit(1);
     }
@@ -179,18 +179,18 @@ static void write_schema(const char *path, const char *text, FILE *out)
 static bool update(const char *path, bool only_look)
 {
     char *old = read_file(path);
-    char *new = NULL;
+    char *new = nullptr;
     size_t size = 0;
     FILE *out = open_memstream(&new, &size);
-    bool is_schema = strstr(path, ".json") != NULL;
+    bool is_schema = strstr(path, ".json") != nullptr;
 
-    CHECK(out != NULL);
+    CHECK(out != nullptr);
     (is_schema ? write_schema : write_marked)(path, old, out);
     CHECK(fclose(out) == 0);
     bool is_new = strcmp(old, new) == 0;
     if (!is_new && !only_look) {
         FILE *file = fopen(path, "we");
-        if (file == NULL || fputs(new, file) < 0 || fclose(file) != 0) {
+        if (file == nullptr || fputs(new, file) < 0 || fclose(file) != 0) {
             perror(path);
             exit(1);
         }

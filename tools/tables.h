@@ -6,13 +6,12 @@
 #include "base/arena.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Writes the Markdown table of that name. False if there is none. */
 bool tables_markdown(struct arena *arena, const char *name, FILE *out);
 
-/* The members of a JSON Schema that come from the table of that name. NULL: there is none. */
+/* The members of a JSON Schema that come from the table of that name. nullptr: there is none. */
 json_t *tables_json(const char *name);
 
 /* The same of the options of the command line: "options of run", "completion". */

@@ -38,7 +38,7 @@ static json_t *words_value(const char *const *words)
 {
     json_t *list = json_array();
 
-    for (; *words != NULL; words++) {
+    for (; *words != nullptr; words++) {
         json_array_append_new(list, json_string(*words));
     }
     return json_pack("{s:o}", "enum", list);
@@ -69,7 +69,7 @@ static json_t *map_value(const struct setting *setting)
 // NOLINTNEXTLINE(misc-no-recursion)
 static json_t *setting_value(const struct setting *setting)
 {
-    if (setting->definition != NULL) {
+    if (setting->definition != nullptr) {
         return reference(setting->definition);
     }
     switch (setting->type) {
@@ -87,8 +87,8 @@ static json_t *setting_value(const struct setting *setting)
     case SETTING_BYTE_RATE:
         return reference("byte_rate");
     case SETTING_BOOL:
-        return setting->words != NULL ? words_value(setting->words)
-                                      : json_pack("{s:s}", "type", "boolean");
+        return setting->words != nullptr ? words_value(setting->words)
+                                         : json_pack("{s:s}", "type", "boolean");
     case SETTING_WORD:
         return words_value(setting->words);
     case SETTING_TEXT:
@@ -107,7 +107,7 @@ static json_t *setting_value(const struct setting *setting)
     case SETTING_OWN:
         break;
     }
-    return setting->words != NULL ? words_value(setting->words) : reference(setting->key);
+    return setting->words != nullptr ? words_value(setting->words) : reference(setting->key);
 }
 
 /* Links are for the manual. */
@@ -118,10 +118,10 @@ static json_t *without_links(const char *about)
 
     text_init(&text, plain, sizeof(plain));
     while (*about != '\0') {
-        const char *end = *about == '[' ? strstr(about, "](") : NULL;
-        size_t length = end != NULL ? (size_t)(end - about) - 1 : 1 + strcspn(about + 1, "[");
-        text_add_bytes(&text, about + (end != NULL), length);
-        about = end != NULL ? strchr(end, ')') + 1 : about + length;
+        const char *end = *about == '[' ? strstr(about, "](") : nullptr;
+        size_t length = end != nullptr ? (size_t)(end - about) - 1 : 1 + strcspn(about + 1, "[");
+        text_add_bytes(&text, about + (end != nullptr), length);
+        about = end != nullptr ? strchr(end, ')') + 1 : about + length;
     }
     return json_string(plain);
 }
@@ -142,7 +142,7 @@ static json_t *keys_value(const struct setting *keys, unsigned variant)
     json_t *properties = json_object();
     json_t *required = json_array();
 
-    for (const struct setting *setting = keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = keys; setting->key != nullptr; setting++) {
         bool is_taken = setting->only == 0 || (setting->only & variant) != 0;
         if (variant == 0 || is_taken) {
             put_setting(properties, setting);
@@ -166,8 +166,8 @@ static json_t *refused_keys(const struct setting *keys, unsigned variant)
 {
     json_t *properties = json_object();
 
-    for (const struct setting *setting = keys; setting->key != NULL; setting++) {
-        json_t *parts = setting->parts != NULL ? refused_keys(setting->parts, variant) : NULL;
+    for (const struct setting *setting = keys; setting->key != nullptr; setting++) {
+        json_t *parts = setting->parts != nullptr ? refused_keys(setting->parts, variant) : nullptr;
         if (setting->only != 0 && !(setting->only & variant)) {
             json_object_set_new(properties, setting->key, json_false());
         } else if (json_object_size(parts) > 0) {
@@ -183,7 +183,7 @@ static void put_rule(json_t *value, json_t *is_it, const struct setting *keys, u
 {
     json_t *rules = json_object_get(value, "allOf");
 
-    if (rules == NULL) {
+    if (rules == nullptr) {
         rules = json_array();
         json_object_set_new(value, "allOf", rules);
     }
@@ -211,7 +211,7 @@ static json_t *target_value(enum fault_kind kind)
 static void allow_cue(json_t *value)
 {
     json_array_remove(json_object_get(value, "required"), 0);
-    for (const struct setting *setting = cue_keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = cue_keys; setting->key != nullptr; setting++) {
         json_object_set_new(json_object_get(value, "properties"), setting->key, json_true());
     }
     json_object_set_new(value, "allOf", json_pack("[o]", reference("moment")));
@@ -234,7 +234,7 @@ static json_t *fault_value(enum fault_kind kind)
                               "additionalProperties", 0, "required", required);
 
     json_object_set_new(properties, fault_kind_word(kind), target_value(kind));
-    for (const struct setting *setting = every_fault_keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = every_fault_keys; setting->key != nullptr; setting++) {
         if (fault_kind_opens(kind) || !text_equal(setting->key, "expect")) {
             json_object_set_new(properties, setting->key, reference(setting->definition));
         }
@@ -340,7 +340,8 @@ static const char *metric_pattern(struct arena *arena, enum metric metric)
     if (metric == METRIC_SHARE) {
         return "share\\.[A-Za-z0-9-]{1,64}";
     }
-    return point == NULL ? word : arena_printf(arena, "%.*s\\%s", (int)(point - word), word, point);
+    return point == nullptr ? word
+                            : arena_printf(arena, "%.*s\\%s", (int)(point - word), word, point);
 }
 
 static json_t *expectations(bool of_fault)
@@ -519,5 +520,5 @@ json_t *tables_json(const char *name)
             return tables[i].make();
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -40,8 +40,8 @@ static const char *one_of(struct arena *arena, const char *const *words)
 {
     const char *list = "";
 
-    for (size_t i = 0; words[i] != NULL; i++) {
-        const char *gap = i == 0 ? "" : words[i + 1] == NULL ? " or " : ", ";
+    for (size_t i = 0; words[i] != nullptr; i++) {
+        const char *gap = i == 0 ? "" : words[i + 1] == nullptr ? " or " : ", ";
         list = arena_printf(arena, "%s%s`%s`", list, gap, words[i]);
     }
     return list;
@@ -49,9 +49,9 @@ static const char *one_of(struct arena *arena, const char *const *words)
 
 static const char *form(struct arena *arena, const struct setting *setting)
 {
-    static const char *const truths[] = {"true", "false", NULL};
+    static const char *const truths[] = {"true", "false", nullptr};
 
-    if (setting->form != NULL && setting->enabled == 0) {
+    if (setting->form != nullptr && setting->enabled == 0) {
         return setting->form;
     }
     switch (setting->type) {
@@ -71,7 +71,7 @@ static const char *form(struct arena *arena, const struct setting *setting)
     case SETTING_BYTE_RATE:
         return range(arena, setting, "byte rate");
     case SETTING_BOOL:
-        return one_of(arena, setting->words != NULL ? setting->words : truths);
+        return one_of(arena, setting->words != nullptr ? setting->words : truths);
     case SETTING_TEXT:
         return "text";
     case SETTING_PATH:
@@ -107,7 +107,8 @@ static const char *usual_text(struct arena *arena, const struct setting *setting
     const void *value = (const char *)usual + setting->offset;
     const char *text = is_none(setting, value) ? "" : value_text(arena, setting, value);
 
-    return text[0] == '\0' || strchr(text, '\n') != NULL ? "" : arena_printf(arena, "`%s`", text);
+    return text[0] == '\0' || strchr(text, '\n') != nullptr ? ""
+                                                            : arena_printf(arena, "`%s`", text);
 }
 
 /* before: the name of the mapping around them, and a point. usual: the struct in which the rows
@@ -119,7 +120,8 @@ static void put_key(struct arena *arena, const char *before, const struct settin
     (void)fprintf(out, "| `%s%s` | %s | %s | %s |\n", before, setting->key, form(arena, setting),
                   setting->required ? "**required**" : usual_text(arena, setting, usual),
                   setting->about);
-    for (const struct setting *part = setting->parts; part != NULL && part->key != NULL; part++) {
+    for (const struct setting *part = setting->parts; part != nullptr && part->key != nullptr;
+         part++) {
         put_key(arena, arena_printf(arena, "%s%s.", before, setting->key), part,
                 (const char *)usual + setting->offset, out);
     }
@@ -138,7 +140,7 @@ struct section_table {
 static void put_section(struct arena *arena, const struct section_table *table, FILE *out)
 {
     (void)fputs("| key | type | default | meaning |\n|---|---|---|---|\n", out);
-    for (const struct setting *setting = table->keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = table->keys; setting->key != nullptr; setting++) {
         unsigned only = setting->only != 0 ? setting->only : ~0U;
         if (table->variants == 0 || ((only & table->variants) && !(only & table->others))) {
             put_key(arena, "", setting, table->usual, out);
@@ -169,7 +171,7 @@ static void put_kinds(struct arena *arena, FILE *out)
 /* The default, once where it is the same for all kinds. */
 static void put_usual(struct arena *arena, enum fault_key key, FILE *out)
 {
-    const char *first = NULL;
+    const char *first = nullptr;
 
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         const struct fault usual = {.hold = NANOS_NEVER,
@@ -180,7 +182,7 @@ static void put_usual(struct arena *arena, enum fault_key key, FILE *out)
         const char *text = fault_kind_needs(kind, key)
                                ? "**required**"
                                : usual_text(arena, &fault_keys[key], &usual);
-        if (first == NULL) {
+        if (first == nullptr) {
             first = text;
             (void)fputs(text, out);
         } else if (text[0] != '\0' && strcmp(text, first) != 0) {
@@ -210,7 +212,7 @@ static void put_usual_of_client(struct arena *arena, const struct setting *setti
     bool is_taken = setting->only == 0 || (setting->only & 1U << profile) != 0;
     bool is_off = false;
 
-    if (around != NULL) {
+    if (around != nullptr) {
         is_taken = is_taken && (around->only & 1U << profile) != 0;
         is_off = !is_taken && around->enabled != 0 &&
                  !*(const bool *)((const char *)&usual + around->enabled);
@@ -222,8 +224,8 @@ static void put_usual_of_client(struct arena *arena, const struct setting *setti
 static void put_client_key(struct arena *arena, const struct setting *setting,
                            const struct setting *around, FILE *out)
 {
-    (void)fprintf(out, "| `%s%s%s` | %s |", around != NULL ? around->key : "",
-                  around != NULL ? "." : "", setting->key, form(arena, setting));
+    (void)fprintf(out, "| `%s%s%s` | %s |", around != nullptr ? around->key : "",
+                  around != nullptr ? "." : "", setting->key, form(arena, setting));
     for (enum client_profile profile = 0; profile < PROFILE_DIRECT; profile++) {
         put_usual_of_client(arena, setting, around, profile, out);
     }
@@ -235,12 +237,12 @@ static void put_client_keys(struct arena *arena, FILE *out)
     (void)fputs("| key | type | `resilient` | `apiservice` | `none` | meaning |\n"
                 "|---|---|---|---|---|---|\n",
                 out);
-    for (const struct setting *setting = client_keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = client_keys; setting->key != nullptr; setting++) {
         if (setting->only != 0 && !(setting->only & IN_PROFILES)) {
             continue;
         }
-        put_client_key(arena, setting, NULL, out);
-        for (const struct setting *part = setting->parts; part != NULL && part->key != NULL;
+        put_client_key(arena, setting, nullptr, out);
+        for (const struct setting *part = setting->parts; part != nullptr && part->key != nullptr;
              part++) {
             put_client_key(arena, part, setting, out);
         }

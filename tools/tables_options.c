@@ -42,24 +42,25 @@ static const char *joined(struct arena *arena, const char *words, const char *ga
 
 static void put_option(struct arena *arena, const struct option *option, FILE *out)
 {
-    const char *words = option->words != NULL ? option->words : "";
+    const char *words = option->words != nullptr ? option->words : "";
 
     (void)fputs(".It ", out);
     if (option->letter != '\0') {
         (void)fprintf(out, "Fl %c , ", option->letter);
     }
     (void)fprintf(out, "Fl -%s", option->name);
-    if (option->value != NULL) {
+    if (option->value != nullptr) {
         (void)fprintf(out, " Ar %s", option->value);
     } else if (words[0] != '\0') {
         (void)fprintf(out, " Cm %s", joined(arena, words, " | "));
     }
     (void)fputs("\n", out);
-    const char *list = option->value != NULL && words[0] != '\0' ? joined(arena, words, ", ") : "";
+    const char *list =
+        option->value != nullptr && words[0] != '\0' ? joined(arena, words, ", ") : "";
     const char *text = arena_printf(arena, "%c%s%s%s.", toupper((unsigned char)option->help[0]),
                                     option->help + 1, list[0] != '\0' ? ": " : "", list);
     put_words(text, out);
-    if (option->usual != NULL) {
+    if (option->usual != nullptr) {
         put_words(arena_printf(arena, "By default: %s.", option->usual), out);
     }
 }
@@ -67,7 +68,7 @@ static void put_option(struct arena *arena, const struct option *option, FILE *o
 static void put_options(struct arena *arena, const struct command *command, FILE *out)
 {
     (void)fputs(".Bl -tag -width Ds\n", out);
-    for (const struct option *row = option_rows; row->name != NULL; row++) {
+    for (const struct option *row = option_rows; row->name != nullptr; row++) {
         if (row->of & command->options) {
             put_option(arena, row, out);
         }
@@ -81,13 +82,13 @@ static void put_options(struct arena *arena, const struct command *command, FILE
    blanks; a comma at the end tells a list. */
 static void put_offer(const struct option *option, FILE *out)
 {
-    const char *takes = option->words != NULL ? option->words : option->value;
+    const char *takes = option->words != nullptr ? option->words : option->value;
 
-    if (takes == NULL) {
+    if (takes == nullptr) {
         (void)fprintf(out, " --%s", option->name);
         return;
     }
-    takes = strchr(takes, ' ') != NULL ? "TEXT" : takes;
+    takes = strchr(takes, ' ') != nullptr ? "TEXT" : takes;
     const char *comma = text_equal(option->value, "LIST") ? "," : "";
     if (option->letter != '\0') {
         (void)fprintf(out, " -%c:%s%s", option->letter, takes, comma);
@@ -98,18 +99,18 @@ static void put_offer(const struct option *option, FILE *out)
 static void put_completion(struct arena *arena, FILE *out)
 {
     (void)fputs("_bascule_commands='", out);
-    for (const struct command *const *command = command_list; *command != NULL; command++) {
+    for (const struct command *const *command = command_list; *command != nullptr; command++) {
         (void)fprintf(out, "%s ", (*command)->name);
     }
     (void)fprintf(out, "help'\n_bascule_schemas='%s'\n\n",
                   joined(arena, command_schema.operands, " "));
     (void)fputs("_bascule_options() { # _bascule_options COMMAND\n    case $1 in\n", out);
-    for (const struct command *const *command = command_list; *command != NULL; command++) {
+    for (const struct command *const *command = command_list; *command != nullptr; command++) {
         if ((*command)->options == 0) {
             continue;
         }
         (void)fprintf(out, "    %s) echo '--help", (*command)->name);
-        for (const struct option *row = option_rows; row->name != NULL; row++) {
+        for (const struct option *row = option_rows; row->name != nullptr; row++) {
             if (row->of & (*command)->options) {
                 put_offer(row, out);
             }
@@ -127,7 +128,7 @@ bool tables_options(struct arena *arena, const char *name, FILE *out)
         put_completion(arena, out);
         return true;
     }
-    for (const struct command *const *command = command_list; *command != NULL; command++) {
+    for (const struct command *const *command = command_list; *command != nullptr; command++) {
         if (text_has_prefix(name, before) && text_equal(name + strlen(before), (*command)->name)) {
             put_options(arena, *command, out);
             return true;

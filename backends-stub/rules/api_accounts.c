@@ -65,7 +65,8 @@ void api_begin(struct api *api)
 static struct api_account *find(struct api *api, struct piece login)
 {
     const char *sign = memchr(login.bytes, '@', login.length);
-    struct piece local = {login.bytes, sign != NULL ? (size_t)(sign - login.bytes) : login.length};
+    struct piece local = {login.bytes,
+                          sign != nullptr ? (size_t)(sign - login.bytes) : login.length};
 
     for (size_t i = 0; i < api->account_count; i++) {
         struct api_account *account = &api->accounts[i];
@@ -75,7 +76,7 @@ static struct api_account *find(struct api *api, struct piece login)
             return account;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void tell(struct api_call *call, const struct api_account *account)
@@ -98,7 +99,7 @@ void api_login(struct api_call *call)
     const struct api_account *account = find(call->api, login);
 
     fact_piece(&call->facts, "login", login);
-    if (account != NULL) {
+    if (account != nullptr) {
         tell(call, account);
         return;
     }
@@ -120,7 +121,7 @@ void api_register(struct api_call *call)
 
     if (login.length == 0) {
         api_call_refuse(call, 400, "an account needs a username or an email");
-    } else if (find(api, login) != NULL) {
+    } else if (find(api, login) != nullptr) {
         api_login(call);
     } else if (api->account_count == API_ACCOUNTS_MAX) {
         api_call_refuse(call, 409, "this stub has no room for more accounts");

@@ -23,13 +23,13 @@ static bool is_plain(const char *pattern, struct piece segment)
 
 static bool fits(const char *pattern, const char *path, struct piece *ret_id)
 {
-    const char *free_part = NULL;
+    const char *free_part = nullptr;
 
     if (!stub_route_fits(pattern, path)) {
         return false;
     }
     free_part = strchr(pattern, '{');
-    if (free_part == NULL) {
+    if (free_part == nullptr) {
         return true;
     }
     struct piece id = {.bytes = path + (free_part - pattern)};
@@ -43,17 +43,17 @@ static const struct api_route *find_route(struct api_call *call, enum http_metho
 {
     const struct api_route *first = api_routes;
 
-    while (first->path != NULL && !fits(first->path, call->request.path, &call->id)) {
+    while (first->path != nullptr && !fits(first->path, call->request.path, &call->id)) {
         first++;
     }
-    for (const struct api_route *at = first; at->path != NULL && text_equal(at->path, first->path);
-         at++) {
+    for (const struct api_route *at = first;
+         at->path != nullptr && text_equal(at->path, first->path); at++) {
         if (at->method == method) {
             return at;
         }
         call->methods |= 1U << at->method;
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct api_route *api_call_find_route(enum http_method method, const char *path)
@@ -75,7 +75,7 @@ static const struct stub_route *find_own(struct api_call *call, enum http_method
             call->methods |= 1U << route->method;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- what it answers ---- */
@@ -93,7 +93,7 @@ static void begin_call(struct api *api, struct api_request request, struct api_c
 void api_call_refuse(struct api_call *call, unsigned status, const char *why)
 {
     call->status = status;
-    call->route = NULL;
+    call->route = nullptr;
     call->type = ANSWER_TYPE_JSON;
     call->shape = "{'error':'<why>','status':<status>}";
     fact_text(&call->facts, "why", why);
@@ -104,7 +104,7 @@ static void act(struct api_call *call, const struct api_route *route)
 {
     call->type = ANSWER_TYPE_JSON;
     call->shape = route->shape;
-    if (route->act != NULL) {
+    if (route->act != nullptr) {
         route->act(call);
     }
 }
@@ -133,16 +133,16 @@ void api_call_run(struct api *api, struct api_request request, struct api_call *
     api_this_second(api)->requests++;
 
     const struct stub_route *own = find_own(ret, method);
-    const struct api_route *route = own == NULL ? find_route(ret, method) : NULL;
-    if (request.misses || (own == NULL && route == NULL)) {
+    const struct api_route *route = own == nullptr ? find_route(ret, method) : nullptr;
+    if (request.misses || (own == nullptr && route == nullptr)) {
         turn_away(ret);
     } else if (request.body_too_large) {
         api_call_refuse(ret, 413, "the body is over 1 MiB");
-    } else if (own != NULL) {
+    } else if (own != nullptr) {
         ret->status = own->status;
         ret->literal = own->body.text;
-        ret->type = own->type != NULL ? own->type : stub_body_type(own->body);
-    } else if (route->form == API_TAKES_OBJECT && request.object.bytes == NULL) {
+        ret->type = own->type != nullptr ? own->type : stub_body_type(own->body);
+    } else if (route->form == API_TAKES_OBJECT && request.object.bytes == nullptr) {
         api_call_refuse(ret, 400, "the body must be a JSON object");
     } else {
         ret->route = route;
@@ -173,14 +173,14 @@ void api_call_fail(struct api *api, struct api_request request, const struct dec
     if (!answer_has_body(METHOD_GET, decision->status)) {
         return;
     }
-    if (decision->body.text != NULL) {
+    if (decision->body.text != nullptr) {
         ret->literal = decision->body.text;
         ret->type = stub_body_type(decision->body);
     } else if (decision->answer == DECISION_WRONG_ROLE) {
         const struct api_route *route = find_route(ret, request.method);
 
         api->redirected +=
-            route != NULL && (route->act == api_reserve || route->act == api_reserve_any);
+            route != nullptr && (route->act == api_reserve || route->act == api_reserve_any);
         ret->type = ANSWER_TYPE_JSON;
         ret->shape =
             "{'error':'not leader','leader':'<leader>','message':'This node is not the leader'}";
@@ -220,7 +220,7 @@ size_t api_call_body(struct api_call *call, char *buffer, size_t capacity)
     struct shape_output output = {.capacity = capacity};
 
     output.bytes = buffer;
-    if (call->shape == NULL) {
+    if (call->shape == nullptr) {
         shape_put(&output, piece_of(call->literal));
         return output.length;
     }
@@ -239,7 +239,7 @@ bool api_keep(struct api_call *call, struct piece text, char *place, size_t capa
                         "a text is too long: names may have 100 bytes, ids and labels 40");
         return false;
     }
-    if (text.bytes != NULL) {
+    if (text.bytes != nullptr) {
         memcpy(place, text.bytes, text.length);
         place[text.length] = '\0';
     }

@@ -14,7 +14,7 @@
 struct api_request {
     enum http_method method; /* HTTP_METHODS: one that has no name here */
     const char *path;        /* unescaped, without the query */
-    const char *user;        /* X-User-Id; NULL: none */
+    const char *user;        /* X-User-Id; nullptr: none */
     struct piece object;     /* the body; none unless it is a JSON object */
     bool body_too_large;
     bool is_preflight;
@@ -24,9 +24,9 @@ struct api_request {
 /* It points into the request and the state: write its body before either changes. */
 struct api_call {
     unsigned status;
-    const char *type;              /* of the body; NULL: there is none */
+    const char *type;              /* of the body; nullptr: there is none */
     unsigned methods;              /* of a 405 and of OPTIONS: a bit for each that the path takes */
-    const struct api_route *route; /* the built-in one that answers; NULL: none does */
+    const struct api_route *route; /* the built-in one that answers; nullptr: none does */
 
     /* The rest is for the functions of the routes. */
     struct api *api;
@@ -41,7 +41,7 @@ struct api_call {
 /* Gives a node the accounts, vehicles and seats that all nodes begin with. */
 void api_begin(struct api *api);
 
-/* Returns the built-in route for that path, which has no query, or NULL. */
+/* Returns the built-in route for that path, which has no query, or nullptr. */
 const struct api_route *api_call_find_route(enum http_method method, const char *path);
 
 /* Executes the request. Of a stream only the opening is answered, without a body. */

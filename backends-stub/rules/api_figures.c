@@ -54,7 +54,7 @@ void api_stats(struct api_call *call)
         providers += api_is_provider(&api->accounts[i]);
     }
     api_raft(call);
-    api_tell_seating(call, api_seating_of(api, NULL));
+    api_tell_seating(call, api_seating_of(api, nullptr));
     fact_number(&call->facts, "requests", api->requests);
     fact_number(&call->facts, "starts", api->incarnation + 1U);
     fact_number(&call->facts, "accounts", api->account_count);

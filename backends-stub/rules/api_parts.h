@@ -25,7 +25,7 @@ struct api_seating {
     size_t seats;
     size_t taken;
 };
-/* Counts in the published vehicles of that provider; NULL: of all. */
+/* Counts in the published vehicles of that provider; nullptr: of all. */
 struct api_seating api_seating_of(const struct api *api, const char *provider);
 void api_tell_seating(struct api_call *call, struct api_seating seating);
 

@@ -54,21 +54,21 @@ static uint64_t count_one(struct api *api)
 
 static struct api_seat *wanted_seat(const struct api_call *call)
 {
-    struct piece id = member_text(call->request.object, "seatId", piece_of(NULL));
+    struct piece id = member_text(call->request.object, "seatId", piece_of(nullptr));
 
-    for (size_t i = 0; id.bytes != NULL && i < call->api->seat_count; i++) {
+    for (size_t i = 0; id.bytes != nullptr && i < call->api->seat_count; i++) {
         if (piece_is(id, call->api->seats[i].id)) {
             return &call->api->seats[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void api_reserve(struct api_call *call)
 {
     struct api_seat *seat = wanted_seat(call);
 
-    if (seat == NULL) {
+    if (seat == nullptr) {
         api_call_refuse(call, 404, "no such seat on this node");
     } else if (seat->reservation != 0) {
         api_call_refuse(call, 409, "the seat is taken");
@@ -86,13 +86,13 @@ void api_reserve(struct api_call *call)
    counted but not kept. */
 void api_reserve_any(struct api_call *call)
 {
-    if (wanted_seat(call) != NULL) {
+    if (wanted_seat(call) != nullptr) {
         api_reserve(call);
         return;
     }
     struct piece seat = member_scalar(call->request.object, "seat");
     call->shape = api_shape_without_seat;
-    fact_piece(&call->facts, "seat", seat.bytes != NULL ? seat : piece_of("null"));
+    fact_piece(&call->facts, "seat", seat.bytes != nullptr ? seat : piece_of("null"));
     tell_number(call, count_one(call->api));
 }
 
@@ -127,13 +127,13 @@ struct piece api_caller(const struct api_call *call)
 {
     const char *user = call->request.user;
 
-    return piece_of(user != NULL && user[strspn(user, API_ID_LETTERS)] == '\0' ? user : "");
+    return piece_of(user != nullptr && user[strspn(user, API_ID_LETTERS)] == '\0' ? user : "");
 }
 
 /* The older frontend does not say who asks, and must see what it reserved: it is shown all. */
 void api_of_caller(struct api_call *call)
 {
-    call->id = call->request.user != NULL ? api_caller(call) : piece_of(NULL);
+    call->id = call->request.user != nullptr ? api_caller(call) : piece_of(nullptr);
 }
 
 /* All of them, or those of one user. */
@@ -143,7 +143,7 @@ enum api_item api_each_reservation(struct api_call *call, size_t index)
         return API_ITEMS_END;
     }
     const struct api_seat *seat = &call->api->seats[index];
-    if (seat->reservation == 0 || (call->id.bytes != NULL && !piece_is(call->id, seat->user))) {
+    if (seat->reservation == 0 || (call->id.bytes != nullptr && !piece_is(call->id, seat->user))) {
         return API_ITEM_LEFT_OUT;
     }
     tell(call, seat);

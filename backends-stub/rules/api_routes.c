@@ -106,5 +106,5 @@ const struct api_route api_routes[] = {
 
 bool api_route_is_stream(const struct api_route *route)
 {
-    return route != NULL && (route->form == API_EVENTS || route->form == API_WEBSOCKET);
+    return route != nullptr && (route->form == API_EVENTS || route->form == API_WEBSOCKET);
 }

@@ -4,7 +4,6 @@
 
 #include "scenario/names.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct api_call;
@@ -28,7 +27,7 @@ struct api_route {
     unsigned status;  /* when all is well */
     enum api_form form;
     const char *shape; /* see shape.h */
-    /* Changes the state and adds facts, or refuses; NULL: there is nothing to do. */
+    /* Changes the state and adds facts, or refuses; nullptr: there is nothing to do. */
     void (*act)(struct api_call *call);
     /* Adds the facts of one item of the shape's list, and changes no state. */
     enum api_item (*each)(struct api_call *call, size_t index);
@@ -37,7 +36,7 @@ struct api_route {
 /* It ends with a row without a path. */
 extern const struct api_route api_routes[];
 
-/* Whether the answer is a stream, which never ends by itself. NULL is none. */
+/* Whether the answer is a stream, which never ends by itself. nullptr is none. */
 bool api_route_is_stream(const struct api_route *route);
 
 #endif

@@ -6,7 +6,6 @@
 #include "base/nanos.h"
 #include "scenario/stub_routes.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define API_ACCOUNTS_MAX 64
@@ -62,7 +61,7 @@ struct api {
     bool peer_has_tls;
     nanos latency;
     struct stub_routes own;       /* these come before the built-in ones */
-    struct shared_values *values; /* NULL: the scenario has no register */
+    struct shared_values *values; /* nullptr: the scenario has no register */
     uint32_t value_capacity;
     nanos copy;
 

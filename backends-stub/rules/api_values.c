@@ -8,10 +8,10 @@
 
 static bool has_values(struct api_call *call)
 {
-    if (call->api->values == NULL) {
+    if (call->api->values == nullptr) {
         api_call_refuse(call, 404, "values are kept only in a scenario with a register");
     }
-    return call->api->values != NULL;
+    return call->api->values != nullptr;
 }
 
 /* A path without a key gets one that the stub chooses. */
@@ -23,7 +23,7 @@ void api_value_write(struct api_call *call)
     if (!has_values(call)) {
         return;
     }
-    if (value.bytes == NULL || value.length >= SHARED_VALUE_MAX) {
+    if (value.bytes == nullptr || value.length >= SHARED_VALUE_MAX) {
         api_call_refuse(call, 400, "the body needs a value: a number, or a text of up to 41 bytes");
         return;
     }

@@ -76,7 +76,7 @@ void api_vehicle_found(struct api *api, size_t place, const struct api_account *
     resize(api, vehicle, USUAL_CAPACITY);
 }
 
-/* Returns NULL after a refusal. */
+/* Returns nullptr after a refusal. */
 static struct api_vehicle *find(struct api_call *call, struct piece id)
 {
     for (size_t i = 0; id.length > 0 && i < API_VEHICLES_MAX; i++) {
@@ -85,7 +85,7 @@ static struct api_vehicle *find(struct api_call *call, struct piece id)
         }
     }
     api_call_refuse(call, 404, "no such vehicle on this node");
-    return NULL;
+    return nullptr;
 }
 
 static void tell(struct api_call *call, const struct api_vehicle *vehicle)
@@ -106,7 +106,7 @@ static uint32_t capacity_in(struct piece body, uint32_t otherwise)
     struct piece digits = member_text(body, "capacity", member_scalar(body, "capacity"));
     uint32_t capacity = 0;
 
-    if (digits.bytes == NULL) {
+    if (digits.bytes == nullptr) {
         return otherwise;
     }
     for (size_t i = 0; i < digits.length; i++) {
@@ -122,7 +122,7 @@ static uint32_t capacity_in(struct piece body, uint32_t otherwise)
 static void describe(struct api_call *call, struct api_vehicle *vehicle)
 {
     const struct piece body = call->request.object;
-    const struct piece none = {0};
+    const struct piece none = {};
     const struct piece published = member_scalar(body, "published");
     const bool is_new = vehicle->id[0] == '\0';
     uint32_t capacity = capacity_in(body, is_new ? USUAL_CAPACITY : vehicle->capacity);
@@ -137,7 +137,7 @@ static void describe(struct api_call *call, struct api_vehicle *vehicle)
         !API_KEEP(call, member_text(body, "licensePlate", none), draft.plate)) {
         return;
     }
-    if (published.bytes != NULL) {
+    if (published.bytes != nullptr) {
         draft.published = piece_is(published, "true");
     }
     if (is_new) {
@@ -163,7 +163,7 @@ void api_vehicle_show(struct api_call *call)
 {
     const struct api_vehicle *vehicle = find(call, call->id);
 
-    if (vehicle != NULL) {
+    if (vehicle != nullptr) {
         tell(call, vehicle);
     }
 }
@@ -172,7 +172,7 @@ void api_vehicle_change(struct api_call *call)
 {
     struct api_vehicle *vehicle = find(call, call->id);
 
-    if (vehicle != NULL) {
+    if (vehicle != nullptr) {
         describe(call, vehicle);
     }
 }
@@ -193,9 +193,9 @@ void api_vehicle_delete(struct api_call *call)
 {
     struct api_vehicle *vehicle = find(call, call->id);
 
-    if (vehicle != NULL) {
+    if (vehicle != nullptr) {
         resize(call->api, vehicle, 0);
-        *vehicle = (struct api_vehicle){0};
+        *vehicle = (struct api_vehicle){};
     }
 }
 
@@ -207,7 +207,7 @@ enum api_item api_each_vehicle(struct api_call *call, size_t index)
     }
     const struct api_vehicle *vehicle = &call->api->vehicles[index];
     if (vehicle->id[0] == '\0' ||
-        (call->id.bytes != NULL && !piece_is(call->id, vehicle->provider))) {
+        (call->id.bytes != nullptr && !piece_is(call->id, vehicle->provider))) {
         return API_ITEM_LEFT_OUT;
     }
     tell(call, vehicle);
@@ -229,15 +229,15 @@ void api_tell_seat(struct api_call *call, const struct api_seat *seat)
 void api_seat_add(struct api_call *call)
 {
     const struct piece body = call->request.object;
-    struct api_vehicle *vehicle = find(call, member_text(body, "vehicleId", piece_of(NULL)));
+    struct api_vehicle *vehicle = find(call, member_text(body, "vehicleId", piece_of(nullptr)));
 
-    if (vehicle == NULL || !has_room(call, vehicle, vehicle->capacity + 1)) {
+    if (vehicle == nullptr || !has_room(call, vehicle, vehicle->capacity + 1)) {
         return;
     }
     resize(call->api, vehicle, vehicle->capacity + 1);
 
     struct api_seat *seat = &call->api->seats[call->api->seat_count - 1];
-    if (API_KEEP(call, member_text(body, "label", piece_of(NULL)), seat->label)) {
+    if (API_KEEP(call, member_text(body, "label", piece_of(nullptr)), seat->label)) {
         api_tell_seat(call, seat);
     } else {
         resize(call->api, vehicle, vehicle->capacity - 1);
@@ -269,12 +269,13 @@ enum api_item api_each_sample_seat(struct api_call *call, size_t index)
 
 struct api_seating api_seating_of(const struct api *api, const char *provider)
 {
-    struct api_seating seating = {0};
+    struct api_seating seating = {};
 
     for (size_t i = 0; i < api->seat_count; i++) {
         const struct api_vehicle *vehicle = &api->vehicles[api->seats[i].vehicle];
 
-        if (vehicle->published && (provider == NULL || text_equal(provider, vehicle->provider))) {
+        if (vehicle->published &&
+            (provider == nullptr || text_equal(provider, vehicle->provider))) {
             seating.seats++;
             seating.taken += api->seats[i].reservation != 0;
         }

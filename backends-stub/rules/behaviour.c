@@ -19,7 +19,7 @@ static bool is_answer_kind(uint32_t kind)
 static bool is_sound(const struct control_behaviour *order)
 {
     if (!is_answer_kind(order->kind) || order->status_count > CONTROL_STATUSES_MAX ||
-        memchr(order->path, '\0', sizeof order->path) == NULL ||
+        memchr(order->path, '\0', sizeof order->path) == nullptr ||
         order->body[RESPOND_BODY_MAX] != '\0') {
         return false;
     }
@@ -147,7 +147,7 @@ static void decide_answer(struct decision *decision, struct behaviour *behaviour
         decision->execute = order->kind == FAULT_RESPOND && order->after_commit;
         decision->status = next_status(behaviour);
         decision->retry_after = order->retry_after;
-        decision->body.text = order->has_body ? order->body : NULL;
+        decision->body.text = order->has_body ? order->body : nullptr;
         decision->body.is_json = order->body_is_json;
     }
     behaviour->hits++;
@@ -190,7 +190,7 @@ static bool has_body(const struct decision *decision, enum http_method method)
 struct decision behaviours_decide(struct behaviours *behaviours, struct behaviour_request request)
 {
     struct decision decision = {.answer = DECISION_NORMAL, .execute = true};
-    struct behaviour *chosen[PARTS] = {NULL};
+    struct behaviour *chosen[PARTS] = {nullptr};
 
     for (size_t i = 0; i < behaviours->count; i++) {
         struct behaviour *behaviour = &behaviours->items[i];
@@ -200,22 +200,22 @@ struct decision behaviours_decide(struct behaviours *behaviours, struct behaviou
             chosen[part_of(behaviour->order.kind)] = behaviour;
         }
     }
-    if (chosen[PART_ANSWER] != NULL) {
+    if (chosen[PART_ANSWER] != nullptr) {
         decide_answer(&decision, chosen[PART_ANSWER]);
     }
     if (decision.answer == DECISION_SILENCE) {
         return decision;
     }
-    if (chosen[PART_DELAY] != NULL) {
+    if (chosen[PART_DELAY] != nullptr) {
         decide_delay(&decision, chosen[PART_DELAY]);
     }
     if (!has_body(&decision, request.method)) {
         return decision;
     }
-    if (chosen[PART_CUT] != NULL) {
+    if (chosen[PART_CUT] != nullptr) {
         decide_cut(&decision, chosen[PART_CUT]);
     }
-    if (chosen[PART_RATE] != NULL) {
+    if (chosen[PART_RATE] != nullptr) {
         decide_rate(&decision, chosen[PART_RATE]);
     }
     return decision;

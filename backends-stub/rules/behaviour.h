@@ -12,7 +12,6 @@
 #include "ipc/stub_control.h"
 #include "scenario/names.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,7 +10,7 @@ struct cors_headers cors_headers_for(struct cors_request request)
 {
     struct cors_headers headers = {.count = 0};
 
-    if (request.origin == NULL || request.origin[0] == '\0') {
+    if (request.origin == nullptr || request.origin[0] == '\0') {
         return headers;
     }
     add(&headers, "Access-Control-Allow-Origin", request.origin);
@@ -22,7 +22,7 @@ struct cors_headers cors_headers_for(struct cors_request request)
         add(&headers, "Access-Control-Allow-Methods",
             "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS");
         add(&headers, "Access-Control-Allow-Headers",
-            request.wanted != NULL && request.wanted[0] != '\0'
+            request.wanted != nullptr && request.wanted[0] != '\0'
                 ? request.wanted
                 : "Authorization, Content-Type, X-Request-Id, Idempotency-Key, Last-Event-ID");
         add(&headers, "Access-Control-Max-Age", "600");

@@ -9,7 +9,7 @@
 
 struct cors_request {
     enum http_method method;
-    const char *origin, *wanted; /* the values of these two headers, or NULL */
+    const char *origin, *wanted; /* the values of these two headers, or nullptr */
 };
 
 struct cors_headers {

@@ -9,11 +9,11 @@
 /* Returns the next bracket or scalar and moves *at behind it; none at the end. */
 static struct piece next_token(struct piece json, size_t *at)
 {
-    while (*at < json.length && strchr(BETWEEN, json.bytes[*at]) != NULL) {
+    while (*at < json.length && strchr(BETWEEN, json.bytes[*at]) != nullptr) {
         ++*at;
     }
     if (*at >= json.length) {
-        return piece_of(NULL);
+        return piece_of(nullptr);
     }
     size_t first = (*at)++;
     if (json.bytes[first] == '"') {
@@ -21,17 +21,17 @@ static struct piece next_token(struct piece json, size_t *at)
             *at += json.bytes[*at] == '\\' ? 2 : 1;
         }
         ++*at;
-    } else if (strchr(BRACKETS, json.bytes[first]) == NULL) {
-        while (*at < json.length && strchr(BETWEEN BRACKETS, json.bytes[*at]) == NULL) {
+    } else if (strchr(BRACKETS, json.bytes[first]) == nullptr) {
+        while (*at < json.length && strchr(BETWEEN BRACKETS, json.bytes[*at]) == nullptr) {
             ++*at;
         }
     }
-    return *at > json.length ? piece_of(NULL) : (struct piece){json.bytes + first, *at - first};
+    return *at > json.length ? piece_of(nullptr) : (struct piece){json.bytes + first, *at - first};
 }
 
 static struct piece unquoted(struct piece token, struct piece otherwise)
 {
-    bool is_text = token.bytes != NULL && token.bytes[0] == '"';
+    bool is_text = token.bytes != nullptr && token.bytes[0] == '"';
 
     return is_text ? (struct piece){token.bytes + 1, token.length - 2} : otherwise;
 }
@@ -43,9 +43,9 @@ struct piece member_scalar(struct piece object, const char *key)
     bool is_key = true;
     bool is_wanted = false;
 
-    for (struct piece token = next_token(object, &at); token.bytes != NULL;
+    for (struct piece token = next_token(object, &at); token.bytes != nullptr;
          token = next_token(object, &at)) {
-        if (strchr(BRACKETS, token.bytes[0]) != NULL) {
+        if (strchr(BRACKETS, token.bytes[0]) != nullptr) {
             depth += token.bytes[0] == '{' || token.bytes[0] == '[' ? 1 : -1;
             is_key = true;
             is_wanted = false;
@@ -56,7 +56,7 @@ struct piece member_scalar(struct piece object, const char *key)
             is_key = !is_key;
         }
     }
-    return piece_of(NULL);
+    return piece_of(nullptr);
 }
 
 struct piece member_text(struct piece object, const char *key, struct piece otherwise)

@@ -7,12 +7,12 @@
 
 struct piece piece_of(const char *text)
 {
-    return (struct piece){.bytes = text, .length = text != NULL ? strlen(text) : 0};
+    return (struct piece){.bytes = text, .length = text != nullptr ? strlen(text) : 0};
 }
 
 bool piece_is(struct piece piece, const char *text)
 {
-    return piece.bytes != NULL && piece.length == strlen(text) &&
+    return piece.bytes != nullptr && piece.length == strlen(text) &&
            memcmp(piece.bytes, text, piece.length) == 0;
 }
 
@@ -73,7 +73,7 @@ static const struct shape_fact *find(const struct shape_facts *facts, const char
             return &facts->items[i - 1];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *shape_fill(struct shape_output *output, const char *shape,
@@ -93,8 +93,8 @@ const char *shape_fill(struct shape_output *output, const char *shape,
         size_t length = strcspn(shape + 1, ">");
         const struct shape_fact *fact = find(facts, shape + 1, length);
 
-        CHECK(fact != NULL);
-        if (fact->text.bytes != NULL) {
+        CHECK(fact != nullptr);
+        if (fact->text.bytes != nullptr) {
             shape_put(output, fact->text);
         } else {
             put_number(output, fact->number);

@@ -5,7 +5,6 @@
 #ifndef BASCULE_STUB_RULES_SHAPE_H
 #define BASCULE_STUB_RULES_SHAPE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -13,7 +12,7 @@
 
 /* Bytes of JSON, escaped already, that need not end with a NUL. */
 struct piece {
-    const char *bytes; /* NULL: none */
+    const char *bytes; /* nullptr: none */
     size_t length;
 };
 

@@ -49,7 +49,7 @@ static void sink(struct alarms *alarms, size_t place, struct alarm *alarm)
 static void switch_off(struct alarms *alarms, struct alarm *alarm)
 {
     if (alarm->place == IN_FRONT) {
-        alarms->front = NULL;
+        alarms->front = nullptr;
     } else {
         struct alarm *last = alarms->heap[--alarms->count];
         if (last != alarm) {
@@ -62,7 +62,7 @@ static void switch_off(struct alarms *alarms, struct alarm *alarm)
 
 static struct alarm *first_of(const struct alarms *alarms)
 {
-    return alarms->front != NULL || alarms->count == 0 ? alarms->front : alarms->heap[0];
+    return alarms->front != nullptr || alarms->count == 0 ? alarms->front : alarms->heap[0];
 }
 
 void alarms_set(struct alarms *alarms, struct alarm *alarm, nanos at)
@@ -79,7 +79,7 @@ void alarms_set(struct alarms *alarms, struct alarm *alarm, nanos at)
         struct alarm *displaced = alarms->front;
         alarms->front = alarm;
         alarm->place = IN_FRONT;
-        if (displaced == NULL) {
+        if (displaced == nullptr) {
             return;
         }
         alarm = displaced;
@@ -92,14 +92,14 @@ void alarms_set(struct alarms *alarms, struct alarm *alarm, nanos at)
 nanos alarms_next(const struct alarms *alarms)
 {
     const struct alarm *first = first_of(alarms);
-    return first == NULL ? NANOS_NEVER : first->at;
+    return first == nullptr ? NANOS_NEVER : first->at;
 }
 
 struct alarm *alarms_take(struct alarms *alarms, nanos until)
 {
     struct alarm *first = first_of(alarms);
-    if (first == NULL || first->at > until) {
-        return NULL;
+    if (first == nullptr || first->at > until) {
+        return nullptr;
     }
     switch_off(alarms, first);
     return first;

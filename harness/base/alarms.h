@@ -20,7 +20,7 @@ struct alarm {
 
 struct alarms {
     struct arena *arena;
-    struct alarm *front; /* it rings before all of the heap; NULL: none */
+    struct alarm *front; /* it rings before all of the heap; nullptr: none */
     struct alarm **heap;
     size_t count;
     size_t capacity;
@@ -32,7 +32,7 @@ void alarms_init(struct alarms *alarms, struct arena *arena);
 void alarms_set(struct alarms *alarms, struct alarm *alarm, nanos at);
 /* Returns when the earliest alarm rings, or NANOS_NEVER if all are off. */
 nanos alarms_next(const struct alarms *alarms);
-/* Switches the earliest alarm off and returns it, if it is due by then; else returns NULL. */
+/* Switches the earliest alarm off and returns it, if it is due by then; else returns nullptr. */
 struct alarm *alarms_take(struct alarms *alarms, nanos until);
 
 #endif

@@ -4,8 +4,8 @@
 
 #include "base/check.h"
 
-#include <stdalign.h>
 #include <stdarg.h>
+#include <stdckdint.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,13 +49,13 @@ void arena_done(struct arena *arena)
 {
     struct arena_chunk *chunk = arena->chunks;
 
-    while (chunk != NULL) {
+    while (chunk != nullptr) {
         struct arena_chunk *next = chunk->next;
         ASAN_UNPOISON_MEMORY_REGION(chunk->data, chunk->size);
         free(chunk);
         chunk = next;
     }
-    arena->chunks = NULL;
+    arena->chunks = nullptr;
     arena->used = 0;
 }
 
@@ -74,7 +74,7 @@ static struct arena_chunk *chunk_new(size_t at_least, size_t arena_used)
     }
     CHECK(size <= SIZE_MAX - sizeof(struct arena_chunk));
     struct arena_chunk *chunk = calloc(1, sizeof(struct arena_chunk) + size);
-    CHECK_MEMORY(chunk != NULL);
+    CHECK_MEMORY(chunk != nullptr);
     chunk->size = size;
     ASAN_POISON_MEMORY_REGION(chunk->data, chunk->size);
     return chunk;
@@ -90,7 +90,7 @@ void *arena_alloc(struct arena *arena, size_t size)
 
     CHECK(padded <= SIZE_MAX - arena->used);
     CHECK(arena->limit == 0 || arena->used + padded <= arena->limit);
-    if (chunk == NULL || chunk->size - chunk->used < padded) {
+    if (chunk == nullptr || chunk->size - chunk->used < padded) {
         chunk = chunk_new(padded, arena->used);
         chunk->next = arena->chunks;
         arena->chunks = chunk;
@@ -107,7 +107,7 @@ void *arena_array(struct arena *arena, size_t count, size_t size)
 {
     size_t product = 0;
 
-    CHECK(!__builtin_mul_overflow(count, size, &product));
+    CHECK(!ckd_mul(&product, count, size));
     return arena_alloc(arena, product);
 }
 
@@ -140,10 +140,10 @@ char *arena_printf(struct arena *arena, const char *format, ...)
     va_list arguments;
     va_list again;
 
-    CHECK(format != NULL);
+    CHECK(format != nullptr);
     va_start(arguments, format);
     va_copy(again, arguments);
-    int length = vsnprintf(NULL, 0, format, arguments);
+    int length = vsnprintf(nullptr, 0, format, arguments);
     va_end(arguments);
     CHECK(length >= 0);
     char *text = arena_alloc(arena, (size_t)length + 1);

@@ -24,7 +24,7 @@
 /* The exit status of a run that cannot be judged: docs/guide.md. */
 enum { MEMORY_STATUS = 3 };
 
-_Noreturn void check_memory_failed(void);
-_Noreturn void check_failed(const char *file, int line, const char *condition);
+[[noreturn]] void check_memory_failed(void);
+[[noreturn]] void check_failed(const char *file, int line, const char *condition);
 
 #endif

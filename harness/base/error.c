@@ -19,8 +19,8 @@ static void mark_cut(char *buffer, size_t capacity)
     memcpy(buffer + place, cut_mark, sizeof(cut_mark));
 }
 
-__attribute__((format(printf, 3, 0))) static void fill(struct error *error, struct source_at at,
-                                                       const char *format, va_list arguments)
+[[gnu::format(printf, 3, 0)]]
+static void fill(struct error *error, struct source_at at, const char *format, va_list arguments)
 {
     int length = vsnprintf(error->text, sizeof(error->text), format, arguments);
 
@@ -70,7 +70,7 @@ int error_os(struct error *reterr, int os_errno, const char *format, ...)
     const char *reason = strerrordesc_np(os_errno);
     size_t length = strlen(reterr->text);
     size_t room = sizeof(reterr->text) - length;
-    int added = reason != NULL
+    int added = reason != nullptr
                     ? snprintf(reterr->text + length, room, ": %s", reason)
                     : snprintf(reterr->text + length, room, ": error number %d", os_errno);
     CHECK(added > 0);
@@ -94,7 +94,7 @@ void diagnostics_add(struct diagnostics *list, struct source_at at, const char *
         list->dropped++;
         return;
     }
-    if (list->items == NULL) {
+    if (list->items == nullptr) {
         list->items = ARENA_ARRAY(list->arena, struct diagnostic, DIAGNOSTICS_MAX);
     }
     va_start(arguments, format);
@@ -112,8 +112,8 @@ void diagnostics_add(struct diagnostics *list, struct source_at at, const char *
 
 static int compare_files(const char *a, const char *b)
 {
-    if (a == NULL || b == NULL) {
-        return (a != NULL) - (b != NULL);
+    if (a == nullptr || b == nullptr) {
+        return (a != nullptr) - (b != nullptr);
     }
     return strcmp(a, b);
 }

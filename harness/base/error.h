@@ -4,7 +4,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -28,13 +27,13 @@ struct error {
 
 /* Fill *reterr (the first error wins: a filled one is left alone) and return -1, for `return
    error_...(...)`. */
-int error_at(struct error *reterr, struct source_at at, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-int error_plain(struct error *reterr, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 3, 4)]]
+int error_at(struct error *reterr, struct source_at at, const char *format, ...);
+[[gnu::format(printf, 2, 3)]]
+int error_plain(struct error *reterr, const char *format, ...);
 /* Appends ": " and strerror(os_errno). */
-int error_os(struct error *reterr, int os_errno, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+int error_os(struct error *reterr, int os_errno, const char *format, ...);
 
 static inline bool error_is_set(const struct error *error)
 {
@@ -55,8 +54,8 @@ struct diagnostics {
 };
 
 void diagnostics_init(struct diagnostics *list, struct arena *arena);
-void diagnostics_add(struct diagnostics *list, struct source_at at, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+void diagnostics_add(struct diagnostics *list, struct source_at at, const char *format, ...);
 /* Sorts by file, line, column, and then by order of arrival. */
 void diagnostics_sort(struct diagnostics *list);
 

@@ -13,7 +13,7 @@ static size_t home_of(const struct id_map *map, uint64_t id)
 static size_t place_of(const struct id_map *map, uint64_t id)
 {
     size_t place = home_of(map, id);
-    while (map->entries[place].value != NULL && map->entries[place].id != id) {
+    while (map->entries[place].value != nullptr && map->entries[place].id != id) {
         place = (place + 1) & map->mask;
     }
     return place;
@@ -35,7 +35,7 @@ static void grow(struct id_map *map)
     map->entries = ARENA_ARRAY(map->arena, struct id_map_entry, 2 * old_size);
     map->mask = 2 * old_size - 1;
     for (size_t i = 0; i < old_size; i++) {
-        if (old[i].value != NULL) {
+        if (old[i].value != nullptr) {
             map->entries[place_of(map, old[i].id)] = old[i];
         }
     }
@@ -47,7 +47,7 @@ void id_map_add(struct id_map *map, uint64_t id, void *value)
         grow(map);
     }
     size_t place = place_of(map, id);
-    CHECK(value != NULL && map->entries[place].value == NULL);
+    CHECK(value != nullptr && map->entries[place].value == nullptr);
     map->entries[place] = (struct id_map_entry){.value = value, .id = id};
     map->count++;
 }
@@ -61,8 +61,8 @@ void *id_map_remove(struct id_map *map, uint64_t id)
 {
     size_t hole = place_of(map, id);
     void *value = map->entries[hole].value;
-    CHECK(value != NULL);
-    for (size_t i = (hole + 1) & map->mask; map->entries[i].value != NULL;
+    CHECK(value != nullptr);
+    for (size_t i = (hole + 1) & map->mask; map->entries[i].value != nullptr;
          i = (i + 1) & map->mask) {
         /* Whoever came past the hole on the way from home would no longer be found. */
         size_t from_home = (i - home_of(map, map->entries[i].id)) & map->mask;
@@ -71,7 +71,7 @@ void *id_map_remove(struct id_map *map, uint64_t id)
             hole = i;
         }
     }
-    map->entries[hole].value = NULL;
+    map->entries[hole].value = nullptr;
     map->count--;
     return value;
 }

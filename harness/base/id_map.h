@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 struct id_map_entry {
-    void *value; /* NULL: the place is free */
+    void *value; /* nullptr: the place is free */
     uint64_t id;
 };
 
@@ -25,9 +25,9 @@ struct id_map {
 };
 
 void id_map_init(struct id_map *map, struct arena *arena);
-/* CHECKs that the id is new. The value is not NULL. */
+/* CHECKs that the id is new. The value is not nullptr. */
 void id_map_add(struct id_map *map, uint64_t id, void *value);
-/* Returns NULL if the id is not there. */
+/* Returns nullptr if the id is not there. */
 void *id_map_find(const struct id_map *map, uint64_t id);
 /* Returns the value that the id had; CHECKs that it is there. */
 void *id_map_remove(struct id_map *map, uint64_t id);

@@ -3,6 +3,7 @@
 #include "base/check.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -183,7 +184,7 @@ nanos nanos_add(nanos a, nanos b)
     if (a == NANOS_NEVER || b == NANOS_NEVER) {
         return NANOS_NEVER;
     }
-    if (__builtin_add_overflow(a, b, &sum)) {
+    if (ckd_add(&sum, a, b)) {
         return a > 0 ? NANOS_NEVER : INT64_MIN;
     }
     return sum;

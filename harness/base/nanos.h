@@ -2,7 +2,6 @@
 #ifndef BASCULE_BASE_NANOS_H
 #define BASCULE_BASE_NANOS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef BASCULE_BASE_PRNG_H
 #define BASCULE_BASE_PRNG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* xoshiro256++ (Blackman and Vigna, 2019), its state filled by splitmix64 from (seed, stream). */

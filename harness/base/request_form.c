@@ -48,7 +48,7 @@ static size_t count_parameters(const char *query)
 
     while (*query == '?' || *query == '&') {
         size_t length = strcspn(++query, "& ");
-        count += memchr(query, '=', length) != NULL;
+        count += memchr(query, '=', length) != nullptr;
         query += length;
     }
     return count;
@@ -79,8 +79,8 @@ static bool announces_body(char *headers)
         *c = (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c);
     }
     const char *length = strstr(headers, name);
-    if (length == NULL) {
-        return strstr(headers, "\ntransfer-encoding:") != NULL;
+    if (length == nullptr) {
+        return strstr(headers, "\ntransfer-encoding:") != nullptr;
     }
     length += sizeof name - 1;
     length += strspn(length, " \t0");
@@ -97,7 +97,7 @@ uint64_t request_form_of_head(const char *bytes, size_t size, const char *prefix
 
     char *end = strstr(head, "\r\n\r\n");
     char *path = head + strspn(head, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-    if (end == NULL || path == head || strncmp(path, " /", 2) != 0) {
+    if (end == nullptr || path == head || strncmp(path, " /", 2) != 0) {
         return REQUEST_FORM_UNKNOWN;
     }
     *end = '\0';

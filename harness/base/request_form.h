@@ -7,7 +7,6 @@
 #ifndef BASCULE_BASE_REQUEST_FORM_H
 #define BASCULE_BASE_REQUEST_FORM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

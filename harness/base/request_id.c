@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Reads digits up to the stop character. Returns what follows it, or NULL if there is no such
+/* Reads digits up to the stop character. Returns what follows it, or nullptr if there is no such
    number. */
 static const char *number_parse(const char *text, char stop, uint32_t *ret)
 {
@@ -12,11 +12,11 @@ static const char *number_parse(const char *text, char stop, uint32_t *ret)
     for (; *at >= '0' && *at <= '9'; at++) {
         value = value * 10 + (uint64_t)(*at - '0');
         if (value >= UINT32_MAX) {
-            return NULL;
+            return nullptr;
         }
     }
     if (at == text || *at != stop) {
-        return NULL;
+        return nullptr;
     }
     *ret = (uint32_t)value;
     return at + 1;
@@ -24,9 +24,9 @@ static const char *number_parse(const char *text, char stop, uint32_t *ret)
 
 bool request_id_parse(const char *text, uint32_t *ret_run, uint32_t *ret_number)
 {
-    const char *number = text == NULL ? NULL : number_parse(text, '-', ret_run);
+    const char *number = text == nullptr ? nullptr : number_parse(text, '-', ret_run);
 
-    return number != NULL && number_parse(number, '\0', ret_number) != NULL;
+    return number != nullptr && number_parse(number, '\0', ret_number) != nullptr;
 }
 
 static int small(int letter)
@@ -82,7 +82,7 @@ bool request_id_next(struct request_id_search *search, const char **bytes, const
     while (*bytes < end) {
         if (search->part == REQUEST_ID_REST) {
             const char *line_end = memchr(*bytes, '\n', (size_t)(end - *bytes));
-            if (line_end == NULL) {
+            if (line_end == nullptr) {
                 break;
             }
             *bytes = line_end + 1;

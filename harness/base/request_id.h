@@ -4,7 +4,6 @@
 #ifndef BASCULE_BASE_REQUEST_ID_H
 #define BASCULE_BASE_REQUEST_ID_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -14,7 +13,7 @@
 #define REQUEST_ID_MAX 24 /* "4294967294-4294967294" and some blanks behind it */
 
 /* Reads "RUN-NUMBER", both in decimal and below 2^32 - 1. Returns false for anything else, and for
-   NULL. */
+   nullptr. */
 bool request_id_parse(const char *text, uint32_t *ret_run, uint32_t *ret_number);
 
 /* Remembers where in a line the last piece ended. All zero at the start of a stream. */

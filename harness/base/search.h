@@ -7,8 +7,8 @@
 
 #include <stddef.h>
 
-/* Each item has `size` bytes, and its time after `offset` of them. items: may be NULL if there are
-   none. */
+/* Each item has `size` bytes, and its time after `offset` of them. items: may be nullptr if there
+   are none. */
 static inline size_t search_before(const void *items, size_t size, size_t offset, size_t count,
                                    nanos at)
 {
@@ -28,7 +28,7 @@ static inline size_t search_before(const void *items, size_t size, size_t offset
 
 /* COUNT_BEFORE(requests, request_count, due, at): how many requests have a `due` before `at`. */
 #define COUNT_BEFORE(items, count, member, at)                                                     \
-    search_before((items), sizeof *(items), offsetof(__typeof__(*(items)), member), (count), (at))
+    search_before((items), sizeof *(items), offsetof(typeof(*(items)), member), (count), (at))
 /* How many have it at that time or before. */
 #define COUNT_UP_TO(items, count, member, at) COUNT_BEFORE(items, count, member, nanos_add((at), 1))
 

@@ -2,7 +2,6 @@
 #ifndef BASCULE_BASE_STATUS_LINE_H
 #define BASCULE_BASE_STATUS_LINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

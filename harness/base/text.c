@@ -59,7 +59,7 @@ void text_printf(struct text *text, const char *format, ...)
 
 bool text_equal(const char *a, const char *b)
 {
-    if (a == NULL || b == NULL) {
+    if (a == nullptr || b == nullptr) {
         return a == b;
     }
     return strcmp(a, b) == 0;
@@ -127,7 +127,7 @@ size_t text_distance(const char *a, const char *b)
 
 const char *text_nearest(const char *word, const char *const *words, size_t count)
 {
-    const char *nearest = NULL;
+    const char *nearest = nullptr;
     size_t best = SIZE_MAX;
 
     for (size_t i = 0; i < count; i++) {
@@ -137,19 +137,19 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
             nearest = words[i];
         }
     }
-    return best <= (strlen(word) + 3) / 4 ? nearest : NULL;
+    return best <= (strlen(word) + 3) / 4 ? nearest : nullptr;
 }
 
 const char *text_query_value(const char *target, const char *name)
 {
     const size_t length = strlen(name);
 
-    for (const char *at = strchr(target, '?'); at != NULL; at = strchr(at + 1, '&')) {
+    for (const char *at = strchr(target, '?'); at != nullptr; at = strchr(at + 1, '&')) {
         if (text_has_prefix(at + 1, name) && at[1 + length] == '=') {
             return at + length + 2;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool text_is_json_blank(char byte)

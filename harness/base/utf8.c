@@ -2,7 +2,6 @@
 
 #include "base/encoding.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

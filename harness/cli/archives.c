@@ -32,8 +32,8 @@ bool archives_may_print_utf8(void)
 
     for (size_t i = 0; i < sizeof(variables) / sizeof(variables[0]); i++) {
         const char *value = getenv(variables[i]);
-        if (value != NULL && value[0] != '\0') {
-            return strcasestr(value, "utf-8") != NULL || strcasestr(value, "utf8") != NULL;
+        if (value != nullptr && value[0] != '\0') {
+            return strcasestr(value, "utf-8") != nullptr || strcasestr(value, "utf8") != nullptr;
         }
     }
     return false;

@@ -20,7 +20,7 @@ const struct command *const command_list[] = {
     &command_run,      &command_survey,       &command_watch,  &command_monitor,
     &command_check,    &command_init,         &command_heal,   &command_plan,
     &command_simulate, &command_replay,       &command_render, &command_compare,
-    &command_history,  &command_client_check, &command_schema, NULL,
+    &command_history,  &command_client_check, &command_schema, nullptr,
 };
 
 #define WORDS_MAX 24 /* commands, and help */
@@ -36,7 +36,7 @@ static void print_overview(FILE *out)
         "Usage: bascule COMMAND [OPTION]... [ARGUMENT]...\n"
         "\n",
         out);
-    for (const struct command *const *command = command_list; *command != NULL; command++) {
+    for (const struct command *const *command = command_list; *command != nullptr; command++) {
         (void)fprintf(out, "  %-8s %s\n", (*command)->name, (*command)->summary);
     }
     (void)fputs("  help     say more about a command\n"
@@ -54,20 +54,20 @@ static void print_option(FILE *out, const struct option *option)
     const char *takes = option_takes(option);
     char left[64];
 
-    (void)snprintf(left, sizeof(left), "--%s%s%s", option->name, takes != NULL ? " " : "",
-                   takes != NULL ? takes : "");
+    (void)snprintf(left, sizeof(left), "--%s%s%s", option->name, takes != nullptr ? " " : "",
+                   takes != nullptr ? takes : "");
     if (option->letter != '\0') {
         (void)fprintf(out, "  -%c, %-18s %s", option->letter, left, option->help);
     } else {
         (void)fprintf(out, "      %-18s %s", left, option->help);
     }
-    for (const char *word = option->value != NULL ? option->words : NULL; word != NULL;
+    for (const char *word = option->value != nullptr ? option->words : nullptr; word != nullptr;
          word = strchr(word, '|')) {
         bool is_first = *word != '|';
         word += is_first ? 0 : 1;
         (void)fprintf(out, "%s%.*s", is_first ? ": " : ", ", (int)strcspn(word, "|"), word);
     }
-    if (option->usual != NULL) {
+    if (option->usual != nullptr) {
         (void)fprintf(out, " (%s)", option->usual);
     }
     (void)fputs("\n", out);
@@ -77,7 +77,7 @@ static void print_help(FILE *out, const struct command *command)
 {
     (void)fprintf(out, "Usage: bascule %s%s %s\n\n%s\n", command->name,
                   command->options != 0 ? " [OPTION]..." : "", command->operands, command->about);
-    for (const struct option *row = option_rows; row->name != NULL; row++) {
+    for (const struct option *row = option_rows; row->name != nullptr; row++) {
         if (row->of & command->options) {
             print_option(out, row);
         }
@@ -114,7 +114,7 @@ static bool is_file(const char *word)
     return is_yaml || access(word, F_OK) == 0;
 }
 
-/* Returns the command that other programs call so, or NULL. */
+/* Returns the command that other programs call so, or nullptr. */
 static const char *synonym(const char *word)
 {
     static const char *const others[][2] = {
@@ -127,7 +127,7 @@ static const char *synonym(const char *word)
             return others[i][1];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static int unknown_word(struct arena *arena, const char *kind, const char *word)
@@ -136,7 +136,7 @@ static int unknown_word(struct arena *arena, const char *kind, const char *word)
     static const char *const options[] = {"--help", "--version"};
     size_t count = 1;
 
-    for (const struct command *const *command = command_list; *command != NULL; command++) {
+    for (const struct command *const *command = command_list; *command != nullptr; command++) {
         CHECK(count < WORDS_MAX);
         words[count++] = (*command)->name;
     }
@@ -144,9 +144,9 @@ static int unknown_word(struct arena *arena, const char *kind, const char *word)
                             ? text_nearest(word, options, sizeof(options) / sizeof(options[0]))
                             : text_nearest(word, words, count);
 
-    meant = synonym(word) != NULL ? synonym(word) : meant;
+    meant = synonym(word) != nullptr ? synonym(word) : meant;
     (void)fprintf(stderr, "bascule: unknown %s '%s'", kind, utf8_printable(arena, word));
-    if (meant != NULL) {
+    if (meant != nullptr) {
         (void)fprintf(stderr, " (did you mean '%s'?)", meant);
     }
     (void)fputs("\nTry 'bascule --help'.\n", stderr);
@@ -157,12 +157,12 @@ static int unknown_word(struct arena *arena, const char *kind, const char *word)
 
 static const struct command *find(const char *name)
 {
-    for (const struct command *const *command = command_list; *command != NULL; command++) {
+    for (const struct command *const *command = command_list; *command != nullptr; command++) {
         if (text_equal((*command)->name, name)) {
             return *command;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static int help(struct arena *arena, const char *const *arguments, size_t count)
@@ -172,7 +172,7 @@ static int help(struct arena *arena, const char *const *arguments, size_t count)
         return STATUS_GOOD;
     }
     const struct command *command = find(arguments[0]);
-    if (command == NULL) {
+    if (command == nullptr) {
         return unknown_word(arena, "command", arguments[0]);
     }
     print_help(stdout, command);
@@ -210,10 +210,10 @@ static int dispatch(struct arena *arena, const char *const *arguments, size_t co
         return help(arena, arguments + 1, count - 1);
     }
     const struct command *command = find(word);
-    if (command == NULL && word[0] != '-' && is_file(word)) {
+    if (command == nullptr && word[0] != '-' && is_file(word)) {
         return misplaced_file(arena, word);
     }
-    if (command == NULL) {
+    if (command == nullptr) {
         return unknown_word(arena, word[0] == '-' ? "option" : "command", word);
     }
     return run_command(arena, command, arguments + 1, count - 1);

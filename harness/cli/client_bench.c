@@ -71,7 +71,7 @@ int client_bench_open(struct client_bench *bench, struct arena *arena, const cha
         .client_folder = ".",
         .client = program,
     };
-    if (programs.stub == NULL || read_scenario(bench, with_streams, reterr) < 0) {
+    if (programs.stub == nullptr || read_scenario(bench, with_streams, reterr) < 0) {
         return -1;
     }
     bench->scenario.client.exec = *line;
@@ -82,14 +82,14 @@ int client_bench_open(struct client_bench *bench, struct arena *arena, const cha
     };
     journal_init(&bench->journal, arena, 100000);
     bench->world = real_new(&settings, &programs, reterr);
-    return bench->world == NULL ? -1 : 0;
+    return bench->world == nullptr ? -1 : 0;
 }
 
 void client_bench_close(struct client_bench *bench)
 {
-    if (bench->world != NULL) {
+    if (bench->world != nullptr) {
         bench->world->ops->close(bench->world);
-        bench->world = NULL;
+        bench->world = nullptr;
     }
 }
 
@@ -97,7 +97,7 @@ void client_bench_close(struct client_bench *bench)
 
 static const char *copy_of(const struct client_bench *bench, const char *text)
 {
-    return text == NULL ? NULL : arena_printf(bench->arena, "%s", text);
+    return text == nullptr ? nullptr : arena_printf(bench->arena, "%s", text);
 }
 
 static void keep_told(void *context, const struct exec_line *line)
@@ -154,7 +154,7 @@ static void take(struct client_bench *bench, const struct world_event *seen)
 {
     if (seen->kind == WORLD_EVENT_SAID) {
         take_said(bench, seen);
-    } else if (seen->kind == WORLD_EVENT_PROBLEM && bench->problem == NULL) {
+    } else if (seen->kind == WORLD_EVENT_PROBLEM && bench->problem == nullptr) {
         bench->problem = seen->problem.text;
     } else if (seen->kind == WORLD_EVENT_FAULT_EFFECTIVE) {
         bench->fault_effective = true;
@@ -209,7 +209,7 @@ bool client_bench_until(struct client_bench *bench,
 {
     nanos limit = bench->world->ops->now(bench->world) + within;
     while (!condition(bench, number)) {
-        if (bench->problem != NULL || bench->world->ops->now(bench->world) >= limit) {
+        if (bench->problem != nullptr || bench->world->ops->now(bench->world) >= limit) {
             return false;
         }
         bench->world->ops->wait(bench->world, limit);

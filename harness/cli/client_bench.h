@@ -9,7 +9,6 @@
 #include "scenario/scenario.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CLIENT_BENCH_REQUESTS     1000
@@ -36,7 +35,7 @@ struct client_bench_answer {
     bool has_body_hash;
 };
 
-/* What the latest answer told beside its status; NULL: not told. */
+/* What the latest answer told beside its status; nullptr: not told. */
 struct client_bench_told {
     const char *type;
     const char *encoding;
@@ -63,11 +62,11 @@ struct client_bench {
     uint32_t stream_events;
     uint64_t last_number; /* of these events; 0: it had none */
     bool fault_effective; /* the last one */
-    const char *problem;  /* the first one, NULL */
+    const char *problem;  /* the first one, nullptr */
     int signal;
 };
 
-/* words: the program and its arguments, and a NULL after them; program: its path. */
+/* words: the program and its arguments, and a nullptr after them; program: its path. */
 int client_bench_open(struct client_bench *bench, struct arena *arena, const char *program,
                       const struct command_line *line, bool with_streams, struct error *reterr);
 /* Nodes and program are started; false if the program does not become ready. */

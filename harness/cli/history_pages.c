@@ -17,9 +17,9 @@ static bool find_folder(char ret[static PATH_MAX])
     struct stat status;
 
     if (fstat(STDOUT_FILENO, &status) < 0 || !S_ISREG(status.st_mode)) {
-        return getcwd(ret, PATH_MAX) != NULL;
+        return getcwd(ret, PATH_MAX) != nullptr;
     }
-    if (realpath(OWN_FILE, ret) == NULL) {
+    if (realpath(OWN_FILE, ret) == nullptr) {
         return false;
     }
     char *slash = strrchr(ret, '/');
@@ -53,10 +53,10 @@ static const char *page_of(struct arena *arena, const char *folder, const char *
     size_t length = strlen(report);
 
     if (length < 5 || !text_equal(report + length - 5, ".json")) {
-        return NULL;
+        return nullptr;
     }
     const char *page = arena_printf(arena, "%.*s.html", (int)length - 5, report);
-    return realpath(page, file) == NULL ? NULL : way(arena, folder, file);
+    return realpath(page, file) == nullptr ? nullptr : way(arena, folder, file);
 }
 
 void history_pages_find(struct arena *arena, struct archive *archive)

@@ -19,8 +19,8 @@ static int take_options(struct run_command *command, struct monitor_settings *se
     const char *target = options_value(command->options, "target");
     uint64_t port = 0;
 
-    if (target != NULL && (!units_parse_duration(target, &settings->target) ||
-                           settings->target <= 0 || settings->target > NANOS_PER_HOUR)) {
+    if (target != nullptr && (!units_parse_duration(target, &settings->target) ||
+                              settings->target <= 0 || settings->target > NANOS_PER_HOUR)) {
         return error_plain(
             reterr, "option '--target' wants a duration up to 1h, like 5s or 800ms, not '%s'",
             target);
@@ -50,7 +50,7 @@ static bool read_scenario(struct run_command *command)
     diagnostics_init(&diagnostics, command->arena);
     if (scenario_read(command->arena, &source, &command->overrides, &diagnostics,
                       command->inputs.scenarios[0]) < 0) {
-        (void)fputs(diagnostics_render(command->arena, &diagnostics, NULL, 0), stderr);
+        (void)fputs(diagnostics_render(command->arena, &diagnostics, nullptr, 0), stderr);
         return false;
     }
     return true;
@@ -76,7 +76,7 @@ static int check_fits(struct arena *arena, const struct inputs *inputs, struct e
         return error_plain(reterr, "the page has room for %d nodes and services, not for %zu",
                            MONITOR_NODES_MAX, scenario->process_count);
     }
-    return missing == NULL ? 0 : error_plain(reterr, "'%s' is not on PATH", missing);
+    return missing == nullptr ? 0 : error_plain(reterr, "'%s' is not on PATH", missing);
 }
 
 static nanos target_of(const struct scenario *scenario)
@@ -104,15 +104,15 @@ static struct world *open_world(void *context, const struct world_settings *sett
     struct real_programs programs = {.proxy = programs_find_proxy(command->arena, reterr)};
 
     command->report = scenario_programs_need_logs(settings->scenario); /* They need its folder. */
-    if (programs.proxy == NULL || run_all_prepare(command, reterr) < 0) {
-        return NULL;
+    if (programs.proxy == nullptr || run_all_prepare(command, reterr) < 0) {
+        return nullptr;
     }
     if (command->report) {
         struct scenario named = *settings->scenario; /* The logs of a report stay as they are. */
         named.name = "monitor";
         programs.logs_folder = run_logs_prepare(command->arena, command->folder, &named, reterr);
-        if (programs.logs_folder == NULL) {
-            return NULL;
+        if (programs.logs_folder == nullptr) {
+            return nullptr;
         }
     }
     programs.stub = command->stub_program;

@@ -12,7 +12,7 @@
 struct rendering {
     struct arena *arena;
     const char *path;
-    const char *output; /* NULL: none was given */
+    const char *output; /* nullptr: none was given */
     enum render_format format;
     bool folder;
     struct document *documents;
@@ -61,7 +61,7 @@ static int check_output(struct rendering *rendering, struct error *reterr)
 
     for (size_t i = 0; i < rendering->count; i++) {
         const char *path = rendering->documents[i].path;
-        if (rendering->output != NULL && is_same(path, rendering->output)) {
+        if (rendering->output != nullptr && is_same(path, rendering->output)) {
             return error_plain(reterr, "%s: error: that is the report itself",
                                utf8_printable(arena, rendering->output));
         }
@@ -101,7 +101,7 @@ static bool read_all(struct rendering *rendering)
 
 static int write_pages(struct rendering *rendering, struct error *reterr)
 {
-    const char *folder = rendering->output != NULL ? rendering->output : rendering->path;
+    const char *folder = rendering->output != nullptr ? rendering->output : rendering->path;
 
     if (atomic_file_prepare_folder(folder, reterr) < 0 ||
         render_pages(folder, rendering->documents, rendering->count, reterr) < 0) {
@@ -117,7 +117,7 @@ static int write_it(struct rendering *rendering, struct error *reterr)
     if (is_pages(rendering)) {
         return write_pages(rendering, reterr);
     }
-    if (rendering->output != NULL) {
+    if (rendering->output != nullptr) {
         return render_file(rendering->output, rendering->format, rendering->documents,
                            rendering->count, reterr);
     }

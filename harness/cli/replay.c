@@ -27,7 +27,7 @@
 struct replaying {
     struct run_command *command;
     const char *path;
-    const char *local; /* the scenario's own file, whose programs may be started; NULL */
+    const char *local; /* the scenario's own file, whose programs may be started; nullptr */
     struct recorded_report report;
     struct replay_schedule schedule;
     bool has_run;
@@ -47,7 +47,7 @@ static int take_options(struct replaying *replay, struct error *reterr)
                                        : "one report, and its scenario's file, at a time");
     }
     replay->path = options->operands[0];
-    replay->local = options->operand_count == 2 ? options->operands[1] : NULL;
+    replay->local = options->operand_count == 2 ? options->operands[1] : nullptr;
     replay->has_run = options_has(options, "run");
     command->simulated = options_has(options, "simulate");
     if (options_number(options, "run", &replay->run, reterr) < 0) {
@@ -81,7 +81,7 @@ static int read_scenario(struct replaying *replay, struct scenario **ret)
         (void)fputs(diagnostics_render(arena, &diagnostics, source.bytes, source.length), stderr);
         return -1;
     }
-    (*ret)->file = replay->local != NULL ? replay->local : report->file;
+    (*ret)->file = replay->local != nullptr ? replay->local : report->file;
     replay->command->overrides = overrides;
     return 0;
 }
@@ -206,13 +206,13 @@ static bool may_start(const struct replaying *replay)
     const struct run_command *command = replay->command;
     const struct scenario *scenario = command->inputs.scenarios[0];
 
-    if (replay->local != NULL && !is_vouched_for(replay)) {
+    if (replay->local != nullptr && !is_vouched_for(replay)) {
         return false;
     }
     if (command->simulated || !scenario_programs_any(scenario)) {
         return true;
     }
-    if (replay->local != NULL || options_has(command->options, "allow-commands")) {
+    if (replay->local != nullptr || options_has(command->options, "allow-commands")) {
         return scenario_programs_check(&command->inputs);
     }
     (void)fputs("bascule replay: it would start\n", stderr);
@@ -232,11 +232,12 @@ static bool may_reach(const struct replaying *replay)
 static bool can_simulate(const struct replaying *replay)
 {
     const struct run_command *command = replay->command;
-    const char *unfit = command->simulated ? simulation_cannot(command->inputs.scenarios[0]) : NULL;
-    if (unfit != NULL) {
+    const char *unfit =
+        command->simulated ? simulation_cannot(command->inputs.scenarios[0]) : nullptr;
+    if (unfit != nullptr) {
         (void)fprintf(stderr, "bascule replay: it cannot be simulated: %s\n", unfit);
     }
-    return unfit == NULL;
+    return unfit == nullptr;
 }
 
 /* The report that is replayed must outlive its replay. */
@@ -269,7 +270,7 @@ static const char *again(const struct replaying *replay)
 
     const char *remote = options_has(command->options, "allow-remote") ? " --allow-remote" : "";
     const char *local =
-        replay->local == NULL
+        replay->local == nullptr
             ? ""
             : arena_printf(command->arena, " %s", shell_word(command->arena, replay->local));
 

@@ -33,8 +33,8 @@ struct matching {
     const struct recorded_run *run;
     size_t run_index;
     struct fault *faults; /* explicit copies */
-    uint16_t **drawn;     /* of each fault those that the seed chose; NULL: it did not */
-    uint16_t **nodes;     /* of each fault those that were hit; NULL: not yet known */
+    uint16_t **drawn;     /* of each fault those that the seed chose; nullptr: it did not */
+    uint16_t **nodes;     /* of each fault those that were hit; nullptr: not yet known */
 };
 
 static int edited(const struct matching *m, size_t fault, const char *key, const char *why)
@@ -194,14 +194,14 @@ static int check_targets(const struct matching *m, size_t index, uint32_t number
     if (read_targets(m, index, fault, recorded, nodes) < 0) {
         return -1;
     }
-    for (size_t i = 0; m->drawn[number] != NULL && i < wanted; i++) {
+    for (size_t i = 0; m->drawn[number] != nullptr && i < wanted; i++) {
         if (!holds(m->drawn[number], wanted, nodes[i])) {
             return edited(m, index, "targets",
                           arena_printf(m->arena, "has '%s', which seed %" PRIu64 " does not choose",
                                        recorded->targets[i], m->run->seed));
         }
     }
-    for (size_t i = 0; m->nodes[number] != NULL && i < wanted; i++) {
+    for (size_t i = 0; m->nodes[number] != nullptr && i < wanted; i++) {
         if (!holds(m->nodes[number], wanted, nodes[i])) {
             return edited(m, index, "targets", "differ from those of the first time");
         }
@@ -223,7 +223,7 @@ static void draw_targets(struct matching *m)
     for (size_t i = 0; i < m->plan.step_count; i++) {
         uint32_t number = m->plan.steps[i].fault;
         const struct fault *fault = &scenario->faults[number];
-        if (plan_target_is_drawn(fault->target) && m->drawn[number] == NULL) {
+        if (plan_target_is_drawn(fault->target) && m->drawn[number] == nullptr) {
             m->drawn[number] = ARENA_ARRAY(m->arena, uint16_t, scenario->node_count);
             (void)plan_targets(scenario, fault, NODE_NONE, &prng, m->drawn[number]);
         }
@@ -272,7 +272,7 @@ static const struct scenario *make_explicit(const struct matching *m)
         *fault = m->scenario->faults[i];
         fault->at_from = m->plan.fault_at[i];
         fault->at_to = m->plan.fault_at[i];
-        if (m->nodes[i] != NULL && fault->target != TARGET_NODES &&
+        if (m->nodes[i] != nullptr && fault->target != TARGET_NODES &&
             fault->target != TARGET_CURRENT && fault->target != TARGET_LEADER) {
             fault->node_count = scenario_fault_target_count(copy, fault);
             fault->nodes = m->nodes[i];

@@ -12,11 +12,11 @@ static int misnamed(struct arena *arena, const char *name)
     static const char *const names[] = {"scenario", "report", "journal", "comparison", "history"};
     const char *meant = text_nearest(name, names, sizeof(names) / sizeof(names[0]));
 
-    return command_misused(&command_schema,
-                           arena_printf(arena, "unknown schema '%s'%s%s%s",
-                                        utf8_printable(arena, name),
-                                        meant != NULL ? " (did you mean '" : "",
-                                        meant != NULL ? meant : "", meant != NULL ? "'?)" : ""));
+    return command_misused(&command_schema, arena_printf(arena, "unknown schema '%s'%s%s%s",
+                                                         utf8_printable(arena, name),
+                                                         meant != nullptr ? " (did you mean '" : "",
+                                                         meant != nullptr ? meant : "",
+                                                         meant != nullptr ? "'?)" : ""));
 }
 
 static int schema(struct arena *arena, const struct options *options)
@@ -28,7 +28,7 @@ static int schema(struct arena *arena, const struct options *options)
                                "which schema? scenario, report, journal, comparison or history");
     }
     const char *text = schema_document(options->operands[0], &length);
-    if (text == NULL) {
+    if (text == nullptr) {
         return misnamed(arena, options->operands[0]);
     }
     (void)fwrite(text, 1, length, stdout);

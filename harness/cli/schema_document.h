@@ -5,7 +5,7 @@
 #include <stddef.h>
 
 /* The text of "scenario", "report", "journal", "comparison" or "history", NUL-terminated, its
- *length without the NUL in ret_length; NULL, and *ret_length untouched, for any other name. The
+ *length without the NUL in ret_length; nullptr, and *ret_length untouched, for any other name. The
  *text is never freed. */
 const char *schema_document(const char *name, size_t *ret_length);
 

@@ -13,6 +13,7 @@
 #include "ipc/loop.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdio.h>
 
 #define SEED_DEFAULT 1
@@ -27,7 +28,7 @@ static int take_seeds(struct seed_search *search, struct error *reterr)
     if (options_number(command->options, "seeds", &search->count, reterr) < 0) {
         return -1;
     }
-    if (search->count > 0 && __builtin_add_overflow(command->seed, search->count - 1, &last)) {
+    if (search->count > 0 && ckd_add(&last, command->seed, search->count - 1)) {
         return error_plain(reterr, "there are not %" PRIu64 " seeds from %" PRIu64 " on",
                            search->count, command->seed);
     }
@@ -125,7 +126,7 @@ static bool can_simulate(const struct run_command *command)
     for (size_t i = 0; i < command->inputs.count; i++) {
         const struct scenario *scenario = command->inputs.scenarios[i];
         const char *unfit = simulation_cannot(scenario);
-        if (unfit != NULL && is_named(command, scenario)) {
+        if (unfit != nullptr && is_named(command, scenario)) {
             (void)fprintf(stderr, "%s: error: it cannot be simulated: %s\n",
                           utf8_printable(command->arena, scenario->file), unfit);
             good = false;

@@ -39,7 +39,7 @@ static void take_outcome(void *context, const struct seed_outcome *outcome, cons
     struct searching *s = context;
 
     seed_tally_add(s->tally, outcome);
-    if (died != NULL) {
+    if (died != nullptr) {
         run_view_complain(&s->command->view,
                           arena_printf(&s->scratch, "%s, seed %" PRIu64 ": its process was %s",
                                        s->tally->scenario->name, outcome->seed, died));
@@ -185,7 +185,7 @@ static void search_all(struct searching *s)
     for (size_t i = 0; i < inputs->count && s->command->endings.signal == 0; i++) {
         const struct scenario *scenario = inputs->scenarios[i];
         const char *unfit = simulation_cannot(scenario);
-        if (unfit != NULL) {
+        if (unfit != nullptr) {
             end_unfit(s, scenario, unfit);
             continue;
         }
@@ -204,7 +204,7 @@ static void search_all(struct searching *s)
 static bool any_report(const struct ending_list *endings)
 {
     for (size_t i = 0; i < endings->count; i++) {
-        if (endings->items[i].report != NULL) {
+        if (endings->items[i].report != nullptr) {
             return true;
         }
     }

@@ -164,7 +164,7 @@ int simulate_shrink_all(struct run_command *command)
     for (size_t i = 0; i < command->inputs.count; i++) {
         const struct scenario *scenario = command->inputs.scenarios[i];
         const char *unfit = simulation_cannot(scenario);
-        if (unfit != NULL) {
+        if (unfit != nullptr) {
             run_view_complain(&command->view, arena_printf(command->arena, "%s: skipped: %s",
                                                            scenario->name, unfit));
             continue;

@@ -6,8 +6,6 @@
 #include "base/check.h"
 #include "base/search.h"
 
-#include <stdbool.h>
-
 /* A term that is so much smaller than the sum changes no digit of it. */
 #define NEGLIGIBLE 1e-18
 
@@ -222,6 +220,7 @@ double stats_draw_chance(size_t all, size_t marked, size_t drawn, size_t at_leas
     if (from > draw.most) {
         return 0;
     }
+    /* NOLINTBEGIN(bugprone-float-loop-counter): they are whole numbers, and so exact. */
     for (double k = draw.usual; k < draw.most && term > 0; k++) {
         term *= step_up(&draw, k);
         sum += term;
@@ -238,5 +237,6 @@ double stats_draw_chance(size_t all, size_t marked, size_t drawn, size_t at_leas
         sum += term;
         wanted += k - 1 >= from ? term : 0;
     }
+    /* NOLINTEND(bugprone-float-loop-counter) */
     return wanted / sum;
 }

@@ -2,7 +2,6 @@
 #ifndef BASCULE_CORE_STATS_H
 #define BASCULE_CORE_STATS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #include "core/stats.h"
 
 #include <math.h>
-#include <stdbool.h>
 
 /* Chance goes beyond so many standard deviations once in 4,000 times. */
 #define DEVIATIONS_MIN 3.5

@@ -40,7 +40,7 @@ static void start_attempt(struct engine *engine, uint16_t client, const struct o
         attempt.filled = engine_register_fill(engine, request);
     }
     struct attempt_out *out = engine->free_attempts;
-    if (out == NULL) {
+    if (out == nullptr) {
         out = ARENA_NEW(engine->arena, struct attempt_out);
     } else {
         engine->free_attempts = out->next;
@@ -123,7 +123,7 @@ static uint16_t server_of(const struct engine *engine, const struct output *outp
     if (engine->scenario->client.profile != PROFILE_DIRECT) {
         return node_of(engine, output->answer.request, output->node);
     }
-    return engine->ops->served_by == NULL
+    return engine->ops->served_by == nullptr
                ? NODE_NONE
                : engine->ops->served_by(engine->world, output->answer.request);
 }
@@ -141,7 +141,7 @@ static void give_answer(struct engine *engine, const struct output *output)
     if (output->answer.outcome == OUTCOME_ANSWER && output->answer.attempt == engine->answer_of) {
         event.request_end.answer = engine->answer;
     } else {
-        engine->told = NULL;
+        engine->told = nullptr;
     }
     engine_end_request(engine, output->answer.request, event);
 }

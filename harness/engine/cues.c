@@ -68,8 +68,8 @@ void engine_cues_init(struct engine *engine)
 /* Where the nodes cannot be asked, the one that serves counts as the leader. */
 static bool leads(const struct engine *engine, uint16_t node, nanos since)
 {
-    return engine->leaders != NULL ? engine_leader_claims(engine, node, since)
-                                   : node == engine->serving;
+    return engine->leaders != nullptr ? engine_leader_claims(engine, node, since)
+                                      : node == engine->serving;
 }
 
 static void begin_to_wait(struct engine *engine, uint32_t index, nanos from)
@@ -86,7 +86,7 @@ static void begin_to_wait(struct engine *engine, uint32_t index, nanos from)
         is_known = is_known || waiting->has_led[node];
     }
     /* If nobody said so, any node that was not heard may have led. */
-    for (uint16_t node = 0; !is_known && engine->leaders != NULL && node < scenario->node_count;
+    for (uint16_t node = 0; !is_known && engine->leaders != nullptr && node < scenario->node_count;
          node++) {
         waiting->has_led[node] = !engine->leaders[node].was_heard;
     }
@@ -190,7 +190,7 @@ static bool has_new_leader(struct engine *engine, const struct waiting_fault *wa
     struct fault_slot *slot = &engine->faults[waiting->fault];
 
     /* Where load is spread another node serves at once, so each has to have had its turn. */
-    if (engine->leaders == NULL && scenario_client_spreads(&engine->scenario->client) &&
+    if (engine->leaders == nullptr && scenario_client_spreads(&engine->scenario->client) &&
         !have_ended(engine, (uint32_t)engine->scenario->node_count, since)) {
         return false;
     }
@@ -239,7 +239,7 @@ void engine_do_cues(struct engine *engine)
     struct cues *cues = engine->cues;
     size_t kept = 0;
 
-    if (cues == NULL || engine->traffic_over) {
+    if (cues == nullptr || engine->traffic_over) {
         return;
     }
     nanos at = (engine->now / NANOS_PER_MS + 1) * NANOS_PER_MS;
@@ -259,5 +259,5 @@ void engine_do_cues(struct engine *engine)
 
 bool engine_cues_are_waiting(const struct engine *engine)
 {
-    return engine->cues != NULL && engine->cues->waiting_count > 0;
+    return engine->cues != nullptr && engine->cues->waiting_count > 0;
 }

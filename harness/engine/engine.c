@@ -62,7 +62,7 @@ static void do_deadlines(struct engine *engine)
 
 static void cancel(struct engine *engine, uint32_t request)
 {
-    if (engine->external != NULL) {
+    if (engine->external != nullptr) {
         engine_external_cancel(engine, request);
         return;
     }
@@ -109,8 +109,8 @@ static void step_request(struct engine *engine, nanos due, uint32_t request, uin
 /* Returns when the request is sent. */
 static nanos start_request(struct engine *engine, uint32_t request, uint16_t mix)
 {
-    return engine->external != NULL ? engine_external_give(engine, request, mix)
-                                    : engine->ops->now(engine->world);
+    return engine->external != nullptr ? engine_external_give(engine, request, mix)
+                                       : engine->ops->now(engine->world);
 }
 
 static void begin_request(struct engine *engine)
@@ -146,7 +146,7 @@ static void begin_request(struct engine *engine)
                            .request_end = {.attempt = ATTEMPT_NONE, .outcome = OUTCOME_UNSENT}});
         return;
     }
-    if (engine->external == NULL) {
+    if (engine->external == nullptr) {
         step_request(engine, due, request, mix);
     }
 }
@@ -200,7 +200,7 @@ static void record_lateness(struct engine *engine, nanos until, nanos slept_at)
 
 static void show_progress(struct engine *engine)
 {
-    if (engine->settings->progress == NULL || engine->now < engine->progress_at) {
+    if (engine->settings->progress == nullptr || engine->now < engine->progress_at) {
         return;
     }
     engine->progress_at = engine->now + PROGRESS_EVERY;
@@ -233,7 +233,8 @@ static void turn(struct engine *engine, nanos limit)
 {
     nanos until = nanos_min(next_deadline(engine), limit);
     nanos slept_at = engine->now;
-    nanos wake = engine->settings->progress == NULL ? until : nanos_min(until, engine->progress_at);
+    nanos wake =
+        engine->settings->progress == nullptr ? until : nanos_min(until, engine->progress_at);
     engine->turns++;
     engine->ops->wait(engine->world, nanos_min(wake, engine->attend_at));
     engine->now = engine->ops->now(engine->world);
@@ -286,7 +287,7 @@ static void abandon(struct engine *engine)
 {
     for (size_t i = 0; i <= engine->attempts.mask; i++) {
         const struct attempt_out *attempt = engine->attempts.entries[i].value;
-        if (attempt != NULL) {
+        if (attempt != nullptr) {
             engine_cancel(engine, attempt, OUTCOME_UNFINISHED);
         }
     }
@@ -358,7 +359,7 @@ static void run_traffic(struct engine *engine)
     end_traffic(engine);
     drain(engine);
     abandon(engine);
-    if (engine->ops->end_callers != NULL) {
+    if (engine->ops->end_callers != nullptr) {
         engine->ops->end_callers(engine->world);
     }
     if (!is_cut_short(engine)) {
@@ -380,8 +381,8 @@ struct engine_end engine_run(struct arena *arena, const struct engine_settings *
         .progress_at = -settings->scenario->warmup,
         .cancel_at = NANOS_NEVER,
         /* An operator may end a node by other means than a fault, and wants to see what follows. */
-        .fault_at = settings->attend != NULL ? 0 : NANOS_NEVER,
-        .attend_at = settings->attend != NULL ? 0 : NANOS_NEVER,
+        .fault_at = settings->attend != nullptr ? 0 : NANOS_NEVER,
+        .attend_at = settings->attend != nullptr ? 0 : NANOS_NEVER,
         .serving = 0,
     };
     plan_make(&engine.plan, arena, engine.scenario, settings->seed);

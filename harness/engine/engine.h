@@ -23,10 +23,10 @@ struct engine_settings {
     uint64_t run_id; /* in the keys of a register, so that no earlier run has written them */
     struct world *world;
     struct journal *journal;
-    /* progress->run and run_count are the caller's; the rest is filled in. May be NULL. */
+    /* progress->run and run_count are the caller's; the rest is filled in. May be nullptr. */
     void (*progress)(void *context, struct progress *progress);
     /* The turn of an operator, who may thin the journal and add faults to the scenario, up to
-       SCENARIO_FAULTS_MAX. It must not block. NULL: nobody attends the run. */
+       SCENARIO_FAULTS_MAX. It must not block. nullptr: nobody attends the run. */
     void (*attend)(void *context, struct engine *engine, nanos now);
     void *context;
     bool is_drill; /* a signal is the ordinary end of its traffic */

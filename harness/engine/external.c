@@ -56,14 +56,14 @@ void engine_external_cancel(struct engine *engine, uint32_t request)
 
 void engine_external_abandon(struct engine *engine, uint32_t request)
 {
-    if (engine->external != NULL) {
+    if (engine->external != nullptr) {
         engine->ops->withdraw_request(engine->world, engine_client_of(engine, request), request);
     }
 }
 
 void engine_external_end(struct engine *engine)
 {
-    if (engine->external != NULL) {
+    if (engine->external != nullptr) {
         engine->external->over = true;
     }
 }
@@ -71,8 +71,9 @@ void engine_external_end(struct engine *engine)
 /* What the nodes' logs say counts more than the program's word. */
 static void note_server(struct engine *engine, uint32_t request)
 {
-    uint16_t node =
-        engine->ops->served_by == NULL ? NODE_NONE : engine->ops->served_by(engine->world, request);
+    uint16_t node = engine->ops->served_by == nullptr
+                        ? NODE_NONE
+                        : engine->ops->served_by(engine->world, request);
     if (node != NODE_NONE) {
         engine->serving = node;
         engine_verify_note_taker(engine, request, node, true);
@@ -89,7 +90,7 @@ static void request_ended(struct engine *engine, const struct world_event *seen)
                        .node = seen->node,
                        .request_end = {.answer = seen->said.answer,
                                        .body_hash = seen->said.body_hash,
-                                       .why = is_answer ? NULL : seen->said.why,
+                                       .why = is_answer ? nullptr : seen->said.why,
                                        .attempt = ATTEMPT_NONE,
                                        .status = seen->said.status,
                                        .attempts = seen->said.attempts,

@@ -49,7 +49,7 @@ void engine_record_refusal(struct engine *engine, uint32_t fault, uint16_t node,
 /* The clients' answer is the confirmation; where one refuses the order does not hold. */
 static void command_clients(struct engine *engine, uint32_t fault, uint16_t node)
 {
-    if (engine->external != NULL) {
+    if (engine->external != nullptr) {
         engine_external_command(engine, fault, node);
         return;
     }
@@ -99,7 +99,7 @@ bool engine_fault_has_struck(const struct engine *engine, uint32_t fault, uint16
     if (scenario_fault_is_slight(engine->scenario, &engine->scenario->faults[fault])) {
         return false;
     }
-    for (size_t i = 0; slot->nodes != NULL && i < slot->count; i++) {
+    for (size_t i = 0; slot->nodes != nullptr && i < slot->count; i++) {
         if (slot->nodes[i] == node) {
             return true;
         }
@@ -150,7 +150,7 @@ static void apply_step(struct engine *engine, const struct plan_step *planned)
         slot->leaders_noted_at =
             nanos_min(nanos_add(planned->at, fault->hold), engine->scenario->duration);
     }
-    if (slot->nodes == NULL) { /* a flap keeps to the nodes that it chose first */
+    if (slot->nodes == nullptr) { /* a flap keeps to the nodes that it chose first */
         choose_nodes(engine, planned->fault, planned->at);
         slot->ends_at = nanos_add(planned->at, fault->hold);
     }

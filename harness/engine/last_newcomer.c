@@ -26,7 +26,8 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
     const struct traffic_request *entry =
         &scenario->traffic.requests[engine->requests[request].mix];
     struct last_caller *last =
-        &engine->last_callers[entry->node == NULL ? 0 : scenario_node_index(scenario, entry->node)];
+        &engine->last_callers[entry->node == nullptr ? 0
+                                                     : scenario_node_index(scenario, entry->node)];
     nanos took = end->at - pacer_due_of(&engine->pacer, request);
 
     engine->longest_wait = nanos_max(engine->longest_wait, took);
@@ -47,7 +48,7 @@ void engine_last_newcomer_see_end(struct engine *engine, const struct event *end
         last->get = entry;
         last->get_took = took;
     } else if (last->get == entry) {
-        last->get = NULL;
+        last->get = nullptr;
     }
 }
 
@@ -80,21 +81,21 @@ static bool is_kept_from_callers(const struct engine *engine, uint16_t node)
     return false;
 }
 
-/* Returns what the newcomer asks for, or NULL if it may only connect. */
+/* Returns what the newcomer asks for, or nullptr if it may only connect. */
 static const struct traffic_request *choose_get(const struct engine *engine, uint16_t process,
                                                 const struct traffic_request *get)
 {
     const struct scenario *scenario = engine->scenario;
 
-    if (get == NULL || scenario->nodes[process].kind == NODE_STUB) {
-        return NULL;
+    if (get == nullptr || scenario->nodes[process].kind == NODE_STUB) {
+        return nullptr;
     }
     /* Behind a load balancer a request might be the only hit of a fault, and so confirm it, or fail
        as some on open connections do. */
     for (uint16_t i = 0; scenario->client.profile == PROFILE_DIRECT && i < scenario->process_count;
          i++) {
         if (engine->was_any_unanswered || is_kept_from_callers(engine, i)) {
-            return NULL;
+            return nullptr;
         }
     }
     return get;
@@ -102,15 +103,15 @@ static const struct traffic_request *choose_get(const struct engine *engine, uin
 
 /* The requests of callers show how the entrance answers, so any status will do, unless it tells
    only the newcomer that there is no way in. Another node has to give a 2xx. */
-static bool lets_in(const struct engine *engine, const struct last_caller *last, uint16_t status,
+static bool lets_in(const struct engine *engine, const struct traffic_request *get, uint16_t status,
                     bool is_entrance)
 {
     /* One more request may be over a rate limit, and a path may demand the id that callers have. */
     bool may_be_our_fault =
-        status == 429 || (status == 400 && last->get != scenario_common_get(engine->scenario));
+        status == 429 || (status == 400 && get != scenario_common_get(engine->scenario));
 
-    if (status / 100 == 4 && !may_be_our_fault &&
-        !engine->usual_4xx[last->get - engine->scenario->traffic.requests].was_seen) {
+    if (get != nullptr && status / 100 == 4 && !may_be_our_fault &&
+        !engine->usual_4xx[get - engine->scenario->traffic.requests].was_seen) {
         return false;
     }
     return is_entrance ? status < 502 || status > 504 || engine->was_any_error : status < 300;
@@ -130,7 +131,7 @@ static struct event try_to_get_in(struct engine *engine, const struct last_calle
     for (int i = 0; i < TRIES && !event.asked.right; i++) {
         event = engine->ops->try_connection(engine->world, process, get, patience);
         event.asked.right = event.asked.outcome == OUTCOME_ANSWER &&
-                            lets_in(engine, last, event.asked.status, is_entrance);
+                            lets_in(engine, get, event.asked.status, is_entrance);
         engine_record(engine, event);
     }
     return event;
@@ -173,7 +174,7 @@ void engine_last_newcomer(struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
 
-    if (engine->ops->try_connection == NULL) {
+    if (engine->ops->try_connection == nullptr) {
         return;
     }
     if (scenario->client.page.given ||

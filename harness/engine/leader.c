@@ -16,7 +16,7 @@ void engine_leader_init(struct engine *engine)
     const struct scenario *scenario = engine->scenario;
 
     engine->leader_ask_at = NANOS_NEVER;
-    if (!scenario->leader.enabled || engine->ops->look_up == NULL) {
+    if (!scenario->leader.enabled || engine->ops->look_up == nullptr) {
         return;
     }
     engine->leaders = ARENA_ARRAY(engine->arena, struct leader_answer, scenario->node_count);
@@ -48,7 +48,7 @@ void engine_leader_record(struct engine *engine, uint16_t node, uint32_t fault)
 /* Returns when it must be known next who leads, or NANOS_NEVER. */
 static nanos next_need(const struct engine *engine)
 {
-    const bool is_open = engine_cues_are_waiting(engine) || engine->settings->attend != NULL;
+    const bool is_open = engine_cues_are_waiting(engine) || engine->settings->attend != nullptr;
     nanos need = is_open ? engine->now + ASK_BEFORE : NANOS_NEVER;
 
     for (size_t i = 0; i < engine->scenario->fault_count; i++) {
@@ -61,7 +61,7 @@ static nanos next_need(const struct engine *engine)
         const struct fault_slot *slot = &engine->faults[step->fault];
         bool wants = engine->scenario->faults[step->fault].target == TARGET_LEADER ||
                      slot->awaits_new_leader;
-        if (wants && !step->undo && slot->nodes == NULL) {
+        if (wants && !step->undo && slot->nodes == nullptr) {
             return nanos_min(need, step->at);
         }
     }
@@ -70,7 +70,7 @@ static nanos next_need(const struct engine *engine)
 
 static void note_leaders(struct engine *engine)
 {
-    for (uint32_t i = 0; engine->leaders != NULL && i < engine->scenario->fault_count; i++) {
+    for (uint32_t i = 0; engine->leaders != nullptr && i < engine->scenario->fault_count; i++) {
         struct fault_slot *slot = &engine->faults[i];
         if (slot->leaders_noted_at == 0 || slot->leaders_noted_at > engine->now) {
             continue;
@@ -86,7 +86,7 @@ static void note_leaders(struct engine *engine)
 
 nanos engine_leader_deadline(const struct engine *engine)
 {
-    if (engine->leaders == NULL || engine->traffic_over) {
+    if (engine->leaders == nullptr || engine->traffic_over) {
         return NANOS_NEVER;
     }
     nanos need = next_need(engine);
@@ -161,7 +161,8 @@ void engine_leader_await_one(struct engine *engine)
     nanos limit = engine->now + SPLIT_LIMIT;
     unsigned claims = 0;
 
-    while (engine->leaders != NULL && engine->signal == 0 && claims != 1 && engine->now < limit) {
+    while (engine->leaders != nullptr && engine->signal == 0 && claims != 1 &&
+           engine->now < limit) {
         claims = count_claims(engine, limit);
     }
     if (claims > 1 && engine->signal == 0) {
@@ -177,7 +178,7 @@ uint16_t engine_leader_sole(const struct engine *engine)
     uint16_t found = NODE_NONE;
     unsigned claims = 0;
 
-    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
+    for (uint16_t node = 0; engine->leaders != nullptr && node < engine->scenario->node_count;
          node++) {
         if (engine->leaders[node].says_so) {
             found = node;
@@ -189,10 +190,10 @@ uint16_t engine_leader_sole(const struct engine *engine)
 
 static bool says_that_it_leads(const struct leader_settings *leader, const struct world_event *seen)
 {
-    const char *wanted = leader->is != NULL ? leader->is : seen->looked_up.other;
+    const char *wanted = leader->is != nullptr ? leader->is : seen->looked_up.other;
     const char *said = seen->looked_up.value;
 
-    if (said == NULL || wanted == NULL) {
+    if (said == nullptr || wanted == nullptr) {
         return false;
     }
     /* YAML may write a truth as True, which JSON never does. */
@@ -242,7 +243,7 @@ static enum struck how_struck(const struct engine *engine, uint16_t node)
 /* A node that no fault has hit, and that leaves the questions open, may be a busy leader. */
 static void doubt_the_silent(struct engine *engine, uint32_t fault)
 {
-    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
+    for (uint16_t node = 0; engine->leaders != nullptr && node < engine->scenario->node_count;
          node++) {
         const struct leader_answer *answer = &engine->leaders[node];
         bool has_answered = answer->was_heard && answer->ended_at >= engine->now - ASK_BEFORE;
@@ -269,7 +270,7 @@ uint16_t engine_leader_find(struct engine *engine, uint32_t fault)
     unsigned claims = 0;
     unsigned free_claims = 0;
 
-    for (uint16_t node = 0; engine->leaders != NULL && node < engine->scenario->node_count;
+    for (uint16_t node = 0; engine->leaders != nullptr && node < engine->scenario->node_count;
          node++) {
         const struct leader_answer *answer = &engine->leaders[node];
         enum struck struck = how_struck(engine, node);

@@ -12,7 +12,7 @@ void engine_do_operator(struct engine *engine)
         return;
     }
     engine->attend_at = engine->now + ENGINE_ATTEND_EVERY;
-    if (engine->ops->collect != NULL) {
+    if (engine->ops->collect != nullptr) {
         engine->ops->collect(engine->world, engine->settings->journal);
     }
     engine->settings->attend(engine->settings->context, engine, engine->ops->now(engine->world));

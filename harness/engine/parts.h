@@ -13,7 +13,6 @@
 #include "engine/engine.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -71,7 +70,7 @@ struct leader_answer {
 
 /* The last newcomer does what this caller did. */
 struct last_caller {
-    const struct traffic_request *get; /* the plain GET that was answered last; NULL */
+    const struct traffic_request *get; /* the plain GET that was answered last; nullptr */
     nanos get_took;
     uint32_t request; /* the latest that has ended */
     bool was_answered;
@@ -96,16 +95,16 @@ struct engine {
     struct pacer pacer;
     struct prng targets;
     struct policy **policies;         /* one a client instance */
-    struct streams **streams;         /* likewise; NULL without streams, too */
-    struct external *external;        /* NULL: the client is one of ours */
+    struct streams **streams;         /* likewise; nullptr without streams, too */
+    struct external *external;        /* nullptr: the client is one of ours */
     struct stream_slot *stream_slots; /* by number */
     uint32_t stream_count;
     struct alerts *alerts;
-    struct cues *cues;              /* NULL: no fault waits for another */
-    struct leader_answer *leaders;  /* by node; NULL: nobody asks */
+    struct cues *cues;              /* nullptr: no fault waits for another */
+    struct leader_answer *leaders;  /* by node; nullptr: nobody asks */
     nanos replicas_follow_by;       /* after a program of yours was started again; else 0 */
     nanos leader_ask_at;            /* NANOS_NEVER: not now */
-    struct verify_run *verify;      /* NULL: the scenario has none */
+    struct verify_run *verify;      /* nullptr: the scenario has none */
     struct register_run *registers; /* likewise */
     uint32_t alert_count;
     uint32_t operating;               /* so many operations are not over ... */
@@ -122,7 +121,7 @@ struct engine {
     uint32_t open;                       /* requests */
     uint32_t next_cancel;                /* requests before it are not given up any more */
     nanos cancel_at;                     /* not before that */
-    struct status_asking *status_asking; /* of programs; NULL: the clients are policies */
+    struct status_asking *status_asking; /* of programs; nullptr: the clients are policies */
     nanos status_at;          /* clients are asked for their status then; NANOS_NEVER: not at all */
     uint64_t due, ok, failed; /* measured ones, for progress */
     uint64_t turns;
@@ -148,13 +147,14 @@ struct engine {
 /* Returns the number of built-in clients. */
 static inline uint16_t engine_policy_count(const struct engine *engine)
 {
-    return engine->external != NULL ? 0 : (uint16_t)engine->scenario->client.instances;
+    return engine->external != nullptr ? 0 : (uint16_t)engine->scenario->client.instances;
 }
 
 /* Returns how many faults the run may come to have. */
 static inline size_t engine_fault_room(const struct engine *engine)
 {
-    return engine->settings->attend != NULL ? SCENARIO_FAULTS_MAX : engine->scenario->fault_count;
+    return engine->settings->attend != nullptr ? SCENARIO_FAULTS_MAX
+                                               : engine->scenario->fault_count;
 }
 
 /* operator.c: the turn of somebody who attends the run, if it is due. */

@@ -31,7 +31,7 @@ struct read_back {
 };
 
 struct read_backs {
-    struct read_back *copies; /* NULL without `local` */
+    struct read_back *copies; /* nullptr without `local` */
     struct read_back *kept;
 };
 
@@ -61,7 +61,7 @@ static uint32_t *value_at(const struct register_run *run, size_t node, size_t ke
 
 static bool has_name(const struct engine *engine, const struct register_key *key)
 {
-    return key->id != NULL || !register_step_has(engine->registers->read_back->how, "$(id)");
+    return key->id != nullptr || !register_step_has(engine->registers->read_back->how, "$(id)");
 }
 
 static bool is_wanted(const struct engine *engine, const struct register_key *key)
@@ -220,9 +220,9 @@ static struct read_back *ask_all(struct engine *engine, enum register_step step,
     *back = (struct read_back){
         .step = step,
         .how = how,
-        .question = {.method = how->method, .field = how->field != NULL ? how->field : ""},
+        .question = {.method = how->method, .field = how->field != nullptr ? how->field : ""},
         .states = states,
-        .values = ARENA_ARRAY(engine->arena, uint32_t, nodes * keys + 1),
+        .values = ARENA_ARRAY(engine->arena, uint32_t, nodes *keys + 1),
         .is_open = ARENA_ARRAY(engine->arena, bool, keys + 1),
         .limit = engine->now + ASKING_LIMIT,
     };
@@ -253,9 +253,9 @@ static struct read_back *ask_all(struct engine *engine, enum register_step step,
 static struct read_backs read_all(struct engine *engine, const uint8_t *states)
 {
     const nanos grace_end = engine->now + GRACE;
-    struct read_backs reading = {0};
+    struct read_backs reading = {};
 
-    if (engine->scenario->registers.local.path != NULL) {
+    if (engine->scenario->registers.local.path != nullptr) {
         reading.copies = ask_all(engine, REGISTER_STEP_COPY, states, grace_end);
     }
     reading.kept = ask_all(engine, REGISTER_STEP_KEPT, states, grace_end);
@@ -279,7 +279,7 @@ static void keep_worse(struct engine *engine, struct read_back *first,
     struct register_run *run = engine->registers;
 
     run->read_back = first;
-    for (size_t key = 0; first != NULL && key < run->key_count; key++) {
+    for (size_t key = 0; first != nullptr && key < run->key_count; key++) {
         const bool was_wrong = is_amiss(engine, key, false);
         for (size_t node = 0; !was_wrong && node < engine->scenario->node_count; node++) {
             if (*value_at(run, node, key) != REGISTER_UNKNOWN) {
@@ -294,17 +294,17 @@ void engine_read_back(struct engine *engine)
     const struct register_settings *settings = &engine->scenario->registers;
     struct register_run *run = engine->registers;
 
-    if (run == NULL || engine->signal != 0 || engine->run_invalid ||
-        engine->settings->attend != NULL) {
+    if (run == nullptr || engine->signal != 0 || engine->run_invalid ||
+        engine->settings->attend != nullptr) {
         return;
     }
     engine->ops->release(engine->world);
     engine_wait_once(engine, engine->now);
-    const bool counts_from_now = engine_wait_for_returns(engine) || engine->leaders != NULL;
+    const bool counts_from_now = engine_wait_for_returns(engine) || engine->leaders != nullptr;
     engine_leader_await_one(engine);
     engine_wait_until(engine, (counts_from_now ? engine->now : run->written_at) + settings->settle);
     const uint8_t *states = find_states(engine);
-    const bool awaits_writes = engine->ops->is_resending != NULL &&
+    const bool awaits_writes = engine->ops->is_resending != nullptr &&
                                engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);
     const bool awaits_replicas = engine->now < engine->replicas_follow_by;
     struct read_backs reading = read_all(engine, states);
@@ -320,7 +320,7 @@ void engine_read_back(struct engine *engine)
     if (engine->signal != 0) {
         return; /* The copies have not had their time. */
     }
-    if (reading.copies != NULL) {
+    if (reading.copies != nullptr) {
         record(engine, reading.copies);
     }
     record(engine, reading.kept);

@@ -8,7 +8,7 @@ void engine_record(struct engine *engine, struct event event)
         engine->faults_changed_at = event.at;
     }
     journal_append(engine->settings->journal, event);
-    if (engine->cues != NULL) {
+    if (engine->cues != nullptr) {
         engine_cues_see(engine, &event);
     }
 }

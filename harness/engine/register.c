@@ -41,7 +41,7 @@ static uint32_t choose_key(struct engine *engine, enum register_role role)
     struct register_run *run = engine->registers;
     size_t among = 0; /* so many of the latest keys */
 
-    if (engine->scenario->registers.write.path == NULL) {
+    if (engine->scenario->registers.write.path == nullptr) {
         among = prng_below(&run->choice, 2) == 0 ? run->key_count : 0;
     } else if (role == REGISTER_READS && prng_below(&run->choice, 4) == 0) {
         among = prng_below(&run->choice, 2) == 0 || run->key_count < YOUNG_KEYS ? run->key_count
@@ -103,7 +103,7 @@ struct world_filled engine_register_fill(struct engine *engine, uint32_t request
     const struct traffic_request *entry = entry_of(engine, request);
 
     return entry->role == REGISTER_NO_ROLE
-               ? (struct world_filled){.path = NULL}
+               ? (struct world_filled){.path = nullptr}
                : engine_register_fill_step(engine, entry, engine->registers->key_of[request],
                                            request);
 }
@@ -113,7 +113,7 @@ static void take_key(struct engine *engine, uint32_t key)
     const struct register_settings *settings = &engine->scenario->registers;
     struct register_run *run = engine->registers;
 
-    if (settings->create.field != NULL) {
+    if (settings->create.field != nullptr) {
         if (!register_is_id(engine->told)) {
             return;
         }
@@ -122,7 +122,7 @@ static void take_key(struct engine *engine, uint32_t key)
     run->keys[key].is_readable = true;
     if (run->busy_count < settings->keys) {
         run->busy[run->busy_count++] = key;
-    } else if (settings->write.path == NULL) {
+    } else if (settings->write.path == nullptr) {
         run->busy[key % settings->keys] = key;
     } else if (run->keys[key].is_spare) {
         ARENA_GROW(engine->arena, run->spares, run->spare_count, run->spare_capacity);
@@ -156,7 +156,7 @@ void engine_register_end(struct engine *engine, const struct event *end)
     if (role == REGISTER_CREATES && engine->requests[request].acknowledged) {
         take_key(engine, news.key);
     }
-    if (engine->settings->attend == NULL) { /* A run that stays up is not judged. */
+    if (engine->settings->attend == nullptr) { /* A run that stays up is not judged. */
         engine_record(engine, (struct event){.at = end->at,
                                              .node = end->node,
                                              .kind = EVENT_REGISTER,

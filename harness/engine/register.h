@@ -6,7 +6,7 @@
 #include "scenario/register.h"
 
 struct register_key {
-    const char *id;   /* that the server gave it; NULL: none */
+    const char *id;   /* that the server gave it; nullptr: none */
     uint32_t creator; /* the request that wrote it first */
     uint32_t latest;  /* of its acknowledged writes the one that began last */
     bool is_readable; /* it was acknowledged, with its id if it needs one */
@@ -28,7 +28,7 @@ struct register_run {
     nanos written_at; /* the last write ended then */
     struct prng choice;
     struct register_buffer path, body;
-    struct read_back *read_back; /* NULL: nobody is being asked */
+    struct read_back *read_back; /* nullptr: nobody is being asked */
 };
 
 /* register.c: the readers and writers in the traffic. Other requests are left as they are. */

@@ -62,7 +62,7 @@ static int drive(struct runner *runner, struct arena *arena, struct run_result *
         .shuns_relays = runner->shuns_relays,
     };
     struct world *world = runner->options->open(runner->options->context, &settings, reterr);
-    if (world == NULL) {
+    if (world == nullptr) {
         return -1;
     }
     const struct engine_settings engine = {
@@ -71,7 +71,7 @@ static int drive(struct runner *runner, struct arena *arena, struct run_result *
         .run_id = (uint64_t)run->started_realtime,
         .world = world,
         .journal = journal,
-        .progress = runner->options->progress == NULL ? NULL : show,
+        .progress = runner->options->progress == nullptr ? nullptr : show,
         .context = runner,
         .is_drill = runner->options->is_drill,
     };
@@ -104,7 +104,7 @@ static int run_once(struct runner *runner, struct run_result *run, struct error 
         }
         verdict_take_notes(runner->arena, &journal, run);
         verdict_note_disks(runner->arena, &journal, run);
-        if (runner->options->journal != NULL) {
+        if (runner->options->journal != nullptr) {
             status = runner->options->journal(runner->options->context, runner->result, run,
                                               &journal, reterr);
         }
@@ -125,8 +125,8 @@ static struct run_result *add_run(struct runner *runner, uint32_t number, uint32
         .index = (uint32_t)result->run_count,
         .rerun_of = rerun_of,
         .seed = seed,
-        .scenario = schedules != NULL ? schedules[number]
-                                      : chaos_resolve(runner->arena, runner->scenario, seed),
+        .scenario = schedules != nullptr ? schedules[number]
+                                         : chaos_resolve(runner->arena, runner->scenario, seed),
     };
     return run;
 }

@@ -10,7 +10,6 @@
 #include "scenario/scenario.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A look at a run that is under way, for a person on a terminal. */
@@ -22,12 +21,12 @@ struct progress {
     nanos now;                           /* of the run; negative in warm-up */
     uint64_t due, ok, failed, in_flight; /* of measured requests so far */
     uint16_t serving;                    /* node that served last, NODE_NONE */
-    const char *next_fault;              /* "kill primary" or NULL */
+    const char *next_fault;              /* "kill primary" or nullptr */
     nanos next_fault_at;
 };
 
 struct runner_options {
-    /* Opens the world of one run; NULL: *reterr says why not. */
+    /* Opens the world of one run; nullptr: *reterr says why not. */
     struct world *(*open)(void *context, const struct world_settings *settings,
                           struct error *reterr);
     bool virtual_time; /* the worlds' time is their own: no clock is read, wall times are 0 */
@@ -36,12 +35,12 @@ struct runner_options {
     uint64_t seed;
     uint32_t repeat; /* 0: as the scenario says */
     /* One a run (reruns share it): what it runs in place of the scenario with the chaos of its seed
-       resolved. NULL: none. */
+       resolved. nullptr: none. */
     const struct scenario *const *schedules;
     bool lacks_runs; /* An interruption had prevented some, so these prove no pass. */
-    /* Called about ten times a second; must not block. May be NULL. */
+    /* Called about ten times a second; must not block. May be nullptr. */
     void (*progress)(void *context, const struct progress *progress);
-    /* Called after each run with its whole journal, for --journal; may be NULL. -1 ends the
+    /* Called after each run with its whole journal, for --journal; may be nullptr. -1 ends the
        scenario. */
     int (*journal)(void *context, const struct scenario_result *result,
                    const struct run_result *run, const struct journal *journal,

@@ -115,8 +115,8 @@ void engine_do_status(struct engine *engine)
         return;
     }
     for (uint16_t client = 0; client < clients_asked(engine->scenario); client++) {
-        bool understands = engine->status_asking == NULL ? ask_policy(engine, client)
-                                                         : ask_program(engine, client);
+        bool understands = engine->status_asking == nullptr ? ask_policy(engine, client)
+                                                            : ask_program(engine, client);
         is_understood = is_understood || understands;
     }
     /* Questions that were missed are skipped. */

@@ -13,7 +13,7 @@ void engine_streams_init(struct engine *engine)
     if (engine->stream_count == 0) {
         return;
     }
-    if (engine->external == NULL) {
+    if (engine->external == nullptr) {
         engine->streams = ARENA_ARRAY(engine->arena, struct streams *, instances);
     }
     for (uint16_t client = 0; client < engine_policy_count(engine); client++) {
@@ -115,10 +115,11 @@ static void step(struct engine *engine, uint16_t client, const struct stream_inp
 void engine_streams_begin(struct engine *engine)
 {
     static const struct stream_input begin = {.kind = STREAM_INPUT_BEGIN};
-    if (engine->external != NULL) {
+    if (engine->external != nullptr) {
         engine_external_streams_begin(engine);
     }
-    for (uint16_t i = 0; engine->streams != NULL && i < engine->scenario->client.instances; i++) {
+    for (uint16_t i = 0; engine->streams != nullptr && i < engine->scenario->client.instances;
+         i++) {
         step(engine, i, &begin, engine->now);
     }
 }
@@ -126,7 +127,7 @@ void engine_streams_begin(struct engine *engine)
 nanos engine_streams_deadline(const struct engine *engine)
 {
     nanos until = NANOS_NEVER;
-    if (engine->streams == NULL || engine->traffic_over) {
+    if (engine->streams == nullptr || engine->traffic_over) {
         return until;
     }
     for (uint32_t client = 0; client < engine->scenario->client.instances; client++) {
@@ -139,7 +140,7 @@ void engine_do_stream_deadlines(struct engine *engine)
 {
     static const struct stream_input deadline = {.kind = STREAM_INPUT_DEADLINE};
     uint32_t done = 0;
-    if (engine->streams == NULL || engine->traffic_over) {
+    if (engine->streams == nullptr || engine->traffic_over) {
         return;
     }
     for (uint16_t client = 0; client < engine->scenario->client.instances; client++) {
@@ -154,14 +155,14 @@ void engine_do_stream_deadlines(struct engine *engine)
 void engine_streams_beliefs(struct engine *engine, uint16_t client)
 {
     static const struct stream_input beliefs = {.kind = STREAM_INPUT_BELIEFS};
-    if (engine->streams != NULL && !engine->traffic_over) {
+    if (engine->streams != nullptr && !engine->traffic_over) {
         step(engine, client, &beliefs, engine->now);
     }
 }
 
 static const char *why_ended(const struct world_event *seen)
 {
-    if (seen->stream.why != NULL) {
+    if (seen->stream.why != nullptr) {
         return seen->stream.why;
     }
     if (seen->stream.outcome != OUTCOME_ANSWER) {
@@ -211,13 +212,13 @@ void engine_stream_seen(struct engine *engine, const struct world_event *seen)
         .hint = seen->stream.hint,
     };
     CHECK(ref.stream < engine->stream_count && engine->stream_slots[ref.stream].opening == ref.id);
-    if (engine->external != NULL && seen->node != NODE_NONE) {
+    if (engine->external != nullptr && seen->node != NODE_NONE) {
         engine->stream_slots[ref.stream].node = seen->node; /* the program may move on its own */
     }
     if (seen->kind == WORLD_EVENT_STREAM_OPENED || seen->kind == WORLD_EVENT_STREAM_ENDED) {
         record_seen(engine, seen);
     }
-    if (engine->external != NULL) {
+    if (engine->external != nullptr) {
         if (seen->kind == WORLD_EVENT_STREAM_EVENT) {
             record(engine, seen->at, ref,
                    (struct event){.kind = EVENT_STREAM_EVENT,

@@ -20,7 +20,7 @@ bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 static void end_faults(struct engine *engine)
 {
     engine->verify->keeps_faults = false;
-    if (engine->ops->release != NULL) {
+    if (engine->ops->release != nullptr) {
         engine->ops->release(engine->world);
     }
 }
@@ -129,7 +129,7 @@ void engine_verify_init(struct engine *engine)
 {
     const struct scenario *scenario = engine->scenario;
 
-    if (!scenario->verify.enabled || engine->ops->look_up == NULL) {
+    if (!scenario->verify.enabled || engine->ops->look_up == nullptr) {
         return;
     }
     engine->verify = ARENA_NEW(engine->arena, struct verify_run);
@@ -232,10 +232,10 @@ static bool look_for_writes(struct engine *engine, nanos limit)
     }
     has_time = await_answers(engine, limit) && has_time;
     /* A 0 holds nothing, unless it is the number of that write, as the others had theirs. */
-    if (engine->verify->zero != NULL) {
+    if (engine->verify->zero != nullptr) {
         engine->verify->zero->looked_up.holds |= engine->verify->echoes;
         engine_verify_record(engine, 0, engine->verify->zero, true);
-        engine->verify->zero = NULL;
+        engine->verify->zero = nullptr;
     }
     return has_writes && has_time;
 }
@@ -373,7 +373,7 @@ static bool may_hide_new_leader(const struct engine *engine)
 
 void engine_verify(struct engine *engine)
 {
-    if (engine->verify == NULL) {
+    if (engine->verify == nullptr) {
         return;
     }
     engine_verify_end_early(engine);

@@ -45,7 +45,7 @@ struct verify_run {
     bool keeps_faults;             /* those without an end are still in force */
     bool was_answered;             /* by what callers depend on */
     uint32_t pauses;               /* since that was busy */
-    struct world_event *zero;      /* the answer for write 0 if it was "0", or NULL */
+    struct world_event *zero;      /* the answer for write 0 if it was "0", or nullptr */
     struct world_event last_trial; /* the last that was answered at all, without its value */
     bool is_early_over;            /* no early question waits any more */
     bool is_second_look;           /* these were found once, so only their absence is news */

@@ -41,10 +41,10 @@ void engine_verify_choose_early(struct engine *engine)
 /* Behind a load balancer each of the early questions is put to the nodes themselves, too. */
 void engine_verify_begin(struct engine *engine)
 {
-    _Static_assert(2 * LOOKUPS_EARLY <= LOOKUPS_AT_ONCE, "the early questions go out together");
+    static_assert(2 * LOOKUPS_EARLY <= LOOKUPS_AT_ONCE, "the early questions go out together");
     struct verify_run *verify = engine->verify;
 
-    if (verify == NULL) {
+    if (verify == nullptr) {
         return;
     }
     if (engine->scenario->client.profile == PROFILE_DIRECT && engine->scenario->node_count > 1) {
@@ -62,7 +62,7 @@ void engine_verify_begin(struct engine *engine)
 /* Under a fault the questions would count among its hits. */
 void engine_verify_repeat_early(struct engine *engine, uint32_t ended)
 {
-    if (engine->verify == NULL || !engine_verify_is_to_be_found(engine, ended) ||
+    if (engine->verify == nullptr || !engine_verify_is_to_be_found(engine, ended) ||
         engine->now >= engine->fault_at) {
         return;
     }

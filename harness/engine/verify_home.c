@@ -13,7 +13,7 @@ enum { LAST_WRITES = 20, STAYS_FROM = 3 };
 void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
                               bool has_accepted)
 {
-    if (engine->verify == NULL || request >= scenario_request_count(engine->scenario)) {
+    if (engine->verify == nullptr || request >= scenario_request_count(engine->scenario)) {
         return;
     }
     struct taker *taker = &engine->verify->takers[request];

@@ -250,7 +250,7 @@ static void take_world_event(struct engine *engine, const struct world_event *se
     case WORLD_EVENT_LOOKED_UP:
         if (seen->looked_up.lookup == LOOKUP_LEADER) {
             engine_leader_hear(engine, seen);
-        } else if (engine->registers != NULL) {
+        } else if (engine->registers != nullptr) {
             engine_read_back_hear(engine, seen);
         } else {
             engine_verify_hear(engine, seen);

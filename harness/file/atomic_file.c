@@ -46,10 +46,10 @@ int atomic_file_open(struct atomic_file *file, struct arena *arena, const char *
                      struct error *reterr)
 {
     const char *slash = strrchr(path, '/');
-    const char *folder = slash == NULL   ? "."
-                         : slash == path ? "/"
-                                         : arena_copy(arena, path, (size_t)(slash - path));
-    const char *name = slash == NULL ? path : slash + 1;
+    const char *folder = slash == nullptr ? "."
+                         : slash == path  ? "/"
+                                          : arena_copy(arena, path, (size_t)(slash - path));
+    const char *name = slash == nullptr ? path : slash + 1;
 
     *file = (struct atomic_file){
         .path = arena_copy(arena, path, strlen(path)),

@@ -7,7 +7,6 @@
 #include "base/arena.h"
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct atomic_file {

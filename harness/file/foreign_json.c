@@ -39,7 +39,7 @@ static long code_unit(const char *at, const char *end)
         return -1;
     }
     memcpy(digits, at + 2, 4);
-    return strspn(digits, "0123456789abcdefABCDEF") == 4 ? strtol(digits, NULL, 16) : -1;
+    return strspn(digits, "0123456789abcdefABCDEF") == 4 ? strtol(digits, nullptr, 16) : -1;
 }
 
 static bool is_surrogate(long unit, long first)
@@ -97,24 +97,24 @@ static void mend_string(struct json_mending *m)
 
 static bool is_token_byte(char byte)
 {
-    return byte != '\0' && strchr(TOKEN_BYTES, byte) != NULL;
+    return byte != '\0' && strchr(TOKEN_BYTES, byte) != nullptr;
 }
 
 static bool is_long_integer(const char *token)
 {
     errno = 0;
-    long long value = strtoll(token, NULL, 10);
+    long long value = strtoll(token, nullptr, 10);
     bool is_beyond = (value == LLONG_MAX || value == LLONG_MIN) && errno == ERANGE;
     return is_beyond && token[strspn(token, "-0123456789")] == '\0';
 }
 
-/* What jansson takes for a token that stands for no finite number; NULL: the token itself. */
+/* What jansson takes for a token that stands for no finite number; nullptr: the token itself. */
 static const char *finite_instead(const char *token)
 {
-    char *end = NULL;
+    char *end = nullptr;
     double value = strtod(token, &end);
     if (*end != '\0' || isfinite(value)) {
-        return NULL;
+        return nullptr;
     }
     return isnan(value) ? "null" : value < 0 ? "-1e308" : "1e308";
 }
@@ -135,7 +135,7 @@ static void mend_token(struct json_mending *m)
         text_add(&m->out, "\"");
         text_add_bytes(&m->out, token, (size_t)(m->at - token));
         text_add(&m->out, "\"");
-    } else if (instead != NULL) {
+    } else if (instead != nullptr) {
         m->out.length = begin;
         text_add(&m->out, instead);
     }
@@ -161,7 +161,7 @@ static void mend_text(struct json_mending *m)
             mend_string(m);
         } else if (is_token_byte(*m->at)) {
             mend_token(m);
-        } else if (*m->at != '\0' && strchr("[]{}", *m->at) != NULL) {
+        } else if (*m->at != '\0' && strchr("[]{}", *m->at) != nullptr) {
             mend_bracket(m);
         } else {
             text_add_bytes(&m->out, m->at++, 1);
@@ -175,10 +175,10 @@ static json_t *load_mended(const char *bytes, size_t length)
     size_t capacity = GROWTH_MAX * length + 1;
     struct json_mending m = {.at = bytes, .end = bytes + length};
     char *copy = malloc(capacity);
-    CHECK_MEMORY(copy != NULL);
+    CHECK_MEMORY(copy != nullptr);
     text_init(&m.out, copy, capacity);
     mend_text(&m);
-    json_t *value = json_loadb(m.out.data, m.out.length, JSON_DECODE_ANY, NULL);
+    json_t *value = json_loadb(m.out.data, m.out.length, JSON_DECODE_ANY, nullptr);
     free(copy);
     return value;
 }
@@ -186,11 +186,11 @@ static json_t *load_mended(const char *bytes, size_t length)
 json_t *foreign_json_load(const char *bytes, size_t length)
 {
     if (length == 0) {
-        return NULL;
+        return nullptr;
     }
     size_t mark = encoding_mark_length(bytes, length);
-    json_t *value = json_loadb(bytes + mark, length - mark, JSON_DECODE_ANY, NULL);
-    return value != NULL ? value : load_mended(bytes + mark, length - mark);
+    json_t *value = json_loadb(bytes + mark, length - mark, JSON_DECODE_ANY, nullptr);
+    return value != nullptr ? value : load_mended(bytes + mark, length - mark);
 }
 
 bool foreign_json_count(const json_t *value, uint64_t *ret)

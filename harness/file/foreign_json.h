@@ -6,14 +6,13 @@
 #ifndef BASCULE_FILE_FOREIGN_JSON_H
 #define BASCULE_FILE_FOREIGN_JSON_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 struct json_t;
 
-/* NULL: it is no JSON. Whatever no C string can hold stands as U+FFFD in it, an integer beyond 64
-   bits is a string of its digits, a number beyond a double is 1e308, NaN is null, and so is what
+/* nullptr: it is no JSON. Whatever no C string can hold stands as U+FFFD in it, an integer beyond
+   64 bits is a string of its digits, a number beyond a double is 1e308, NaN is null, and so is what
    lies more than 1,000 levels deep. Takes time and memory in proportion to length. */
 struct json_t *foreign_json_load(const char *bytes, size_t length);
 

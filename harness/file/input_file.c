@@ -46,13 +46,13 @@ bool input_file_is_regular(const char *path)
 char *input_file_text(struct arena *arena, const char *path, size_t limit, size_t *ret_length)
 {
     char *text = ARENA_ARRAY(arena, char, limit + 1);
-    FILE *file = input_file_is_regular(path) ? fopen(path, "re") : NULL;
+    FILE *file = input_file_is_regular(path) ? fopen(path, "re") : nullptr;
 
-    if (file == NULL) {
-        return NULL;
+    if (file == nullptr) {
+        return nullptr;
     }
     *ret_length = fread(text, 1, limit, file);
     bool good = ferror(file) == 0;
     (void)fclose(file);
-    return good ? text : NULL;
+    return good ? text : nullptr;
 }

@@ -5,8 +5,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
-
 /* A descriptor, close-on-exec, to be read until its end; -1 and errno. Of a named pipe it waits up
    to 1 s for somebody who writes into it: without one it reads as empty. */
 int input_file_open(const char *path);
@@ -14,7 +12,7 @@ int input_file_open(const char *path);
 /* Whether it may be read once more: a pipe is empty then. */
 bool input_file_is_regular(const char *path);
 
-/* Returns the first bytes of a regular file, terminated, or NULL. */
+/* Returns the first bytes of a regular file, terminated, or nullptr. */
 char *input_file_text(struct arena *arena, const char *path, size_t limit, size_t *ret_length);
 
 #endif

@@ -1,6 +1,7 @@
 /* Reads JSON that others may have written or edited, and finds the line of a mistake. */
 #include "file/json_file.h"
 
+#include "base/check.h"
 #include "base/encoding.h"
 #include "base/utf8.h"
 #include "file/input_file.h"
@@ -46,7 +47,7 @@ static int read_all(struct json_file *file, int fd, size_t limit, struct error *
         if (file->length == capacity) {
             capacity = capacity == 0 ? BYTES_FIRST : 2 * capacity;
             char *more = realloc(file->bytes, capacity);
-            if (more == NULL) {
+            if (more == nullptr) {
                 return error_os(reterr, errno, "%s: error: cannot be read", file->path);
             }
             file->bytes = more;
@@ -98,7 +99,7 @@ static size_t walk_members(const struct json_file *file, const char *key, bool *
     while (at < file->length) {
         char byte = file->bytes[at];
         size_t next = byte == '"' ? behind_text(file, at) : at + 1;
-        if (byte == '"' && depth == 1 && key != NULL && is_key(file, at, next, key)) {
+        if (byte == '"' && depth == 1 && key != nullptr && is_key(file, at, next, key)) {
             return at;
         }
         depth += byte == '{' || byte == '[' ? 1 : 0;
@@ -143,7 +144,7 @@ static bool is_cut(const struct json_file *file, size_t consumed)
 {
     bool open = false;
 
-    (void)walk_members(file, NULL, &open);
+    (void)walk_members(file, nullptr, &open);
     return open && consumed + UTF8_MAX > file->length;
 }
 
@@ -156,11 +157,12 @@ static int parse_text(struct json_file *file, struct arena *arena, struct error 
         return json_file_complain(file, 0, reterr, "the file is UTF-16: save it as UTF-8");
     }
     if (mark > 0) {
+        CHECK(file->bytes != nullptr);
         file->length -= mark;
         memmove(file->bytes, file->bytes + mark, file->length);
     }
     file->value = json_loadb(file->bytes, file->length, JSON_REJECT_DUPLICATES, &error);
-    if (file->value != NULL) {
+    if (file->value != nullptr) {
         return 0;
     }
     size_t consumed = error.position > 0 ? (size_t)error.position : 0;

@@ -29,7 +29,8 @@ size_t json_file_member(const struct json_file *file, const char *key);
 
 /* "PATH:LINE:COLUMN: error: TEXT"; at: in bytes. Lines and columns, of characters, count from 1.
    Returns -1. */
+[[gnu::format(printf, 4, 5)]]
 int json_file_complain(const struct json_file *file, size_t at, struct error *reterr,
-                       const char *format, ...) __attribute__((format(printf, 4, 5)));
+                       const char *format, ...);
 
 #endif

@@ -10,10 +10,10 @@ void process_name_read(pid_t pid, char *name, int size)
 
     (void)snprintf(path, sizeof path, "/proc/%d/comm", (int)pid);
     FILE *file = fopen(path, "re");
-    if (file == NULL) {
+    if (file == nullptr) {
         return;
     }
-    if (fgets(name, size, file) != NULL) {
+    if (fgets(name, size, file) != nullptr) {
         name[strcspn(name, "\n")] = '\0';
     }
     (void)fclose(file);

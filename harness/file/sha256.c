@@ -12,7 +12,7 @@ const char *sha256_hex(const void *bytes, size_t length, char buffer[static SHA2
     unsigned char digest[EVP_MAX_MD_SIZE];
     unsigned count = 0;
 
-    CHECK(EVP_Digest(bytes, length, digest, &count, EVP_sha256(), NULL) == 1);
+    CHECK(EVP_Digest(bytes, length, digest, &count, EVP_sha256(), nullptr) == 1);
     CHECK(2 * count + 1 == SHA256_HEX_MAX);
     for (size_t i = 0; i < count; i++) {
         buffer[2 * i] = digits[digest[i] >> 4];
@@ -28,5 +28,5 @@ uint64_t sha256_head(const void *bytes, size_t length)
 
     sha256_hex(bytes, length, hex);
     hex[2 * sizeof(uint64_t)] = '\0';
-    return strtoull(hex, NULL, 16);
+    return strtoull(hex, nullptr, 16);
 }

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdalign.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,8 +10,8 @@
 /* The first record lies here: the header has pages of its own. */
 #define RECORDS_OFFSET 8192
 
-_Static_assert(sizeof(struct execution_log_header) <= RECORDS_OFFSET, "the header has grown");
-_Static_assert(RECORDS_OFFSET % alignof(struct execution_record) == 0, "records are misaligned");
+static_assert(sizeof(struct execution_log_header) <= RECORDS_OFFSET, "the header has grown");
+static_assert(RECORDS_OFFSET % alignof(struct execution_record) == 0, "records are misaligned");
 
 static size_t log_bytes(uint32_t capacity)
 {
@@ -28,7 +27,7 @@ static uint32_t log_capacity(const struct execution_log *log)
 
 static int map(struct execution_log *log, int fd, size_t bytes, struct error *reterr)
 {
-    void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    void *memory = mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 
     if (memory == MAP_FAILED) {
         return error_os(reterr, errno, "cannot map the execution log");
@@ -100,10 +99,10 @@ int execution_log_open(struct execution_log *log, int fd, struct error *reterr)
 
 void execution_log_close(struct execution_log *log)
 {
-    if (log->header != NULL) {
+    if (log->header != nullptr) {
         (void)munmap(log->header, log->bytes);
     }
-    *log = (struct execution_log){0};
+    *log = (struct execution_log){};
 }
 
 struct execution_record *execution_log_begin(struct execution_log *log)
@@ -112,7 +111,7 @@ struct execution_record *execution_log_begin(struct execution_log *log)
 
     if (index >= log_capacity(log)) {
         atomic_store_explicit(&log->header->full, 1, memory_order_release);
-        return NULL;
+        return nullptr;
     }
     atomic_store_explicit(&log->header->count, index + 1, memory_order_release);
     return &log->records[index];
@@ -132,14 +131,14 @@ static struct execution_hits *hits_of(const struct execution_log *log, uint32_t 
             return place;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void execution_log_note_hits(struct execution_log *log, uint32_t fault, uint64_t hits)
 {
     struct execution_hits *place = hits_of(log, fault);
 
-    if (place != NULL) {
+    if (place != nullptr) {
         atomic_store_explicit(&place->hits, hits, memory_order_relaxed);
         atomic_store_explicit(&place->fault, fault + 1, memory_order_release);
     }
@@ -149,7 +148,7 @@ uint64_t execution_log_hits(const struct execution_log *log, uint32_t fault)
 {
     const struct execution_hits *place = hits_of(log, fault);
 
-    if (place == NULL || atomic_load_explicit(&place->fault, memory_order_acquire) == 0) {
+    if (place == nullptr || atomic_load_explicit(&place->fault, memory_order_acquire) == 0) {
         return 0;
     }
     return atomic_load_explicit(&place->hits, memory_order_relaxed);

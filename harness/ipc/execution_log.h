@@ -8,7 +8,6 @@
 #include "base/nanos.h"
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -76,7 +75,7 @@ int execution_log_create(struct execution_log *log, uint32_t capacity, uint16_t 
 int execution_log_open(struct execution_log *log, int fd, struct error *reterr);
 void execution_log_close(struct execution_log *log);
 
-/* Stub: a fresh record, NULL when full (and `full` is set). The caller fills it and calls
+/* Stub: a fresh record, nullptr when full (and `full` is set). The caller fills it and calls
    commit. */
 struct execution_record *execution_log_begin(struct execution_log *log);
 void execution_record_commit(struct execution_record *record);

@@ -56,7 +56,7 @@ static uint32_t raise_descriptor_limit(void)
 
 static int serve(const struct helper *helper)
 {
-    struct error error = {0};
+    struct error error = {};
 
     if (!is_control_socket(helper->control_fd)) {
         (void)fprintf(stderr,

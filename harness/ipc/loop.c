@@ -47,8 +47,8 @@ static int open_epoll(struct loop *loop, struct error *reterr)
     if (loop->epoll < 0) {
         return error_os(reterr, errno, "cannot make an event loop");
     }
-    const struct timespec at_once = {0};
-    if (epoll_pwait2(loop->epoll, loop->batch, 1, &at_once, NULL) < 0) {
+    const struct timespec at_once = {};
+    if (epoll_pwait2(loop->epoll, loop->batch, 1, &at_once, nullptr) < 0) {
         return error_os(reterr, errno, "cannot wait exactly (epoll_pwait2, Linux 5.11 or newer)");
     }
     loop->usual_slack_ns = prctl(PR_GET_TIMERSLACK);
@@ -61,7 +61,7 @@ static int open_epoll(struct loop *loop, struct error *reterr)
 struct loop *loop_new(struct error *reterr)
 {
     struct loop *loop = calloc(1, sizeof *loop);
-    CHECK_MEMORY(loop != NULL);
+    CHECK_MEMORY(loop != nullptr);
     loop->epoll = -1;
     loop->signals = -1;
     CHECK(sigemptyset(&loop->taken) == 0);
@@ -73,8 +73,8 @@ struct loop *loop_new(struct error *reterr)
 
 struct loop *loop_free(struct loop *loop)
 {
-    if (loop == NULL) {
-        return NULL;
+    if (loop == nullptr) {
+        return nullptr;
     }
     if (loop->signals >= 0) {
         close(loop->signals);
@@ -86,7 +86,7 @@ struct loop *loop_free(struct loop *loop)
         (void)prctl(PR_SET_TIMERSLACK, (unsigned long)loop->usual_slack_ns);
     }
     free(loop);
-    return NULL;
+    return nullptr;
 }
 
 static uint32_t epoll_events_of(unsigned interest)
@@ -119,7 +119,7 @@ static void forget_pending(struct loop *loop, const struct loop_watch *watch)
 {
     for (int i = loop->batch_next; i < loop->batch_count; i++) {
         if (loop->batch[i].data.ptr == watch) {
-            loop->batch[i].data.ptr = NULL;
+            loop->batch[i].data.ptr = nullptr;
         }
     }
 }
@@ -135,7 +135,7 @@ static void remove_watch(struct loop *loop, struct loop_watch *watch)
     loop_forget(loop, watch);
     /* libcurl closes a socket that never connected before it says so: then it has left epoll by
        itself. */
-    if (epoll_ctl(loop->epoll, EPOLL_CTL_DEL, watch->fd, NULL) != 0) {
+    if (epoll_ctl(loop->epoll, EPOLL_CTL_DEL, watch->fd, nullptr) != 0) {
         CHECK(errno == EBADF || errno == ENOENT);
     }
 }
@@ -169,7 +169,7 @@ static void signals_ready(struct loop_watch *watch, unsigned events)
 bool loop_signal_is_ignored(int signal)
 {
     struct sigaction action;
-    CHECK(sigaction(signal, NULL, &action) == 0);
+    CHECK(sigaction(signal, nullptr, &action) == 0);
     return (action.sa_flags & SA_SIGINFO) == 0 && action.sa_handler == SIG_IGN;
 }
 
@@ -178,7 +178,7 @@ int loop_take_signals(struct loop *loop, const int *signals, int count, struct e
     for (int i = 0; i < count; i++) {
         CHECK(loop_signal_is_ignored(signals[i]) || sigaddset(&loop->taken, signals[i]) == 0);
     }
-    if (sigprocmask(SIG_BLOCK, &loop->taken, NULL) != 0) {
+    if (sigprocmask(SIG_BLOCK, &loop->taken, nullptr) != 0) {
         return error_os(reterr, errno, "cannot block signals");
     }
     bool first = loop->signals < 0;
@@ -227,7 +227,7 @@ static int wait_exactly(struct loop *loop, nanos until)
         .tv_sec = (until - now) / NANOS_PER_S,
         .tv_nsec = (until - now) % NANOS_PER_S,
     };
-    return epoll_pwait2(loop->epoll, loop->batch, LOOP_BATCH_MAX, &left, NULL);
+    return epoll_pwait2(loop->epoll, loop->batch, LOOP_BATCH_MAX, &left, nullptr);
 }
 
 int loop_wait(struct loop *loop, nanos until)
@@ -243,7 +243,7 @@ int loop_wait(struct loop *loop, nanos until)
     while (loop->batch_next < loop->batch_count) {
         const struct epoll_event *event = &loop->batch[loop->batch_next++];
         struct loop_watch *watch = event->data.ptr;
-        if (watch != NULL) {
+        if (watch != nullptr) {
             watch->ready(watch, loop_events_of(event->events));
         }
     }

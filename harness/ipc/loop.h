@@ -24,10 +24,10 @@ struct loop_watch {
     unsigned watched; /* the loop's own: the interest it holds, 0: none */
 };
 
-/* NULL on failure. Until it is freed this thread has a timer slack of its own, and so have forked
-   children; world/spawn.h gives programs the usual one. */
+/* nullptr on failure. Until it is freed this thread has a timer slack of its own, and so have
+   forked children; world/spawn.h gives programs the usual one. */
 struct loop *loop_new(struct error *reterr);
-struct loop *loop_free(struct loop *loop); /* accepts NULL, returns NULL */
+struct loop *loop_free(struct loop *loop); /* accepts nullptr, returns nullptr */
 
 nanos loop_clock(void); /* CLOCK_MONOTONIC now */
 

@@ -28,7 +28,7 @@ static bool put_route(int fd, const struct stub_route *route)
         .method = route->method, .status = route->status, .is_json = route->body.is_json};
 
     for (size_t i = 0; i < TEXTS; i++) {
-        record.sizes[i] = texts[i] != NULL ? (uint32_t)strlen(texts[i]) + 1 : 0;
+        record.sizes[i] = texts[i] != nullptr ? (uint32_t)strlen(texts[i]) + 1 : 0;
     }
     bool written = put(fd, &record, sizeof record);
     for (size_t i = 0; written && i < TEXTS; i++) {
@@ -53,14 +53,15 @@ int routes_file_create(struct stub_routes routes)
 static bool take_route(int fd, struct arena *arena, struct stub_route *ret)
 {
     struct route_record record;
-    char *texts[TEXTS] = {NULL};
+    char *texts[TEXTS] = {nullptr};
 
     if (read(fd, &record, sizeof record) != (ssize_t)sizeof record) {
         return false;
     }
     for (size_t i = 0; i < TEXTS; i++) {
-        texts[i] = record.sizes[i] > 0 ? arena_alloc(arena, record.sizes[i]) : NULL;
-        if (texts[i] != NULL && read(fd, texts[i], record.sizes[i]) != (ssize_t)record.sizes[i]) {
+        texts[i] = record.sizes[i] > 0 ? arena_alloc(arena, record.sizes[i]) : nullptr;
+        if (texts[i] != nullptr &&
+            read(fd, texts[i], record.sizes[i]) != (ssize_t)record.sizes[i]) {
             return false;
         }
     }

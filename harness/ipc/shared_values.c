@@ -20,7 +20,7 @@ int shared_values_create(uint32_t capacity)
 int shared_values_map(int fd, uint32_t capacity, struct shared_values **ret, struct error *reterr)
 {
     void *memory =
-        mmap(NULL, shared_values_bytes(capacity), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+        mmap(nullptr, shared_values_bytes(capacity), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     int failure = errno;
 
     close(fd);

@@ -10,7 +10,6 @@
 #include "scenario/stub_capacity.h"
 #include "scenario/stub_routes.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CONTROL_VERSION   3

@@ -310,7 +310,7 @@ static void take(struct websocket_frames *frames, const struct wslay_frame_iocb 
     if (!frames->in_frame) {
         begin_frame(frames, frame);
     }
-    if (frames->why != NULL) {
+    if (frames->why != nullptr) {
         return;
     }
     CHECK(frame->data_length <= frames->frame_left);
@@ -332,8 +332,8 @@ int websocket_frames_feed(struct websocket_frames *frames, const char *bytes, si
 {
     frames->in = bytes;
     frames->in_length = length;
-    while (frames->why == NULL && !frames->close_received) {
-        struct wslay_frame_iocb frame = {0};
+    while (frames->why == nullptr && !frames->close_received) {
+        struct wslay_frame_iocb frame = {};
         ssize_t got = wslay_frame_recv(frames->context, &frame);
 
         if (got == WSLAY_ERR_WANT_READ) {
@@ -345,9 +345,9 @@ int websocket_frames_feed(struct websocket_frames *frames, const char *bytes, si
             take(frames, &frame);
         }
     }
-    frames->in = NULL;
+    frames->in = nullptr;
     frames->in_length = 0;
-    return frames->why == NULL ? 0 : error_plain(reterr, "%s", frames->why);
+    return frames->why == nullptr ? 0 : error_plain(reterr, "%s", frames->why);
 }
 
 /* ---- beginning and end ---- */
@@ -361,7 +361,7 @@ struct websocket_frames *websocket_frames_new(const struct websocket_frames_sett
     };
     struct websocket_frames *frames = calloc(1, sizeof *frames);
 
-    CHECK_MEMORY(frames != NULL);
+    CHECK_MEMORY(frames != nullptr);
     frames->settings = *settings;
     if (frames->settings.capacity > WEBSOCKET_MESSAGE_MAX) {
         frames->settings.capacity = WEBSOCKET_MESSAGE_MAX;
@@ -374,9 +374,9 @@ struct websocket_frames *websocket_frames_new(const struct websocket_frames_sett
 
 struct websocket_frames *websocket_frames_free(struct websocket_frames *frames)
 {
-    if (frames != NULL) {
+    if (frames != nullptr) {
         wslay_frame_context_free(frames->context);
         free(frames);
     }
-    return NULL;
+    return nullptr;
 }

@@ -13,7 +13,6 @@
 
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -61,7 +60,7 @@ struct websocket_frames_settings {
 struct websocket_frames;
 
 struct websocket_frames *websocket_frames_new(const struct websocket_frames_settings *settings);
-struct websocket_frames *websocket_frames_free(struct websocket_frames *frames); /* gives NULL */
+struct websocket_frames *websocket_frames_free(struct websocket_frames *frames); /* gives nullptr */
 
 /* Bytes from the peer. -1: it broke the rules; what is left to send is the close that says so.
    After a close, bytes are ignored. */

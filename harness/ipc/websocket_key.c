@@ -29,7 +29,7 @@ void websocket_key_draw(struct prng *prng, char ret[static WEBSOCKET_KEY_MAX])
 
 bool websocket_key_is_valid(const char *key)
 {
-    return key != NULL && strlen(key) == KEY_TEXT && strspn(key, alphabet) == KEY_TEXT - 2 &&
+    return key != nullptr && strlen(key) == KEY_TEXT && strspn(key, alphabet) == KEY_TEXT - 2 &&
            strcmp(key + KEY_TEXT - 2, "==") == 0;
 }
 
@@ -42,7 +42,7 @@ void websocket_key_accept(const char *key, char ret[static WEBSOCKET_ACCEPT_MAX]
 
     CHECK(strlen(key) < WEBSOCKET_KEY_MAX);
     (void)snprintf(salted, sizeof salted, "%s" SALT, key);
-    CHECK(EVP_Digest(salted, strlen(salted), digest, &length, EVP_sha1(), NULL) == 1);
+    CHECK(EVP_Digest(salted, strlen(salted), digest, &length, EVP_sha1(), nullptr) == 1);
     CHECK(EVP_EncodeBlock(text, digest, (int)length) == WEBSOCKET_ACCEPT_MAX - 1);
     memcpy(ret, text, WEBSOCKET_ACCEPT_MAX);
 }

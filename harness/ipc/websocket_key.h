@@ -5,13 +5,11 @@
 
 #include "base/prng.h"
 
-#include <stdbool.h>
-
 #define WEBSOCKET_KEY_MAX    25 /* both with their NUL */
 #define WEBSOCKET_ACCEPT_MAX 29
 
 void websocket_key_draw(struct prng *prng, char ret[static WEBSOCKET_KEY_MAX]);
-/* Sixteen bytes in Base64. NULL is none. */
+/* Sixteen bytes in Base64. nullptr is none. */
 bool websocket_key_is_valid(const char *key);
 void websocket_key_accept(const char *key, char ret[static WEBSOCKET_ACCEPT_MAX]);
 

@@ -111,7 +111,7 @@ static void show_request(struct monitor *monitor, const struct event *end)
 
 bool board_read(struct monitor *monitor)
 {
-    const struct event *sample = NULL; /* Nobody can read more than one request a turn. */
+    const struct event *sample = nullptr; /* Nobody can read more than one request a turn. */
     bool is_urgent = false;
 
     while (monitor->events_seen < monitor->journal.count) {
@@ -123,7 +123,7 @@ bool board_read(struct monitor *monitor)
         }
         sample = event->kind == EVENT_REQUEST_END ? event : sample;
     }
-    if (sample != NULL) {
+    if (sample != nullptr) {
         show_request(monitor, sample);
     }
     return is_urgent;

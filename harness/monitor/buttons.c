@@ -46,7 +46,7 @@ bool buttons_init(struct monitor *monitor)
             trial.faults = &fault;
             trial.fault_count = 1;
             suffers[*kind] = (has_relays || fault_kind_class(*kind) != FAULT_CLASS_WIRE) &&
-                             save_is_valid(&trial, &(struct error){0});
+                             save_is_valid(&trial, &(struct error){});
         }
         suffers[FAULT_DELAY] = suffers[FAULT_DELAY] && !suffers[FAULT_SLOW]; /* One way will do. */
     }

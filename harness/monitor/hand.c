@@ -25,7 +25,7 @@ static const char *add_fault(struct monitor *monitor, struct fault fault, nanos 
     fault.at_from = fault.at_to = whole_ms(monitor->now + delay);
     monitor->live.faults[monitor->live.fault_count++] = fault;
     engine_schedule(monitor->engine, index, fault.at_from);
-    return NULL;
+    return nullptr;
 }
 
 static bool can_be_undone(const struct monitor *monitor, uint32_t index)
@@ -74,13 +74,13 @@ static const char *press(struct monitor *monitor, const struct monitor_order *or
     uint32_t held = buttons_held(monitor, *kind == FAULT_RESTART ? FAULT_KILL : *kind, node);
     if (held != FAULT_NONE && (undoes || *kind == FAULT_RESTART)) {
         undo(monitor, held);
-        return NULL;
+        return nullptr;
     }
     if (undoes || !buttons_can_press(monitor, *kind, node)) {
         return "refused_not_now";
     }
     const char *refusal = add_fault(monitor, buttons_fault(monitor->arena, *kind, node), 0);
-    if (refusal == NULL) {
+    if (refusal == nullptr) {
         monitor->faults[monitor->live.fault_count - 1].hit_leader =
             fault_kind_class(*kind) != FAULT_CLASS_CLIENT &&
             node == engine_leader_sole(monitor->engine);
@@ -119,7 +119,7 @@ static const char *play(struct monitor *monitor, const char *id)
         delay += written->leader.enabled ? LEADER_LEAD : 0;
         refusal = is_playing(monitor, &written->faults[i]) ? "refused_busy"
                                                            : add_fault(monitor, fault, delay);
-        if (refusal == NULL) {
+        if (refusal == nullptr) {
             monitor->faults[monitor->live.fault_count - 1].written = &written->faults[i];
         }
     }
@@ -142,7 +142,7 @@ const char *hand_obey(struct monitor *monitor, const struct monitor_order *order
         for (uint32_t i = monitor->recorded_from; i < monitor->live.fault_count; i++) {
             undo(monitor, i);
         }
-        return NULL;
+        return nullptr;
     }
     if (!text_equal(order->verb, "forget")) {
         return "refused_unknown";
@@ -151,5 +151,5 @@ const char *hand_obey(struct monitor *monitor, const struct monitor_order *order
         return "refused_busy";
     }
     monitor->recorded_from = (uint32_t)monitor->live.fault_count;
-    return NULL;
+    return nullptr;
 }

@@ -70,7 +70,7 @@ static void attend(void *context, struct engine *engine, nanos now)
     struct monitor *monitor = context;
     bool is_urgent = board_read(monitor);
 
-    if (monitor->engine == NULL) {
+    if (monitor->engine == nullptr) {
         monitor->engine = engine;
         say_ready(monitor);
     }
@@ -102,10 +102,10 @@ static struct scenario open_ended(struct arena *arena, const struct scenario *wr
     live.faults = ARENA_ARRAY(arena, struct fault, MONITOR_FAULTS_MAX);
     live.fault_count = live.expectation_count = live.ask_count = live.known_fails_count =
         live.tag_count = 0;
-    live.known_why = live.must_reason = NULL;
+    live.known_why = live.must_reason = nullptr;
     live.description = "";
     live.must = MUST_NOTHING;
-    live.verify = (struct verify_settings){0};
+    live.verify = (struct verify_settings){};
     live.repeat = 1;
     live.traffic.change_count = 0;
     return live;
@@ -120,20 +120,20 @@ static int run_attended(struct monitor *monitor, struct error *reterr)
     const struct engine_settings engine = {
         .scenario = &monitor->live,
         .seed = world.seed,
-        .run_id = (uint64_t)time(NULL),
+        .run_id = (uint64_t)time(nullptr),
         .world = monitor->settings->open(monitor->settings->context, &world, reterr),
         .journal = &monitor->journal,
         .attend = attend,
         .context = monitor,
     };
 
-    if (engine.world == NULL) {
+    if (engine.world == nullptr) {
         return -1;
     }
     int signal = engine_run(monitor->arena, &engine).signal;
     (void)board_read(monitor);
     if (signal == 0 && monitor->now < monitor->live.duration - NANOS_PER_S &&
-        monitor->problem != NULL) {
+        monitor->problem != nullptr) {
         signal = error_plain(reterr, "%s", monitor->problem);
     }
     engine.world->ops->close(engine.world);
@@ -158,7 +158,7 @@ int monitor_run(struct arena *arena, const struct monitor_settings *settings, st
         monitor->nodes[i].beliefs = ARENA_ARRAY(arena, uint8_t, monitor->live.client.instances);
     }
     monitor->server = monitor_server_new(arena, settings->port, obey, monitor, reterr);
-    if (monitor->server == NULL) {
+    if (monitor->server == nullptr) {
         return -1;
     }
     if (settings->scenario->traffic.change_count > 0) {

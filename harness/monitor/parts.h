@@ -23,7 +23,7 @@ struct node_view {
 
 /* What became of a fault of the run. The sets have a bit for each node. */
 struct fault_view {
-    const struct fault *written; /* of which it is a play; NULL: it came from a button */
+    const struct fault *written; /* of which it is a play; nullptr: it came from a button */
     uint32_t targets;
     uint32_t held;      /* it was applied, and not cleared since */
     uint32_t confirmed; /* those of them on which it was seen to hold */
@@ -54,7 +54,7 @@ struct monitor {
     struct journal journal;
     struct running_figures running;
     struct monitor_server *server;
-    struct engine *engine; /* NULL before the first turn */
+    struct engine *engine; /* nullptr before the first turn */
     nanos now;
     nanos measure_at;
     nanos tell_at;
@@ -70,10 +70,10 @@ struct monitor {
     size_t request_count;
     size_t alert_count;
     uint8_t features;    /* CLIENT_FEATURE_... */
-    const char *problem; /* the latest; NULL: none */
+    const char *problem; /* the latest; nullptr: none */
 };
 
-_Static_assert(MONITOR_NODES_MAX <= 32, "a bit each");
+static_assert(MONITOR_NODES_MAX <= 32, "a bit each");
 
 /* board.c: reads on in the journal. Returns whether there is news that the page must show at
    once. */
@@ -109,7 +109,7 @@ uint32_t buttons_held(const struct monitor *monitor, enum fault_kind kind, uint1
 /* Can this fault of the scenario be had on the host's network? */
 bool buttons_can_play(const struct fault *fault);
 
-/* hand.c: carries out an order. Returns NULL, or the key of the text that says why not. */
+/* hand.c: carries out an order. Returns nullptr, or the key of the text that says why not. */
 const char *hand_obey(struct monitor *monitor, const struct monitor_order *order);
 /* Does any fault hold, or is one still to come? */
 bool hand_is_busy(const struct monitor *monitor);

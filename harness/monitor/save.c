@@ -39,16 +39,16 @@ struct draft {
 
 bool save_is_valid(const struct scenario *scenario, struct error *reterr)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     struct diagnostics diagnostics;
     struct scenario read;
-    const char *text = scenario_write(&arena, scenario, NULL, NULL);
+    const char *text = scenario_write(&arena, scenario, nullptr, nullptr);
     const struct scenario_source source = {
         .file = scenario->file, .bytes = text, .length = strlen(text)};
 
     diagnostics_init(&diagnostics, &arena);
     bool is_valid =
-        scenario_read(&arena, &source, &(struct scenario_overrides){0}, &diagnostics, &read) == 0;
+        scenario_read(&arena, &source, &(struct scenario_overrides){}, &diagnostics, &read) == 0;
     if (!is_valid) {
         (void)error_plain(reterr, "%s", diagnostics.items[0].text);
     }
@@ -115,7 +115,7 @@ static void aim_at_leader(const struct draft *draft, struct fault *fault)
 
     fault->target = TARGET_LEADER;
     fault->node_count = 0;
-    *fault = save_is_valid(&draft->scenario, &(struct error){0}) ? *fault : named;
+    *fault = save_is_valid(&draft->scenario, &(struct error){}) ? *fault : named;
 }
 
 static void take_faults(struct draft *draft)
@@ -124,7 +124,7 @@ static void take_faults(struct draft *draft)
     struct scenario *scenario = &draft->scenario;
     nanos first = monitor->now;
     nanos end = monitor->running.silent_until;
-    bool hit_leader[MONITOR_FAULTS_MAX] = {0};
+    bool hit_leader[MONITOR_FAULTS_MAX] = {};
 
     scenario->faults = ARENA_ARRAY(&draft->arena, struct fault, monitor->live.fault_count + 1);
     scenario->fault_count = 0;
@@ -184,7 +184,7 @@ static bool keep_bounds(struct draft *draft)
                           metric == METRIC_STALE_READS || metric == METRIC_STALENESS ||
                           metric == METRIC_DIVERGED;
         if (is_of_harm && own->fault == FAULT_NONE && own->pooled == POOLED_NONE) {
-            bool is_kept = expect(draft, metric, own->limit_text, FAULT_NONE, &(struct error){0});
+            bool is_kept = expect(draft, metric, own->limit_text, FAULT_NONE, &(struct error){});
             may_be_stale |= is_kept && metric == METRIC_STALENESS;
         }
     }
@@ -194,7 +194,7 @@ static bool keep_bounds(struct draft *draft)
 static void add_expectations(struct draft *draft)
 {
     struct scenario *scenario = &draft->scenario;
-    struct error ignored = {0};
+    struct error ignored = {};
     char buffer[NANOS_TEXT_MAX];
     const char *limit =
         arena_printf(&draft->arena, "< %s", nanos_text(draft->monitor->settings->target, buffer));
@@ -205,7 +205,7 @@ static void add_expectations(struct draft *draft)
     draft->is_weaker = !draft->met_callers || draft->was_dark ||
                        !expect(draft, METRIC_SWITCHOVER, limit, FAULT_NONE, &ignored);
     for (uint32_t i = 0; draft->is_weaker && i < scenario->fault_count; i++) {
-        struct error why = {0};
+        struct error why = {};
         if (draft->may_switch[i] && !expect(draft, METRIC_SWITCHOVER, limit, i, &why)) {
             draft->comments[i] = arena_printf(&draft->arena, "%s", why.text);
             /* It hurt for longer than it lasted, and that must not pass for being short. */
@@ -253,7 +253,7 @@ static json_t *write_draft(struct draft *draft)
 {
     const struct monitor_settings *settings = draft->monitor->settings;
     struct arena *arena = &draft->arena;
-    struct error error = {0};
+    struct error error = {};
 
     take_faults(draft);
     if (draft->scenario.fault_count == 0) {

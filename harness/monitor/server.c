@@ -9,7 +9,6 @@
 #include "monitor/server.h"
 
 #include "base/check.h"
-#include "base/embed.h"
 #include "base/socket_place.h"
 #include "base/text.h"
 #include "report/words/monitor_texts.h"
@@ -28,22 +27,32 @@
 #define IDLE_S          30U
 #define EVENT_BLOCK     16384
 
-EMBED(monitor_html, "harness/monitor/page/index.html");
-EMBED(monitor_style, "harness/monitor/page/monitor.css");
-EMBED(monitor_script, "harness/monitor/page/monitor.mjs");
-EMBED(monitor_draw, "harness/monitor/page/draw.mjs");
-EMBED(monitor_words, "harness/monitor/page/words.mjs");
+static const unsigned char monitor_html[] = {
+#embed "page/index.html" suffix(, 0)
+};
+static const unsigned char monitor_style[] = {
+#embed "page/monitor.css" suffix(, 0)
+};
+static const unsigned char monitor_script[] = {
+#embed "page/monitor.mjs" suffix(, 0)
+};
+static const unsigned char monitor_draw[] = {
+#embed "page/draw.mjs" suffix(, 0)
+};
+static const unsigned char monitor_words[] = {
+#embed "page/words.mjs" suffix(, 0)
+};
 
 static const struct {
     const char *path;
     const char *type;
-    const char *text;
+    const unsigned char *text;
 } files[] = {
-    {"/", "text/html; charset=utf-8", monitor_html_start},
-    {"/monitor.css", "text/css", monitor_style_start},
-    {"/monitor.mjs", "text/javascript", monitor_script_start},
-    {"/draw.mjs", "text/javascript", monitor_draw_start},
-    {"/words.mjs", "text/javascript", monitor_words_start},
+    {"/", "text/html; charset=utf-8", monitor_html},
+    {"/monitor.css", "text/css", monitor_style},
+    {"/monitor.mjs", "text/javascript", monitor_script},
+    {"/draw.mjs", "text/javascript", monitor_draw},
+    {"/words.mjs", "text/javascript", monitor_words},
 };
 
 struct monitor_server {
@@ -72,7 +81,7 @@ static char *dump_and_free(json_t *value)
 {
     char *text = json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(10));
 
-    CHECK_MEMORY(text != NULL);
+    CHECK_MEMORY(text != nullptr);
     json_decref(value);
     return text;
 }
@@ -88,7 +97,7 @@ static enum MHD_Result answer(struct MHD_Connection *connection, unsigned status
         {"Cache-Control", "no-store"},
     };
 
-    CHECK_MEMORY(response != NULL);
+    CHECK_MEMORY(response != nullptr);
     for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
         CHECK_MEMORY(MHD_add_response_header(response, headers[i][0], headers[i][1]) == MHD_YES);
     }
@@ -100,7 +109,7 @@ static enum MHD_Result answer(struct MHD_Connection *connection, unsigned status
 /* Takes the text over. */
 static struct MHD_Response *response_of(char *text)
 {
-    CHECK_MEMORY(text != NULL);
+    CHECK_MEMORY(text != nullptr);
     return MHD_create_response_from_buffer(strlen(text), text, MHD_RESPMEM_MUST_FREE);
 }
 
@@ -153,7 +162,7 @@ static enum MHD_Result answer_events(const struct monitor_server *server,
 {
     struct state_reader *reader = calloc(1, sizeof *reader);
 
-    CHECK_MEMORY(reader != NULL);
+    CHECK_MEMORY(reader != nullptr);
     reader->server = server;
     return answer(connection, MHD_HTTP_OK, "text/event-stream",
                   MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, EVENT_BLOCK, read_events,
@@ -166,7 +175,7 @@ static const char *argument(struct MHD_Connection *connection, const char *name)
 {
     const char *value = MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, name);
 
-    return value != NULL ? value : "";
+    return value != nullptr ? value : "";
 }
 
 static bool is_from_here(const struct monitor_server *server, struct MHD_Connection *connection)
@@ -175,7 +184,7 @@ static bool is_from_here(const struct monitor_server *server, struct MHD_Connect
     const char *origin = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "Origin");
 
     return (text_equal(host, server->hosts[0]) || text_equal(host, server->hosts[1])) &&
-           (origin == NULL ||
+           (origin == nullptr ||
             (text_has_prefix(origin, "http://") && text_equal(origin + strlen("http://"), host)));
 }
 
@@ -191,7 +200,7 @@ static enum MHD_Result route(const struct monitor_server *server, struct MHD_Con
     for (size_t i = 0; is_get && i < sizeof files / sizeof files[0]; i++) {
         if (text_equal(path, files[i].path)) {
             return answer(connection, MHD_HTTP_OK, files[i].type,
-                          response_of(strdup(files[i].text)));
+                          response_of(strdup((const char *)files[i].text)));
         }
     }
     if (is_get && text_equal(path, "/texts.json")) {
@@ -211,9 +220,9 @@ static enum MHD_Result route(const struct monitor_server *server, struct MHD_Con
                                         .what = argument(connection, "what"),
                                         .node = argument(connection, "node")};
     json_t *result = server->obey(server->context, &order);
-    return answer_json(connection,
-                       json_object_get(result, "refused") != NULL ? MHD_HTTP_CONFLICT : MHD_HTTP_OK,
-                       result);
+    return answer_json(
+        connection, json_object_get(result, "refused") != nullptr ? MHD_HTTP_CONFLICT : MHD_HTTP_OK,
+        result);
 }
 
 /* It is called for the head, for each piece of a body, which nobody needs, and for the end. */
@@ -224,7 +233,7 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
 {
     (void)version;
     (void)body;
-    if (*begun == NULL || *body_size > 0) {
+    if (*begun == nullptr || *body_size > 0) {
         *begun = connection;
         *body_size = 0;
         return MHD_YES;
@@ -243,13 +252,13 @@ struct monitor_server *monitor_server_new(struct arena *arena, uint16_t port, mo
 
     (void)socket_place_fill(&place, INADDR_LOOPBACK, port);
     server->daemon =
-        MHD_start_daemon(MHD_USE_EPOLL, port, NULL, NULL, on_request, server, MHD_OPTION_SOCK_ADDR,
-                         &place.any, MHD_OPTION_CONNECTION_LIMIT, CONNECTIONS_MAX,
-                         MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, MHD_OPTION_END);
-    if (server->daemon == NULL) {
+        MHD_start_daemon(MHD_USE_EPOLL, port, nullptr, nullptr, on_request, server,
+                         MHD_OPTION_SOCK_ADDR, &place.any, MHD_OPTION_CONNECTION_LIMIT,
+                         CONNECTIONS_MAX, MHD_OPTION_CONNECTION_TIMEOUT, IDLE_S, MHD_OPTION_END);
+    if (server->daemon == nullptr) {
         (void)error_os(reterr, errno, "choose another --port, the page cannot have 127.0.0.1:%u",
                        port);
-        return NULL;
+        return nullptr;
     }
     port = MHD_get_daemon_info(server->daemon, MHD_DAEMON_INFO_BIND_PORT)->port;
     CHECK(getrandom(secret, sizeof secret, 0) == sizeof secret);

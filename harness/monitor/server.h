@@ -20,7 +20,7 @@ typedef json_t *(*monitor_obey)(void *context, const struct monitor_order *order
 
 struct monitor_server;
 
-/* Returns NULL on failure. port 0: a free one. */
+/* Returns nullptr on failure. port 0: a free one. */
 struct monitor_server *monitor_server_new(struct arena *arena, uint16_t port, monitor_obey obey,
                                           void *context, struct error *reterr);
 void monitor_server_free(struct monitor_server *server);

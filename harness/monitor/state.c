@@ -22,7 +22,7 @@ static void append(json_t *list, json_t *item)
 /* Programs write what they like, and JSON takes only UTF-8. */
 static json_t *foreign_text(const char *text)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     json_t *string = json_string(utf8_printable(&arena, text));
 
     arena_done(&arena);
@@ -188,7 +188,7 @@ static json_t *buckets_json(const struct monitor *monitor)
         const struct running_bucket *bucket =
             &monitor->running.buckets[(number + RUNNING_BUCKETS) % RUNNING_BUCKETS];
         struct running_counts counts =
-            bucket->number == number ? bucket->counts : (struct running_counts){0};
+            bucket->number == number ? bucket->counts : (struct running_counts){};
         int64_t failed = counts.failed + counts.unavoidable;
         append(list, json_pack("[i, i, i, i]",
                                (int)(counts.requests - counts.slow - failed - counts.answered_4xx),

@@ -4,8 +4,6 @@
 
 #include "ipc/loop.h"
 
-#include <stdbool.h>
-
 struct end {
     struct loop_watch watch; /* fd -1: closed */
     bool deaf;               /* an error or hang-up was heard, and would be heard again and again */

@@ -39,9 +39,9 @@ void flow_init(struct flow *flow, struct flow_kit *kit, enum proxy_direction dir
 
 static void give_back_splicer(struct flow *flow)
 {
-    if (flow->splicer != NULL) {
+    if (flow->splicer != nullptr) {
         splicers_return(&flow->kit->splicers, flow->splicer);
-        flow->splicer = NULL;
+        flow->splicer = nullptr;
     }
 }
 
@@ -69,12 +69,12 @@ void flow_done(struct flow *flow)
 
 static bool is_empty(const struct flow *flow)
 {
-    return flow->splicer == NULL && flow->queue.first == NULL;
+    return flow->splicer == nullptr && flow->queue.first == nullptr;
 }
 
 static bool has_room(const struct flow *flow)
 {
-    if (flow->splicer != NULL) {
+    if (flow->splicer != nullptr) {
         return false;
     }
     if (flow->blocked || flow->kit->queued >= FLOW_TOTAL_MAX) {
@@ -103,7 +103,7 @@ static void set_alarm(struct flow *flow)
 {
     nanos at = flow->again_at;
 
-    if (flow->queue.first != NULL && !flow->blocked) {
+    if (flow->queue.first != nullptr && !flow->blocked) {
         at = nanos_min(at, queue_next(&flow->queue));
     }
     if (flow->ending != FLOW_OPEN && is_empty(flow)) {
@@ -154,7 +154,7 @@ static bool write_splicer(struct flow *flow)
 /* Writes what is due. Returns false if the receiver is gone. */
 static bool write_queue(struct flow *flow, nanos now)
 {
-    const void *data = NULL;
+    const void *data = nullptr;
     size_t size = queue_due(&flow->queue, now, &data);
 
     while (size > 0 && !flow->blocked) {
@@ -189,10 +189,10 @@ static enum flow_state drain(struct flow *flow, nanos now)
     if (flow->done) {
         return FLOW_ON;
     }
-    if (flow->splicer != NULL && !flow->blocked && !write_splicer(flow)) {
+    if (flow->splicer != nullptr && !flow->blocked && !write_splicer(flow)) {
         return broken(flow);
     }
-    if (flow->splicer == NULL && !write_queue(flow, now)) {
+    if (flow->splicer == nullptr && !write_queue(flow, now)) {
         return broken(flow);
     }
     count_queue(flow);
@@ -217,7 +217,7 @@ enum flow_state flow_sender_reset(struct flow *flow, nanos now)
     if (flow->blocked) {
         discard(flow);
     }
-    set_ending(flow, FLOW_RST, shaper_take(&flow->shaper, now, NULL, 0));
+    set_ending(flow, FLOW_RST, shaper_take(&flow->shaper, now, nullptr, 0));
     return drain(flow, now);
 }
 
@@ -239,14 +239,14 @@ static enum flow_state end_of_input(struct flow *flow, ssize_t got)
     if (got < 0 || flow->from_broken) {
         return flow_sender_reset(flow, now);
     }
-    set_ending(flow, FLOW_FIN, shaper_take(&flow->shaper, now, NULL, 0));
+    set_ending(flow, FLOW_FIN, shaper_take(&flow->shaper, now, nullptr, 0));
     flow->held_until = shaper_hold(&flow->shaper, flow->ending_due);
     return drain(flow, now);
 }
 
 static void copy_to_tap(struct flow *flow, const unsigned char *bytes, ssize_t size)
 {
-    if (flow->tapped != NULL) {
+    if (flow->tapped != nullptr) {
         tap_copy(flow->tapped, flow->shaper.direction, bytes, (size_t)size);
     }
 }
@@ -262,7 +262,7 @@ static enum flow_state read_plain(struct flow *flow)
     }
     copy_to_tap(flow, buffer, got);
     flow->shaper.passed += (size_t)got;
-    flow->bulk = (size_t)got == FLOW_BUFFER && flow->tapped == NULL;
+    flow->bulk = (size_t)got == FLOW_BUFFER && flow->tapped == nullptr;
     gone = write_bytes(flow, buffer, (size_t)got);
     if (gone < 0) {
         return broken(flow);
@@ -279,10 +279,10 @@ static enum flow_state read_bulk(struct flow *flow)
     for (int round = 0; round < BULK_ROUNDS && !flow->blocked; round++) {
         ssize_t moved = 0;
 
-        if (flow->splicer == NULL) {
+        if (flow->splicer == nullptr) {
             flow->splicer = splicers_borrow(&flow->kit->splicers);
         }
-        if (flow->splicer == NULL) {
+        if (flow->splicer == nullptr) {
             return read_plain(flow);
         }
         moved = splicer_fill(flow->splicer, flow->from_fd);
@@ -368,7 +368,7 @@ enum flow_state flow_follow(struct flow *flow, struct grip *grips, nanos now)
 {
     shaper_follow(&flow->shaper, grips, now);
     flow->again_at = NANOS_NEVER;
-    if (flow->shaper.shape.slow_close == NULL) {
+    if (flow->shaper.shape.slow_close == nullptr) {
         flow->held_until = 0;
     }
     if (!flow->done && flow->ending == FLOW_OPEN && shaper_resets(&flow->shaper)) {

@@ -15,7 +15,6 @@
 #include "proxy/splicer.h"
 #include "proxy/tap.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define FLOW_BUFFER    ((size_t)64 << 10)
@@ -47,8 +46,8 @@ struct flow {
     int from_fd;
     int to_fd;
     struct shaper shaper;
-    struct tapped_connection *tapped; /* NULL: nobody wants to know which requests pass */
-    struct splicer *splicer; /* its bytes go before those of the queue; NULL: none borrowed */
+    struct tapped_connection *tapped; /* nullptr: nobody wants to know which requests pass */
+    struct splicer *splicer; /* its bytes go before those of the queue; nullptr: none borrowed */
     struct queue queue;
     size_t counted; /* of queue.bytes, in kit->queued */
     struct proxy_alarm alarm;

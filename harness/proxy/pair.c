@@ -49,16 +49,16 @@ struct relay_pair {
 };
 
 #define PAIR_OF(pointer, member)                                                                   \
-    ((struct relay_pair *)(void *)((char *)(pointer)-offsetof(struct relay_pair, member)))
+    ((struct relay_pair *)(void *)((char *)(pointer) - offsetof(struct relay_pair, member)))
 
 /* ---- The end of a pair -----------------------------------------------------------------------*/
 
 static void unlink_pair(struct relay_pair *pair)
 {
-    if (pair->next != NULL) {
+    if (pair->next != nullptr) {
         pair->next->previous = pair->previous;
     }
-    if (pair->previous != NULL) {
+    if (pair->previous != nullptr) {
         pair->previous->next = pair->next;
     } else {
         pair->owner->first = pair->next;
@@ -140,8 +140,8 @@ static void watch_ends(struct relay_pair *pair)
         /* What is read counts as arrived, so it waits until the node has accepted. */
         client = (pair->tapped.tells & PROXY_TELLS_PASSED) != 0 ? 0 : client;
     }
-    if (loop_watch(loop, &pair->client.watch, client, &(struct error){0}) != 0 ||
-        loop_watch(loop, &pair->node.watch, node, &(struct error){0}) != 0) {
+    if (loop_watch(loop, &pair->client.watch, client, &(struct error){}) != 0 ||
+        loop_watch(loop, &pair->node.watch, node, &(struct error){}) != 0) {
         pair_reset(pair); /* the kernel is out of memory */
     }
 }
@@ -153,7 +153,7 @@ static bool node_refused(struct relay_pair *pair)
 {
     end_close(&pair->node, pair->owner->loop);
     pair->upstream = UPSTREAM_REFUSED;
-    if (pair->tapped.tap != NULL) {
+    if (pair->tapped.tap != nullptr) {
         tap_tell(&pair->tapped, PROXY_REFUSED);
     }
     flow_done(&pair->in);
@@ -243,7 +243,7 @@ static void notice_abandonment(struct relay_pair *pair)
     }
     pair->in.from_broken |= got < 0; /* The kernel tells of a reset only once. */
     pair->tapped.has_request = false;
-    if (!pair->tapped.has_answer_begun || pair->out.queue.first != NULL ||
+    if (!pair->tapped.has_answer_begun || pair->out.queue.first != nullptr ||
         (ioctl(pair->node.watch.fd, FIONREAD, &unread) == 0 && unread > 0)) {
         tap_tell(&pair->tapped, PROXY_ABANDONED);
     }
@@ -312,7 +312,7 @@ static void link_pair(struct relay_pair *pair)
     struct pair_owner *owner = pair->owner;
 
     pair->next = owner->first;
-    if (owner->first != NULL) {
+    if (owner->first != nullptr) {
         owner->first->previous = pair;
     }
     owner->first = pair;
@@ -323,7 +323,7 @@ static struct relay_pair *pair_new(struct pair_owner *owner, int client_fd, int 
 {
     struct relay_pair *pair = calloc(1, sizeof *pair);
 
-    CHECK_MEMORY(pair != NULL);
+    CHECK_MEMORY(pair != nullptr);
     pair->owner = owner;
     pair->number = owner->opened++;
     pair->client.watch = (struct loop_watch){.fd = client_fd, .ready = client_ready};
@@ -352,7 +352,7 @@ void pair_open(struct pair_owner *owner, int client_fd, int node_fd)
     for (size_t i = 0; i < owner->faults.count; i++) {
         (void)add_grip(pair, owner->faults.items[i]);
     }
-    if ((pair->grips == NULL || follow_grips(pair, loop_clock())) && node_connect(pair)) {
+    if ((pair->grips == nullptr || follow_grips(pair, loop_clock())) && node_connect(pair)) {
         watch_ends(pair);
     }
 }
@@ -362,12 +362,12 @@ static uint64_t reset_at_once(struct pair_owner *owner, struct wire_fault *fault
 {
     uint64_t hits = 0;
 
-    for (struct relay_pair *pair = owner->first; pair != NULL; pair = pair->next) {
+    for (struct relay_pair *pair = owner->first; pair != nullptr; pair = pair->next) {
         if (shaper_chooses(&fault->order, owner->faults.seed, pair->number)) {
             end_dissolve(&pair->client);
         }
     }
-    for (struct relay_pair *pair = owner->first, *next = NULL; pair != NULL; pair = next) {
+    for (struct relay_pair *pair = owner->first, *next = nullptr; pair != nullptr; pair = next) {
         next = pair->next;
         if (shaper_chooses(&fault->order, owner->faults.seed, pair->number)) {
             pair_reset(pair);
@@ -386,7 +386,7 @@ uint64_t pairs_set(struct pair_owner *owner, struct wire_fault *fault)
     if (fault->order.kind == PROXY_FAULT_RESET && fault->order.after_bytes == 0) {
         return reset_at_once(owner, fault);
     }
-    for (struct relay_pair *pair = owner->first, *next = NULL; pair != NULL; pair = next) {
+    for (struct relay_pair *pair = owner->first, *next = nullptr; pair != nullptr; pair = next) {
         next = pair->next;
         if (add_grip(pair, fault)) {
             hits++;
@@ -402,7 +402,7 @@ void pairs_clear(struct pair_owner *owner, const struct wire_fault *fault)
 {
     nanos now = loop_clock();
 
-    for (struct relay_pair *pair = owner->first, *next = NULL; pair != NULL; pair = next) {
+    for (struct relay_pair *pair = owner->first, *next = nullptr; pair != nullptr; pair = next) {
         next = pair->next;
         if (relay_faults_release(&owner->faults, fault, &pair->grips) && follow_grips(pair, now)) {
             watch_ends(pair);
@@ -412,7 +412,7 @@ void pairs_clear(struct pair_owner *owner, const struct wire_fault *fault)
 
 void pairs_close(struct pair_owner *owner)
 {
-    for (struct relay_pair *pair = owner->first, *next = NULL; pair != NULL; pair = next) {
+    for (struct relay_pair *pair = owner->first, *next = nullptr; pair != nullptr; pair = next) {
         next = pair->next;
         pair_close(pair);
     }

@@ -44,7 +44,7 @@ static struct relay *find_relay(const struct proxy *proxy, uint16_t node)
             return proxy->relays[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void answer(struct proxy *proxy, const struct proxy_order *order,
@@ -60,14 +60,14 @@ static void answer(struct proxy *proxy, const struct proxy_order *order,
 
 static int add_relay(struct proxy *proxy, const struct proxy_relay *order, struct error *reterr)
 {
-    struct relay *relay = NULL;
+    struct relay *relay = nullptr;
 
     if (proxy->started || proxy->relay_count == PROXY_RELAYS_MAX ||
-        find_relay(proxy, order->node) != NULL) {
+        find_relay(proxy, order->node) != nullptr) {
         return error_plain(reterr, "a relay for node %u makes no sense", (unsigned)order->node);
     }
     relay = calloc(1, sizeof *relay);
-    CHECK_MEMORY(relay != NULL);
+    CHECK_MEMORY(relay != nullptr);
     relay_init(relay, order, proxy->loop, &proxy->kit, proxy->pairs_max);
     relay->pairs.faults.arena = &proxy->arena;
     relay->pairs.tapped =
@@ -105,18 +105,18 @@ static int change_fault(struct proxy *proxy, const struct proxy_order *order, st
     struct relay *relay = find_relay(proxy, node);
     uint64_t hits = 0;
 
-    if (!proxy->started || relay == NULL) {
+    if (!proxy->started || relay == nullptr) {
         return error_plain(reterr, "an order for node %u came out of place", (unsigned)node);
     }
     struct wire_fault *fault = set ? relay_faults_add(&relay->pairs.faults, &order->fault)
                                    : relay_faults_remove(&relay->pairs.faults, order->clear.fault);
-    if (set && fault == NULL) {
+    if (set && fault == nullptr) {
         return error_plain(reterr, "fault %u of kind %u makes no sense",
                            (unsigned)order->fault.fault, (unsigned)order->fault.kind);
     }
     if (set) {
         hits = pairs_set(&relay->pairs, fault);
-    } else if (fault != NULL) {
+    } else if (fault != nullptr) {
         pairs_clear(&relay->pairs, fault);
         hits = fault->hits;
     }
@@ -136,15 +136,15 @@ static int obey(struct proxy *proxy, const struct proxy_order *order, struct err
         return change_fault(proxy, order, reterr);
     }
     struct relay *relay = find_relay(proxy, order->relay.node);
-    if (order->kind == PROXY_SHUT && relay != NULL) {
+    if (order->kind == PROXY_SHUT && relay != nullptr) {
         relay_shut(relay);
         return 0;
     }
-    if (order->kind == PROXY_AWAIT && relay != NULL) {
+    if (order->kind == PROXY_AWAIT && relay != nullptr) {
         relay_await_node(relay);
         return 0;
     }
-    if (order->kind == PROXY_OPEN && relay != NULL) {
+    if (order->kind == PROXY_OPEN && relay != nullptr) {
         return relay->listener.fd >= 0 ? 0 : relay_listen(relay, relay->pairs.faults.seed, reterr);
     }
     return error_plain(reterr, "an order of kind %u is unknown", (unsigned)order->kind);
@@ -169,7 +169,7 @@ static int take_orders(struct proxy *proxy, struct error *reterr)
 
 static void ring_alarms(struct alarms *alarms, nanos now)
 {
-    for (struct alarm *due = alarms_take(alarms, now); due != NULL;
+    for (struct alarm *due = alarms_take(alarms, now); due != nullptr;
          due = alarms_take(alarms, now)) {
         struct proxy_alarm *alarm = (struct proxy_alarm *)(void *)due;
         alarm->ring(alarm, now);
@@ -204,7 +204,7 @@ static int proxy_init(struct proxy *proxy, int control_fd, struct error *reterr)
     arena_init(&proxy->arena, 0);
     alarms_init(&proxy->kit.alarms, &proxy->arena);
     proxy->loop = loop_new(reterr);
-    if (proxy->loop == NULL || loop_take_signals(proxy->loop, signals, 1, reterr) != 0) {
+    if (proxy->loop == nullptr || loop_take_signals(proxy->loop, signals, 1, reterr) != 0) {
         return -1;
     }
     return loop_watch(proxy->loop, &proxy->control, LOOP_READ, reterr);
@@ -229,7 +229,7 @@ int proxy_run(int control_fd, uint32_t descriptor_max, struct error *reterr)
     struct proxy *proxy = calloc(1, sizeof *proxy);
     int status = 0;
 
-    CHECK(proxy != NULL && descriptor_max > 2 * DESCRIPTORS_SPARE);
+    CHECK(proxy != nullptr && descriptor_max > 2 * DESCRIPTORS_SPARE);
     proxy->pairs_max = (descriptor_max - DESCRIPTORS_SPARE) / 2;
     status = proxy_init(proxy, control_fd, reterr);
     while (status == 0 && !proxy->done) {

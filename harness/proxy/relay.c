@@ -16,7 +16,7 @@
 #define BACKLOG      4096
 
 #define RELAY_OF(pointer, member)                                                                  \
-    ((struct relay *)(void *)((char *)(pointer)-offsetof(struct relay, member)))
+    ((struct relay *)(void *)((char *)(pointer) - offsetof(struct relay, member)))
 
 /* Less than the system's megabytes: a fault does not act on bytes that the kernel has taken to
    send. Those that wait to be read it does act on, and the kernel sizes that buffer itself. */
@@ -69,7 +69,7 @@ static int open_listener(uint32_t host, uint16_t port)
 
 static void pause_accepting(struct relay *relay)
 {
-    (void)loop_watch(relay->pairs.loop, &relay->listener, 0, NULL);
+    (void)loop_watch(relay->pairs.loop, &relay->listener, 0, nullptr);
     alarms_set(&relay->pairs.kit->alarms, &relay->accept_again.alarm,
                nanos_add(loop_clock(), ACCEPT_PAUSE));
 }
@@ -94,7 +94,7 @@ static bool accept_one(struct relay *relay)
         pause_accepting(relay);
         return false;
     }
-    client_fd = accept4(relay->listener.fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    client_fd = accept4(relay->listener.fd, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (client_fd < 0) {
         if (errno == EINTR || errno == ECONNABORTED) {
             return true;
@@ -127,7 +127,7 @@ static void pause_ends(struct proxy_alarm *alarm, nanos now)
     struct relay *relay = RELAY_OF(alarm, accept_again);
 
     (void)now;
-    if (loop_watch(relay->pairs.loop, &relay->listener, LOOP_READ, &(struct error){0}) != 0) {
+    if (loop_watch(relay->pairs.loop, &relay->listener, LOOP_READ, &(struct error){}) != 0) {
         pause_accepting(relay);
     }
 }
@@ -169,7 +169,7 @@ static void knock(struct proxy_alarm *alarm, nanos now)
     }
     /* If the port cannot be had, that is told when the node is ready and it is tried again. */
     if (!is_knock_answered(relay) ||
-        relay_listen(relay, relay->pairs.faults.seed, &(struct error){0}) != 0) {
+        relay_listen(relay, relay->pairs.faults.seed, &(struct error){}) != 0) {
         alarms_set(&relay->pairs.kit->alarms, &alarm->alarm, nanos_add(now, KNOCK_PAUSE));
     }
 }
@@ -217,7 +217,7 @@ void relay_shut(struct relay *relay)
     stop_knocking(relay);
     if (relay->listener.fd >= 0) {
         alarms_set(&relay->pairs.kit->alarms, &relay->accept_again.alarm, NANOS_NEVER);
-        (void)loop_watch(relay->pairs.loop, &relay->listener, 0, NULL);
+        (void)loop_watch(relay->pairs.loop, &relay->listener, 0, nullptr);
         (void)close(relay->listener.fd);
         relay->listener.fd = -1;
     }

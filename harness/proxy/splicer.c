@@ -9,14 +9,14 @@
 static struct splicer *splicer_new(void)
 {
     int fds[2];
-    struct splicer *splicer = NULL;
+    struct splicer *splicer = nullptr;
 
     if (pipe2(fds, O_NONBLOCK | O_CLOEXEC) != 0) {
-        return NULL;
+        return nullptr;
     }
     (void)fcntl(fds[0], F_SETPIPE_SZ, SPLICER_BYTES); /* a smaller one works too */
     splicer = malloc(sizeof *splicer);
-    CHECK_MEMORY(splicer != NULL);
+    CHECK_MEMORY(splicer != nullptr);
     *splicer = (struct splicer){.read_fd = fds[0], .write_fd = fds[1]};
     return splicer;
 }
@@ -30,13 +30,13 @@ static void splicer_free(struct splicer *splicer)
 
 struct splicer *splicers_borrow(struct splicers *splicers)
 {
-    struct splicer *splicer = NULL;
+    struct splicer *splicer = nullptr;
 
     if (splicers->spare_count > 0) {
         return splicers->spare[--splicers->spare_count];
     }
-    splicer = splicers->count < SPLICERS_MAX ? splicer_new() : NULL;
-    if (splicer != NULL) {
+    splicer = splicers->count < SPLICERS_MAX ? splicer_new() : nullptr;
+    if (splicer != nullptr) {
         splicers->count++;
     }
     return splicer;
@@ -63,7 +63,7 @@ void splicers_done(struct splicers *splicers)
 
 ssize_t splicer_fill(struct splicer *splicer, int from_fd)
 {
-    ssize_t moved = splice(from_fd, NULL, splicer->write_fd, NULL, SPLICER_BYTES,
+    ssize_t moved = splice(from_fd, nullptr, splicer->write_fd, nullptr, SPLICER_BYTES,
                            SPLICE_F_MOVE | SPLICE_F_NONBLOCK);
 
     if (moved > 0) {
@@ -74,7 +74,7 @@ ssize_t splicer_fill(struct splicer *splicer, int from_fd)
 
 ssize_t splicer_drain(struct splicer *splicer, int to_fd)
 {
-    ssize_t moved = splice(splicer->read_fd, NULL, to_fd, NULL, splicer->bytes,
+    ssize_t moved = splice(splicer->read_fd, nullptr, to_fd, nullptr, splicer->bytes,
                            SPLICE_F_MOVE | SPLICE_F_NONBLOCK);
 
     if (moved > 0) {

@@ -22,7 +22,7 @@ struct splicers {
     size_t count;
 };
 
-struct splicer *splicers_borrow(struct splicers *splicers); /* NULL: none to be had */
+struct splicer *splicers_borrow(struct splicers *splicers); /* nullptr: none to be had */
 /* Bytes that are still inside are lost, and the pipe with them. */
 void splicers_return(struct splicers *splicers, struct splicer *splicer);
 void splicers_done(struct splicers *splicers); /* all have been returned */

@@ -67,7 +67,7 @@ void tap_tell(const struct tapped_connection *connection, enum proxy_report_kind
 /* A harness that is gone is no error: the next look for orders tells. */
 void tap_send(struct tap *tap)
 {
-    const void *packet = NULL;
+    const void *packet = nullptr;
 
     for (size_t size; (size = queue_due(&tap->unsent, 0, &packet)) > 0;) {
         int flags = MSG_NOSIGNAL | (tap->unsent.bytes > TAP_QUEUE_MAX ? 0 : MSG_DONTWAIT);

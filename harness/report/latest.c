@@ -34,7 +34,7 @@ int latest_write(const char *folder, const struct latest *latest, struct error *
     json_t *value = latest_value(latest);
     char *text = json_dumps(value, VALUE_DUMP_FLAGS | JSON_INDENT(2));
 
-    CHECK(text != NULL);
+    CHECK(text != nullptr);
     json_decref(value);
     arena_init(&arena, 0);
     const char *path = arena_printf(&arena, "%s/%s.json", folder, LATEST_NAME);

@@ -68,10 +68,10 @@ static void add_all(struct text *text, const struct progress_line *line,
     }
     add_clock(text, status);
     add_counts(text, line, status, level);
-    if (status->serving != NULL) {
+    if (status->serving != nullptr) {
         text_printf(text, "  on %s", status->serving);
     }
-    if (status->next_fault != NULL && status->next_fault_at >= status->now) {
+    if (status->next_fault != nullptr && status->next_fault_at >= status->now) {
         text_printf(text, "  %s in ", status->next_fault);
         add_seconds(text, status->next_fault_at - status->now);
         text_add(text, " s");

@@ -5,7 +5,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -22,8 +21,8 @@ struct progress_status {
     uint64_t ok;
     uint64_t failed;
     uint64_t in_flight;
-    const char *serving;    /* node that served last, NULL */
-    const char *next_fault; /* "kill primary", NULL */
+    const char *serving;    /* node that served last, nullptr */
+    const char *next_fault; /* "kill primary", nullptr */
     nanos next_fault_at;
 };
 

@@ -41,7 +41,7 @@ const char *render_format_ending(enum render_format format)
 const char *render_stem(struct arena *arena, const char *path)
 {
     const char *slash = strrchr(path, '/');
-    const char *name = slash == NULL ? path : slash + 1;
+    const char *name = slash == nullptr ? path : slash + 1;
     size_t length = strlen(name);
     size_t tail = sizeof(REPORT_ENDING) - 1;
 
@@ -57,7 +57,7 @@ static int write_text(FILE *out, const struct document *documents, size_t count,
                       struct error *reterr)
 {
     struct report_table table = {.name_width = 0};
-    size_t counts[TOLDS] = {0};
+    size_t counts[TOLDS] = {};
     struct arena arena;
     bool star = false;
 
@@ -133,7 +133,7 @@ struct drawing {
 static void begin_drawing(struct drawing *drawing)
 {
     drawing->out = open_memstream(&drawing->text, &drawing->length);
-    CHECK(drawing->out != NULL);
+    CHECK(drawing->out != nullptr);
 }
 
 static int finish_drawing(struct drawing *drawing, const char *path, int drawn,

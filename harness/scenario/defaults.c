@@ -19,8 +19,12 @@ const char *const client_order_words[CLIENT_ORDERS + 1] = {
 
 #define DEFAULT_STUB                                                                               \
     {                                                                                              \
-        .latency = 1 * NANOS_PER_MS, .start_delay = 0, .idle_close = 60 * NANOS_PER_S,             \
-        .exit_after = NANOS_NEVER, .backlog = 1024, .capacity.queue = 1000,                        \
+        .latency = 1 * NANOS_PER_MS,                                                               \
+        .start_delay = 0,                                                                          \
+        .idle_close = 60 * NANOS_PER_S,                                                            \
+        .exit_after = NANOS_NEVER,                                                                 \
+        .backlog = 1024,                                                                           \
+        .capacity.queue = 1000,                                                                    \
     }
 
 const struct stub_settings defaults_stub = DEFAULT_STUB;
@@ -154,7 +158,7 @@ static struct client_settings other_client(enum client_profile profile)
     settings.profile = profile;
     settings.request_deadline = NANOS_NEVER;
     settings.attempt_timeout = NANOS_NEVER;
-    settings.options = profile == PROFILE_EXEC ? "{}" : NULL;
+    settings.options = profile == PROFILE_EXEC ? "{}" : nullptr;
     return settings;
 }
 
@@ -188,7 +192,7 @@ struct traffic defaults_traffic(void)
 
 struct client_settings defaults_page_client(void)
 {
-    static const char *const node[] = {"node", NULL};
+    static const char *const node[] = {"node", nullptr};
     struct client_settings settings = other_client(PROFILE_EXEC);
     settings.exec = (struct command_line){.words = node, .count = 1};
     settings.page = (struct page_settings){

@@ -22,19 +22,19 @@
 
 /* By enum client_profile. */
 extern const char *const client_profile_words[PROFILE_EXEC + 1];
-/* By enum client_order, and a NULL. */
+/* By enum client_order, and a nullptr. */
 extern const char *const client_order_words[CLIENT_ORDERS + 1];
 extern const struct stub_settings defaults_stub;
 /* A stub without a name, a port and a URL. */
 extern const struct scenario_node defaults_node;
-/* What `stop` may send, and its words with a NULL behind them. */
+/* What `stop` may send, and its words with a nullptr behind them. */
 extern const int stop_signals[STOP_SIGNALS];
 extern const char *const stop_signal_words[STOP_SIGNALS + 1];
 /* A GET. Where another method is given, `idempotent` follows from the method. */
 extern const struct traffic_request defaults_request;
 extern const struct verify_settings defaults_verify;
 extern const struct register_settings defaults_register;
-/* By enum stream_kind, and a NULL. */
+/* By enum stream_kind, and a nullptr. */
 extern const char *const stream_kind_words[STREAM_KINDS + 1];
 /* The kind and the path have no default. */
 extern const struct traffic_stream defaults_stream;

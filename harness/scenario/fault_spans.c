@@ -70,8 +70,8 @@ static void merge(struct gathering *g)
         qsort(g->spans, g->count, sizeof(*g->spans), span_compare);
     }
     for (size_t i = 0; i < g->count; i++) {
-        struct fault_span *last = kept > 0 ? &g->spans[kept - 1] : NULL;
-        if (last != NULL && g->spans[i].from <= last->until) {
+        struct fault_span *last = kept > 0 ? &g->spans[kept - 1] : nullptr;
+        if (last != nullptr && g->spans[i].from <= last->until) {
             last->until = nanos_max(last->until, g->spans[i].until);
         } else {
             g->spans[kept++] = g->spans[i];

@@ -7,7 +7,6 @@
 #include "base/nanos.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Of one node. A fault whose target is chosen during the run may hold any of them. */
@@ -15,7 +14,7 @@ struct fault_spans {
     const struct fault_span {
         nanos from;
         nanos until; /* the time until the node answers again included; NANOS_NEVER: to the end */
-    } * spans;       /* in rising order, apart from each other */
+    } *spans;        /* in rising order, apart from each other */
     size_t count;
 };
 

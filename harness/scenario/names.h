@@ -5,7 +5,6 @@
 
 #include "base/figure.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum fault_kind {
@@ -86,7 +85,7 @@ enum http_method {
     HTTP_METHODS
 };
 
-extern const char *const http_method_words[HTTP_METHODS + 1]; /* and a NULL */
+extern const char *const http_method_words[HTTP_METHODS + 1]; /* and a nullptr */
 const char *http_method_word(enum http_method method);
 bool http_method_is_idempotent(
     enum http_method method); /* RFC 9110, 9.2.2; PATCH and POST are not */

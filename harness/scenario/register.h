@@ -6,7 +6,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define REGISTER_ID_MAX 100
@@ -30,11 +29,12 @@ struct register_buffer {
     size_t capacity;
 };
 
-/* Returns the pattern with the words in it, good until the buffer is used again; NULL of NULL. */
+/* Returns the pattern with the words in it, good until the buffer is used again; nullptr of
+ * nullptr. */
 const char *register_fill(struct arena *arena, struct register_buffer *buffer, const char *pattern,
                           const struct register_words *words);
 
-/* What does the answer to a read say? text: its field; "" if that is not there, NULL if the body
+/* What does the answer to a read say? text: its field; "" if that is not there, nullptr if the body
    cannot be read. */
 uint32_t register_value_of(uint16_t status, const char *text);
 

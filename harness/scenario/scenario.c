@@ -26,7 +26,7 @@ const char *scenario_header(const struct traffic_request *request, const char *n
             return request->headers[i].value;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 uint64_t scenario_request_count(const struct scenario *scenario)
@@ -46,7 +46,7 @@ bool scenario_status_acknowledges(const struct traffic_request *request, uint16_
 
 bool scenario_request_is_plain_get(const struct traffic_request *request)
 {
-    return request->method == METHOD_GET && strstr(request->path, "$(") == NULL;
+    return request->method == METHOD_GET && strstr(request->path, "$(") == nullptr;
 }
 
 const struct traffic_request *scenario_common_get(const struct scenario *scenario)
@@ -59,13 +59,13 @@ const struct traffic_request *scenario_common_get(const struct scenario *scenari
             return request;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool scenario_request_is_numbered_write(const struct traffic_request *request)
 {
-    return method_is_write(request->method) && request->body != NULL &&
-           strstr(request->body, "$(request)") != NULL;
+    return method_is_write(request->method) && request->body != nullptr &&
+           strstr(request->body, "$(request)") != nullptr;
 }
 
 bool scenario_is_unchecked_write(const struct scenario *scenario,
@@ -212,7 +212,7 @@ const char *scenario_direct_prefix(const struct scenario *scenario)
 {
     const char *prefix = scenario->client.direct.prefix;
 
-    return scenario->client.profile == PROFILE_DIRECT && prefix != NULL ? prefix : "";
+    return scenario->client.profile == PROFILE_DIRECT && prefix != nullptr ? prefix : "";
 }
 
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process)
@@ -231,13 +231,13 @@ bool scenario_keeps_connection(const struct scenario *scenario,
     const struct client_settings *client = &scenario->client;
 
     return client->keepalive &&
-           (request == NULL || request->idempotent || client->profile == PROFILE_NONE ||
+           (request == nullptr || request->idempotent || client->profile == PROFILE_NONE ||
             client->profile == PROFILE_DIRECT);
 }
 
 bool scenario_fault_covers_path(const struct fault_parameters *fault, const char *path)
 {
-    return fault->path == NULL ||
+    return fault->path == nullptr ||
            (text_has_prefix(path, fault->path) && strcspn(path, "?") == strlen(fault->path));
 }
 
@@ -421,10 +421,10 @@ bool scenario_node_is_told(const struct scenario_node *node, const char *text)
     bool is_told = false;
 
     for (size_t i = 0; i < node->command.count; i++) {
-        is_told |= strstr(node->command.words[i], text) != NULL;
+        is_told |= strstr(node->command.words[i], text) != nullptr;
     }
     for (size_t i = 0; i < node->env_count; i++) {
-        is_told |= node->env[i].value != NULL && strstr(node->env[i].value, text) != NULL;
+        is_told |= node->env[i].value != nullptr && strstr(node->env[i].value, text) != nullptr;
     }
     return is_told;
 }
@@ -472,7 +472,7 @@ const struct host *scenario_host(const struct scenario *scenario, const char *na
             return &scenario->hosts[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 uint16_t scenario_node_index(const struct scenario *scenario, const char *name)
@@ -545,5 +545,5 @@ const struct expectation *scenario_bound(const struct scenario *scenario, enum m
             return &scenario->expectations[i];
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -11,7 +11,6 @@
 #include "scenario/scenario_faults.h"
 #include "scenario/scenario_nodes.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -43,14 +42,14 @@ struct right_answer {
     bool given;
     uint16_t statuses[RIGHT_STATUSES_MAX];
     uint8_t status_count; /* 0: any 2xx */
-    const char *has;      /* a text that the body holds, NULL */
+    const char *has;      /* a text that the body holds, nullptr */
     const char *field;    /* a dotted path into the JSON of the body; what is there holds something
-                             (neither null, false, 0 nor empty); NULL */
+                             (neither null, false, 0 nor empty); nullptr */
 };
 
 static inline bool scenario_right_reads_body(const struct right_answer *right)
 {
-    return right->has != NULL || right->field != NULL;
+    return right->has != nullptr || right->field != nullptr;
 }
 
 /* What an entry of the mix does for the register. */
@@ -65,15 +64,15 @@ enum register_role {
 struct traffic_request {
     enum http_method method;
     const char *path;
-    const char *body; /* NULL: none; "$(request)" is replaced by the request's number */
+    const char *body; /* nullptr: none; "$(request)" is replaced by the request's number */
     const struct http_header *headers;
     size_t header_count;
-    const char *node; /* the name of the one that is asked; NULL: the client chooses */
+    const char *node; /* the name of the one that is asked; nullptr: the client chooses */
     uint32_t weight;
     bool idempotent;
     struct right_answer right;
     enum register_role role;
-    const char *field; /* of the answer, which the register wants; "": all of it; NULL: none */
+    const char *field; /* of the answer, which the register wants; "": all of it; nullptr: none */
 };
 
 enum stream_kind {
@@ -150,7 +149,7 @@ struct alert_settings {
 struct question {
     enum http_method method;
     const char *path;
-    const char *body;  /* NULL: none; "$(request)" in it and in the path is replaced (verify) */
+    const char *body;  /* nullptr: none; "$(request)" in it and in the path is replaced (verify) */
     const char *field; /* dotted path into the JSON answer: "header.member_id", "kvs.0.value" */
     struct source_at at;
 };
@@ -159,8 +158,8 @@ struct question {
 struct leader_settings {
     bool enabled;
     struct question question;
-    const char *is;      /* the field's text; NULL: same_as */
-    const char *same_as; /* another field of the same answer that must be equal, NULL */
+    const char *is;      /* the field's text; nullptr: same_as */
+    const char *same_as; /* another field of the same answer that must be equal, nullptr */
 };
 
 /* After the run: is each acknowledged write there? It is if the answer is 2xx and has the field,
@@ -184,7 +183,7 @@ struct register_settings {
 enum must {
     MUST_NOTHING,
     MUST_FAIL,
-    MUST_INCONCLUSIVE, /* must_reason: for this reason only, NULL for any */
+    MUST_INCONCLUSIVE, /* must_reason: for this reason only, nullptr for any */
 };
 
 /* The `file` of a scenario that was made of arguments. */
@@ -194,14 +193,15 @@ struct scenario {
     const char *file; /* as given on the command line */
     const char *text; /* whole, NUL-terminated */
     size_t text_length;
-    const char *folder; /* where its paths begin, from that of the file; NULL: there */
+    const char *folder; /* where its paths begin, from that of the file; nullptr: there */
     const char *name;
     const char *description; /* "" if none */
     const char *const *tags;
     size_t tag_count;
-    const char *const *requires; /* programs */
+    const char *const *
+        requires; /* programs */
     size_t requires_count;
-    const char *known_why;          /* NULL: no known_issue */
+    const char *known_why;          /* nullptr: no known_issue */
     const char *const *known_fails; /* expectation names */
     size_t known_fails_count;
     enum must must;
@@ -211,7 +211,7 @@ struct scenario {
     uint32_t repeat;
     nanos warmup;
     nanos duration;
-    const char *compose; /* its file, from the scenario's folder; NULL: none */
+    const char *compose; /* its file, from the scenario's folder; nullptr: none */
     struct source_at compose_at;
     struct scenario_node *nodes; /* the nodes, and the services behind them */
     size_t node_count;
@@ -260,7 +260,7 @@ static inline bool scenario_is_to_the_end(const struct scenario *scenario, nanos
 /* Does each entry of the mix name the node that it asks? They take turns then. */
 static inline bool scenario_names_nodes(const struct traffic *traffic)
 {
-    return traffic->request_count > 0 && traffic->requests[0].node != NULL;
+    return traffic->request_count > 0 && traffic->requests[0].node != nullptr;
 }
 
 /* Returns how many addresses callers ask, each with a downtime of its own. */
@@ -283,7 +283,7 @@ bool scenario_fault_covers_path(const struct fault_parameters *fault, const char
 uint64_t scenario_request_count(const struct scenario *scenario);
 
 /* The first GET of the mix that is the same for all callers: what the harness itself may ask a
-   node. NULL: there is none, as with a page, which sends what it likes. */
+   node. nullptr: there is none, as with a page, which sends what it likes. */
 const struct traffic_request *scenario_common_get(const struct scenario *scenario);
 
 /* Does such a request ask a node to change something? */
@@ -303,7 +303,7 @@ bool scenario_is_unchecked_write(const struct scenario *scenario,
 /* Is the status one of those that `right` lists? */
 bool scenario_right_names_status(const struct right_answer *right, uint16_t status);
 
-/* The value of a header that the scenario gives the request, whatever its case, or NULL. */
+/* The value of a header that the scenario gives the request, whatever its case, or nullptr. */
 const char *scenario_header(const struct traffic_request *request, const char *name);
 
 /* Long-lived callers, numbered from 0 in the order of the file. */
@@ -354,12 +354,13 @@ bool scenario_minds_inner_calls(const struct scenario *scenario);
 const char *scenario_direct_prefix(const struct scenario *scenario);
 /* Is that node or service the one address of a `direct` client? */
 bool scenario_is_asked_directly(const struct scenario *scenario, uint16_t process);
-/* May that request of a built-in client go over a connection that others use too? NULL: a probe. */
+/* May that request of a built-in client go over a connection that others use too? nullptr: a probe.
+ */
 bool scenario_keeps_connection(const struct scenario *scenario,
                                const struct traffic_request *request);
 /* Does it watch addresses, while people do the faults by hand? */
 bool scenario_is_drill(const struct scenario *scenario);
-/* Returns the first expectation of that metric, or NULL. */
+/* Returns the first expectation of that metric, or nullptr. */
 const struct expectation *scenario_bound(const struct scenario *scenario, enum metric metric);
 /* Does bascule come to it on new connections, beside the traffic? It does where callers come
    to it themselves, keep their connection, and something that bascule does not see may close it. */
@@ -429,7 +430,7 @@ bool scenario_may_drown(const struct scenario *scenario);
 bool scenario_has_tls_stub(const struct scenario *scenario);
 bool scenario_has_tls_server(const struct scenario *scenario);
 
-/* Returns the entry of `names` for that name, whatever its case and its last dot, or NULL. */
+/* Returns the entry of `names` for that name, whatever its case and its last dot, or nullptr. */
 const struct host *scenario_host(const struct scenario *scenario, const char *name);
 
 /* Where the fault `name` leads, as it is written. */

@@ -6,7 +6,6 @@
 #include "base/nanos.h"
 #include "scenario/scenario_nodes.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Who drives requests. */
@@ -71,12 +70,12 @@ struct page_entries {
     const struct page_entry {
         const char *name;
         const char *text;
-    } * items;
+    } *items;
     size_t count;
 };
 
 /* The task of a person in a browser; read/page.c says what each member means. Texts that are not
-   given are NULL. */
+   given are nullptr. */
 struct page_settings {
     bool given;
     const char *open, *click, *task, *see, *error, *changes, *from, *session, *service;
@@ -89,7 +88,7 @@ struct page_settings {
 /* Returns how long a repetition may take without disturbing anybody. */
 static inline nanos scenario_page_allowed_wait(const struct page_settings *page, nanos slow)
 {
-    return page->changes != NULL ? slow + page->every : slow;
+    return page->changes != nullptr ? slow + page->every : slow;
 }
 
 #define BUDGET_NONE UINT32_MAX

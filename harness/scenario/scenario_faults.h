@@ -11,7 +11,6 @@
 #include "scenario/setting.h"
 #include "scenario/stub_routes.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -62,11 +61,11 @@ enum restart_data {
 struct fault_parameters {
     uint16_t statuses[SCENARIO_STATUSES_MAX]; /* in turn */
     uint32_t status_count;
-    uint32_t ratio_ppm;   /* of requests, 1,000,000 unless given; corrupt: of bytes */
-    const char *path;     /* only requests of exactly this path; NULL: every path but /api/health */
-    nanos retry_after;    /* whole seconds; 0: no header */
-    bool after_commit;    /* the request is executed before it is answered so */
-    bool spare_preflight; /* a browser's preflight is answered as usual */
+    uint32_t ratio_ppm; /* of requests, 1,000,000 unless given; corrupt: of bytes */
+    const char *path;  /* only requests of exactly this path; nullptr: every path but /api/health */
+    nanos retry_after; /* whole seconds; 0: no header */
+    bool after_commit; /* the request is executed before it is answered so */
+    bool spare_preflight;  /* a browser's preflight is answered as usual */
     struct stub_body body; /* respond */
     nanos by;              /* slow, delay, slow_close */
     nanos jitter;          /* those: up to this much more or less, at most `by` */
@@ -84,7 +83,7 @@ struct fault_parameters {
     const struct host *host; /* name: what is moved; its target is the node that it leaves */
     uint16_t to;             /* name: a node, or NODE_NONE for nowhere */
     /* partition: the number of each node's group, or GROUP_NONE (it may talk to all); the nodes
-       that are hit are group 0, the rest as in the file. NULL: those that are hit against all
+       that are hit are group 0, the rest as in the file. nullptr: those that are hit against all
        others. */
     const uint8_t *groups;
 };
@@ -99,7 +98,7 @@ struct operation {
     struct command_line undo;
     nanos within;
     nanos settle;
-    const char *in; /* the node or service in whose container it runs; NULL: none */
+    const char *in; /* the node or service in whose container it runs; nullptr: none */
     bool inside;
 };
 
@@ -117,7 +116,7 @@ enum cue_kind {
 
 /* What a fault waits for that has no time of its own. Its `at` is the soonest that it can come. */
 struct cue {
-    const char *after; /* the id of an earlier fault; NULL: it does not wait */
+    const char *after; /* the id of an earlier fault; nullptr: it does not wait */
     uint32_t fault;    /* the index of that one */
     enum cue_kind when;
     nanos within; /* 0: for as long as traffic allows */
@@ -152,14 +151,14 @@ bool fault_has_key(const struct fault *fault, enum fault_key key);
 
 static inline bool fault_waits(const struct fault *fault)
 {
-    return fault->cue.after != NULL;
+    return fault->cue.after != nullptr;
 }
 
 /* Gives the fault that time, in place of a range or a cue. */
 static inline void fault_set_time(struct fault *fault, nanos at)
 {
     fault->at_from = fault->at_to = at;
-    fault->cue = (struct cue){.after = NULL};
+    fault->cue = (struct cue){.after = nullptr};
 }
 
 /* A random schedule: in each stretch of `every` between `from` and `until` one fault of a kind

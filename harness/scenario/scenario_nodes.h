@@ -7,7 +7,6 @@
 #include "scenario/stub_capacity.h"
 #include "scenario/stub_routes.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -30,14 +29,14 @@ struct stub_settings {
 /* An argument vector, never a line for a shell. "$(port)", "$(name)", "$(dir)", "$(address)" and
    "$(address.NODE)" in it are replaced when it is run (world/command_line.h). */
 struct command_line {
-    const char *const *words; /* and a NULL after them */
+    const char *const *words; /* and a nullptr after them */
     size_t count;             /* 0: none */
     struct source_at at;      /* of the program */
 };
 
 struct environment_variable {
     const char *name;
-    const char *value; /* NULL: the harness's own value of that name, which is never recorded */
+    const char *value; /* nullptr: the harness's own value of that name, which is never recorded */
     struct source_at at;
 };
 
@@ -60,7 +59,7 @@ struct container_settings {
 
 /* When a process counts as ready. */
 struct ready_settings {
-    const char *http; /* this path answers 2xx; NULL: the port accepts a connection */
+    const char *http; /* this path answers 2xx; nullptr: the port accepts a connection */
     nanos within;
 };
 
@@ -95,7 +94,7 @@ struct host {
 };
 
 struct tls_file {
-    const char *path; /* first; as written, from the scenario's folder; NULL: none */
+    const char *path; /* first; as written, from the scenario's folder; nullptr: none */
     struct source_at at;
 };
 
@@ -119,7 +118,7 @@ struct scenario_node {
     struct command_line command;            /* NODE_COMMAND, as the rest */
     const struct environment_variable *env; /* besides PATH, HOME, LANG and TMPDIR */
     size_t env_count;
-    const char *cwd; /* as written, from the scenario's folder; NULL: that folder */
+    const char *cwd; /* as written, from the scenario's folder; nullptr: that folder */
     struct source_at cwd_at;
     struct ready_settings ready;
     struct stop_settings stop;
@@ -129,7 +128,7 @@ struct scenario_node {
 /* Is it the scenario that chooses its port? */
 static inline bool node_takes_any_port(const struct scenario_node *node)
 {
-    return node->kind == NODE_CONTAINER ? node->container.image != NULL
+    return node->kind == NODE_CONTAINER ? node->container.image != nullptr
                                         : node->kind != NODE_EXTERNAL;
 }
 

@@ -7,7 +7,6 @@
 #ifndef BASCULE_SCENARIO_SETTING_H
 #define BASCULE_SCENARIO_SETTING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -35,8 +34,8 @@ enum setting_type {
     SETTING_BYTE_RATE, /* uint64_t, bytes a second */
     SETTING_BOOL,      /* bool: true and false, or the first and the second of the words */
     SETTING_WORD,      /* an enum, by its words */
-    SETTING_TEXT,      /* const char *; NULL: none */
-    SETTING_PATH,      /* const char *, of a request; NULL: none */
+    SETTING_TEXT,      /* const char *; nullptr: none */
+    SETTING_PATH,      /* const char *, of a request; nullptr: none */
     SETTING_TEXTS,     /* const char *const *, and their number, a size_t, right behind it */
     SETTING_FLAGS,     /* unsigned: a list of the words, each of which is a bit */
     SETTING_COMMAND,   /* struct command_line */
@@ -46,14 +45,14 @@ enum setting_type {
 
 struct setting {
     const char *key;
-    SETTING_READER((*read));  /* NULL: as its type is read */
-    SETTING_WRITER((*write)); /* NULL: as its type is written */
+    SETTING_READER((*read));  /* nullptr: as its type is read */
+    SETTING_WRITER((*write)); /* nullptr: as its type is written */
     enum setting_type type;
     unsigned substitutes;     /* SUBSTITUTE_...: the "$(...)" that a path or a command may hold */
     size_t offset;            /* of the target in the struct that is read into */
     int64_t min;              /* of counts, durations (ns), ratios (ppm), sizes (bytes) */
     int64_t max;              /* 0: the greatest that the reader knows */
-    const char *const *words; /* and a NULL after them */
+    const char *const *words; /* and a nullptr after them */
     unsigned only;            /* bits of the variants that take the key; 0: all do */
     bool required;
     bool is_literal; /* SETTING_COMMAND: "$(" means nothing to us in it */
@@ -61,23 +60,15 @@ struct setting {
     const struct setting *parts; /* SETTING_MAP: its keys; their offsets count from its own */
     size_t enabled;   /* SETTING_MAP that the word `none` puts off: where its bool stands; else 0 */
     const char *form; /* what it looks like, where the type does not say it: "list of text" */
-    const char *definition; /* of SETTING_OWN in the JSON Schema; NULL: it has the key's name */
+    const char *definition; /* of SETTING_OWN in the JSON Schema; nullptr: it has the key's name */
     const char *about;      /* one sentence for people, with `code` in it */
 };
 
 /* Rows of the tables: a value of a type, a mapping, and what is like no other. */
 #define SETTING(struct_type, word, kind, member, ...)                                              \
-    {                                                                                              \
-        .key = (word), .type = SETTING_##kind, .offset = offsetof(struct_type, member),            \
-        __VA_ARGS__                                                                                \
-    }
+    {.key = (word), .type = SETTING_##kind, .offset = offsetof(struct_type, member), __VA_ARGS__}
 #define SETTING_OF_PARTS(word, keys, ...)                                                          \
-    {                                                                                              \
-        .key = (word), .type = SETTING_MAP, .parts = (keys), __VA_ARGS__                           \
-    }
-#define SETTING_LIKE_NONE(word, ...)                                                               \
-    {                                                                                              \
-        .key = (word), __VA_ARGS__                                                                 \
-    }
+    {.key = (word), .type = SETTING_MAP, .parts = (keys), __VA_ARGS__}
+#define SETTING_LIKE_NONE(word, ...) {.key = (word), __VA_ARGS__}
 
 #endif

@@ -5,8 +5,8 @@
 
 const char *stub_body_type(struct stub_body body)
 {
-    if (body.text == NULL) {
-        return NULL;
+    if (body.text == nullptr) {
+        return nullptr;
     }
     return body.is_json ? ANSWER_TYPE_JSON : "text/plain";
 }

@@ -5,7 +5,6 @@
 
 #include "scenario/names.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -17,7 +16,8 @@
 #define STUB_ROUTE_STATUS 200
 
 struct stub_body {
-    const char *text; /* NULL: none. It comes first, so that tables of keys take this for a text */
+    const char
+        *text; /* nullptr: none. It comes first, so that tables of keys take this for a text */
     bool is_json;
 };
 
@@ -26,7 +26,7 @@ struct stub_route {
     enum http_method method;
     uint32_t status;
     struct stub_body body;
-    const char *type; /* NULL: what the body is */
+    const char *type; /* nullptr: what the body is */
 };
 
 struct stub_routes {
@@ -34,7 +34,7 @@ struct stub_routes {
     size_t count;
 };
 
-/* Returns its Content-Type, or NULL if there is no body. */
+/* Returns its Content-Type, or nullptr if there is no body. */
 const char *stub_body_type(struct stub_body body);
 /* path: without the query. */
 bool stub_route_fits(const char *pattern, const char *path);

@@ -22,15 +22,15 @@ static struct scenario *make_first(struct arena *arena, const struct scenario *s
     first->description = arena_printf(
         arena, "The smallest schedule found that fails as seed %" PRIu64 " of %s does.", seed,
         scenario->name);
-    first->tags = NULL;
+    first->tags = nullptr;
     first->tag_count = 0;
-    first->known_why = NULL;
-    first->known_fails = NULL;
+    first->known_why = nullptr;
+    first->known_fails = nullptr;
     first->known_fails_count = 0;
-    first->asks = NULL;
+    first->asks = nullptr;
     first->ask_count = 0;
     first->must = MUST_NOTHING;
-    first->must_reason = NULL;
+    first->must_reason = nullptr;
     /* The program of alerts is left out, as the file will stand in another folder. */
     first->alerts = (struct alert_settings){.command = {.count = 0}};
     first->has_seed = true;
@@ -81,7 +81,7 @@ static int look(struct shrinker *shrinker, struct arena *arena, const char **ret
         return -1;
     }
     const struct expectation_result *failed = failure_find(&result);
-    if (failed == NULL) {
+    if (failed == nullptr) {
         error_plain(reterr, "nothing to shrink: '%s' does not fail with seed %" PRIu64,
                     shrinker->scenario->name, shrinker->options->seed);
         return 1;
@@ -106,7 +106,7 @@ static struct scenario *kill_unhit(struct shrinker *shrinker)
     for (uint32_t i = 0; i < draft->fault_count; i++) {
         const struct fault_record *record = shrink_record(shrinker, i);
         struct fault *fault = &draft->faults[i];
-        if (record == NULL || (record->hits == 0 && fault_kind_needs_hits(fault->kind))) {
+        if (record == nullptr || (record->hits == 0 && fault_kind_needs_hits(fault->kind))) {
             fault->kind = FAULT_KILL;
             fault->parameters = scenario_fault_defaults(FAULT_KILL);
         }

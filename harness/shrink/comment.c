@@ -12,12 +12,12 @@
 static const struct expectation_result *result_of(const struct shrinker *shrinker)
 {
     const struct scenario_result *result = shrinker->result;
-    const struct expectation_result *worst = NULL;
+    const struct expectation_result *worst = nullptr;
     for (size_t i = 0; i < result->result_count; i++) {
         const struct expectation_result *own = &result->results[i];
         bool fails =
             own->verdict == VERDICT_FAIL && edit_is_failure(&shrinker->failure, own->expectation);
-        if (fails && (worst == NULL || own->actual.state > worst->actual.state ||
+        if (fails && (worst == nullptr || own->actual.state > worst->actual.state ||
                       own->actual.value > worst->actual.value)) {
             worst = own;
         }
@@ -29,13 +29,13 @@ const char *shrink_actual(struct arena *arena, const struct shrinker *shrinker)
 {
     const struct expectation_result *result = result_of(shrinker);
     char figure[HUMAN_MAX];
-    CHECK(result != NULL);
+    CHECK(result != nullptr);
     if (result->actual.state == FIGURE_UNRECOVERED &&
         result->expectation->metric == METRIC_SWITCHOVER) {
         return "callers do not recover";
     }
     human_figure(metric_unit(result->expectation->metric), result->actual, figure);
-    if (result->why == NULL) {
+    if (result->why == nullptr) {
         return arena_printf(arena, "%s", figure);
     }
     /* The advice that follows in the text is left out here. */
@@ -102,7 +102,7 @@ const char *const *shrink_fault_comments(struct arena *arena, const struct shrin
         char buffer[LINE_BYTES_MAX];
         struct text line;
         text_init(&line, buffer, sizeof(buffer));
-        if (record == NULL) {
+        if (record == nullptr) {
             continue;
         }
         add_deed(&line, scenario, record);

@@ -90,7 +90,7 @@ static void move_node(struct arena *arena, struct fault *fault, uint16_t gone, s
         nodes[i] = (uint16_t)(fault->nodes[i] - (fault->nodes[i] > gone ? 1 : 0));
     }
     fault->nodes = nodes;
-    if (fault->parameters.groups == NULL) {
+    if (fault->parameters.groups == nullptr) {
         return;
     }
     uint8_t *groups = ARENA_ARRAY(arena, uint8_t, node_count);

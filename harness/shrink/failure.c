@@ -31,7 +31,7 @@ static enum failing how_it_fails(const struct expectation_result *result,
     if (result->actual.state == FIGURE_UNRECOVERED) {
         return had_time(result, run) ? FAILING_UNRECOVERED : FAILING_CUT_OFF;
     }
-    return result->why != NULL ? FAILING_BY_RELAPSE : FAILING_BY_FIGURE;
+    return result->why != nullptr ? FAILING_BY_RELAPSE : FAILING_BY_FIGURE;
 }
 
 static int64_t excess_of(const struct expectation_result *result)
@@ -89,11 +89,11 @@ static bool is_known(const struct scenario *scenario, const struct expectation *
     return false;
 }
 
-/* Returns the first expectation that fails, but news before what is known to fail; NULL if none
+/* Returns the first expectation that fails, but news before what is known to fail; nullptr if none
    does. */
 const struct expectation_result *failure_find(const struct scenario_result *result)
 {
-    const struct expectation_result *known = NULL;
+    const struct expectation_result *known = nullptr;
     for (size_t i = 0; i < result->result_count; i++) {
         const struct expectation_result *own = &result->results[i];
         if (own->verdict != VERDICT_FAIL) {
@@ -102,7 +102,7 @@ const struct expectation_result *failure_find(const struct scenario_result *resu
         if (!is_known(result->scenario, own->expectation)) {
             return own;
         }
-        known = known != NULL ? known : own;
+        known = known != nullptr ? known : own;
     }
     return known;
 }

@@ -66,7 +66,8 @@ static bool name_targets(struct shrinker *shrinker)
     bool any = false;
     for (size_t i = 0; i < draft->fault_count; i++) {
         const struct fault_record *record = shrink_record(shrinker, (uint32_t)i);
-        if (draft->faults[i].target != TARGET_NODES && record != NULL && record->target_count > 0) {
+        if (draft->faults[i].target != TARGET_NODES && record != nullptr &&
+            record->target_count > 0) {
             edit_target(&shrinker->draft, draft, &draft->faults[i], record->targets,
                         record->target_count);
             any = true;
@@ -131,7 +132,7 @@ static void make_plain(struct fault *fault, enum plainness plainness)
     if (all || plainness == PLAIN_CONSTANT) {
         parameters->of_ppm = (uint32_t)RATIO_ONE;
         parameters->jitter = 0;
-        parameters->path = NULL;
+        parameters->path = nullptr;
         parameters->direction = DIRECTION_BOTH;
     }
     if (all || plainness == PLAIN_CERTAIN) {

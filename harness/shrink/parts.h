@@ -7,7 +7,6 @@
 #include "scenario/scenario.h"
 #include "shrink/shrink.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* From the plainest way to fail to the vaguest: a smaller run may fail more plainly, never less. */
@@ -69,7 +68,7 @@ bool shrink_try(struct shrinker *shrinker, const struct scenario *draft);
 /* Does the same whatever is spent. */
 bool shrink_test(struct shrinker *shrinker, const struct scenario *draft);
 bool shrink_is_spent(const struct shrinker *shrinker);
-/* The first application of that fault in the run of the smallest; NULL: it was not applied. */
+/* The first application of that fault in the run of the smallest; nullptr: it was not applied. */
 const struct fault_record *shrink_record(const struct shrinker *shrinker, uint32_t fault);
 int shrink_simulate(struct arena *arena, const struct scenario *scenario, uint64_t seed,
                     struct scenario_result *ret, struct error *reterr);
@@ -78,7 +77,7 @@ int shrink_simulate(struct arena *arena, const struct scenario *scenario, uint64
 
 struct failure failure_of(const struct scenario_result *whole,
                           const struct expectation_result *result);
-/* The first expectation that fails, but news before what is known to fail; NULL: none fails. */
+/* The first expectation that fails, but news before what is known to fail; nullptr: none fails. */
 const struct expectation_result *failure_find(const struct scenario_result *result);
 const char *failure_names(struct arena *arena, const struct scenario_result *result);
 /* Returns by how much a smaller run has to miss the limit if this one did by `excess`. */

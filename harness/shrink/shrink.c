@@ -56,14 +56,14 @@ static const struct scenario *keep(struct arena *arena, const struct scenario *s
 {
     struct diagnostics diagnostics;
     struct scenario *kept = ARENA_NEW(arena, struct scenario);
-    const char *text = scenario_write(arena, smallest, NULL, NULL);
+    const char *text = scenario_write(arena, smallest, nullptr, nullptr);
     struct scenario_source source = {
         .file = smallest->file,
         .bytes = text,
         .length = strlen(text),
     };
     diagnostics_init(&diagnostics, arena);
-    int status = scenario_read(arena, &source, NULL, &diagnostics, kept);
+    int status = scenario_read(arena, &source, nullptr, &diagnostics, kept);
     CHECK(status == 0);
     return kept;
 }

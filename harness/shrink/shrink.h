@@ -14,7 +14,7 @@
 struct shrink_options {
     uint64_t seed;
     uint32_t tries_max; /* simulations, at most; 0: a built-in limit */
-    /* Called after each try; may be NULL. */
+    /* Called after each try; may be nullptr. */
     void (*progress)(void *context, uint32_t tries, const struct scenario *smallest);
     void *context;
 };

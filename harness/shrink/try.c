@@ -50,7 +50,7 @@ const struct fault_record *shrink_record(const struct shrinker *shrinker, uint32
             return &measurement->faults[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static uint64_t hash_of(const char *text)
@@ -77,16 +77,16 @@ static struct scenario *read_back(struct shrinker *shrinker, const struct scenar
     struct arena *arena = &shrinker->draft;
     struct diagnostics diagnostics;
     struct scenario *scenario = ARENA_NEW(arena, struct scenario);
-    const char *text = scenario_write(arena, draft, NULL, NULL);
+    const char *text = scenario_write(arena, draft, nullptr, nullptr);
     struct scenario_source source = {
         .file = shrinker->scenario->file,
         .bytes = text,
         .length = strlen(text),
     };
     diagnostics_init(&diagnostics, arena);
-    if (scenario_read(arena, &source, NULL, &diagnostics, scenario) < 0 ||
+    if (scenario_read(arena, &source, nullptr, &diagnostics, scenario) < 0 ||
         remember(shrinker, hash_of(text))) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; shrinker->lenient && i < scenario->fault_count; i++) {
         scenario->faults[i].by_chance = draft->faults[i].by_chance;
@@ -189,10 +189,10 @@ static bool is_as_sure(struct shrinker *shrinker, const struct scenario *scenari
 
 bool shrink_test(struct shrinker *shrinker, const struct scenario *draft)
 {
-    struct failure failure = {.name = NULL};
+    struct failure failure = {.name = nullptr};
     struct error error = {.os_errno = 0};
     struct scenario *scenario = read_back(shrinker, draft);
-    if (scenario == NULL) {
+    if (scenario == nullptr) {
         return false;
     }
     bool spare = has_spare(&shrinker->draft, scenario);
@@ -211,12 +211,12 @@ bool shrink_test(struct shrinker *shrinker, const struct scenario *draft)
         shrinker->others = others;
         arena_done(&shrinker->kept);
         shrinker->kept = shrinker->draft;
-        shrinker->draft = (struct arena){.chunks = NULL};
+        shrinker->draft = (struct arena){.chunks = nullptr};
         shrinker->smallest = scenario;
         shrinker->result = result;
     }
     const struct shrink_options *options = shrinker->options;
-    if (options->progress != NULL) {
+    if (options->progress != nullptr) {
         options->progress(options->context, shrinker->tries, shrinker->smallest);
     }
     return fails;

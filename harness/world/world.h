@@ -11,7 +11,6 @@
 #include "core/journal/journal.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The kernel sends again within two minutes, and such long timers may be an eighth late. */
@@ -69,7 +68,8 @@ struct world_event {
             struct answer_facts answer; /* of outcome ANSWER */
             const char *told; /* the `field` of its entry, as http/answer_field.h has it */
             struct attempt_ref ref;
-            const struct traffic_request *entry; /* ENDED, in the real world; NULL: of no caller */
+            const struct traffic_request
+                *entry; /* ENDED, in the real world; nullptr: of no caller */
             nanos retry_after;
             uint64_t body_hash;
             uint32_t request;
@@ -105,7 +105,7 @@ struct world_event {
         } handshake;
         struct {
             const char *why;  /* ENDED: static text if there is more to say than the outcome, or
-                                 NULL */
+                                 nullptr */
             uint64_t number;  /* EVENT; 0: it has none */
             uint64_t traits;  /* EVENT: as in the journal */
             uint64_t members; /* EVENT: as in the journal */
@@ -147,7 +147,8 @@ struct world_event {
             bool last; /* STATUS: nothing follows of this answer */
         } said;        /* node: ANSWER: its word; NODE, ACTIVE, STATUS: of whom. NODE_NONE: none */
         struct {
-            const char *value; /* of the field; NULL: there is none. Lives as long as the world */
+            const char
+                *value; /* of the field; nullptr: there is none. Lives as long as the world */
             const char *other; /* of question `also` likewise */
             uint32_t lookup;
             uint16_t status; /* 0: no answer */
@@ -178,7 +179,7 @@ struct world_event {
 /* Path and body of a register's request, in the place of its entry's. They are good only during the
    call that they are given to. */
 struct world_filled {
-    const char *path; /* NULL: it is none of a register */
+    const char *path; /* nullptr: it is none of a register */
     const char *body;
 };
 
@@ -193,7 +194,7 @@ struct world_request {
 /* A question to one node, beside the traffic. */
 struct world_lookup {
     const struct question *question;
-    const char *also; /* a second field of the same answer, NULL */
+    const char *also; /* a second field of the same answer, nullptr */
     nanos limit;      /* absolute: no answer later than that */
     uint32_t lookup;  /* comes back */
     uint32_t request; /* for $(request); REQUEST_NONE */
@@ -204,7 +205,7 @@ struct world_lookup {
 struct world_attempt {
     struct attempt_ref ref;
     nanos connect_limit;                /* absolute; NANOS_NEVER: none */
-    const struct traffic_request *what; /* NULL: a probe, GET of probe_path */
+    const struct traffic_request *what; /* nullptr: a probe, GET of probe_path */
     const char *probe_path;
     struct world_filled filled;
     uint32_t request; /* its number goes into X-Request-Id; REQUEST_NONE: no such header */
@@ -268,7 +269,7 @@ struct world_ops {
     nanos (*start_stream)(struct world *world, const struct world_stream *stream);
     void (*close_stream)(struct world *world, struct stream_ref ref);
     void (*drop_connections)(struct world *world, uint16_t client, uint16_t node);
-    /* The next four only of a scenario whose client is external; NULL where a world has no such
+    /* The next four only of a scenario whose client is external; nullptr where a world has no such
        thing. Returns when it was given to the program; ANSWER or ERROR follows at most once. */
     nanos (*give_request)(struct world *world, const struct world_request *request);
     /* The caller gave up, or the run is over: nothing is told of it any more. */
@@ -279,30 +280,32 @@ struct world_ops {
     /* Which node's execution log holds this request's last execution so far; NODE_NONE if none
        does. Also for clients behind which nobody sees the nodes (direct). */
     uint16_t (*served_by)(struct world *world, uint32_t request);
-    /* Asks a node; LOOKED_UP follows, at the latest at its limit. NULL: a world has no answers. */
+    /* Asks a node; LOOKED_UP follows, at the latest at its limit. nullptr: a world has no answers.
+     */
     void (*look_up)(struct world *world, const struct world_lookup *lookup);
-    /* Connects to a process after the last request, sends the GET unless that is NULL, and
-       waits. It returns the EVENT_NEWCOMER. NULL: the world has no programs of the user's. */
+    /* Connects to a process after the last request, sends the GET unless that is nullptr, and
+       waits. It returns the EVENT_NEWCOMER. nullptr: the world has no programs of the user's. */
     struct event (*try_connection)(struct world *world, uint16_t process,
                                    const struct traffic_request *get, nanos patience);
     /* After the last request: ends faults that keep nodes from executing what they hold (not those
        that took the process), and gives them up to 1 s for it. finish does so where nobody did.
-       NULL: a world has nothing to let go. */
+       nullptr: a world has nothing to let go. */
     void (*release)(struct world *world);
-    /* The last request has ended: what follows is ours. NULL: the world mistakes it for nothing. */
+    /* The last request has ended: what follows is ours. nullptr: the world mistakes it for nothing.
+     */
     void (*end_callers)(struct world *world);
     /* Is a fault still ending a process, or starting it again? */
     bool (*is_restarting)(struct world *world);
     /* May a write that was dropped wait in the kernel, which sends it again within that time?
-       NULL: the world has no kernel. */
+       nullptr: the world has no kernel. */
     bool (*is_resending)(struct world *world, nanos within);
     /* Each applied or cleared fault comes back as events. Not for FAULT_CLASS_CLIENT. */
     void (*apply_fault)(struct world *world, uint32_t fault, uint16_t node);
     void (*clear_fault)(struct world *world, uint32_t fault, uint16_t node);
     /* Runs the scenario's hook for this alert, beside the run; HOOK follows, at the latest from
-       finish. NULL: the world starts nothing. */
+       finish. nullptr: the world starts nothing. */
     void (*tell_alert)(struct world *world, const struct world_alert *alert);
-    /* Moves what the execution logs hold so far into the journal, and frees their memory. NULL:
+    /* Moves what the execution logs hold so far into the journal, and frees their memory. nullptr:
        only finish reads them. */
     void (*collect)(struct world *world, struct journal *journal);
     /* After the last request: lets go of the nodes likewise, stops every process (clients first),

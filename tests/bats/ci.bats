@@ -207,3 +207,16 @@ has_all_formats() { # has_all_formats NAME
     rm -rf reports
     ANSWER=2 run -1 sh bascule/docs/ci/gate.sh scenarios
 }
+
+@test "ci: a job on a plain Debian, whose GCC is too old, builds with Clang; an old compiler by name is refused" {
+    # This one stands in for an old GCC: it is Clang, which calls itself GCC 4, without its own name.
+    for name in gcc gcc-16; do
+        printf '#!/bin/sh\nexec clang-22 -U__clang_major__ "$@"\n' >"../bin/$name"
+        chmod +x "../bin/$name"
+    done
+    unset CC MAKEFLAGS
+    /usr/bin/make -s -C bascule BUILD="$PWD/built" MODE=release "$PWD/built/obj/harness/report/html/assets.o"
+    grep -q '^clang-22 -std=c23 ' built/flags
+    run -2 /usr/bin/make -s -C bascule BUILD="$PWD/built" CC=gcc
+    [[ $output == *"needs GCC 16 or Clang 22, and 'gcc' is missing or older; run 'make build-deps'"* ]]
+}

@@ -10,7 +10,7 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 setup_file() {
     use_build
     # The system's python, since the package is the system's.
-    export PATH=/usr/bin:$PATH
+    export PATH=$root/tests/tools/system-python:$PATH
     export clients=$BATS_FILE_TMPDIR/clients
     mkdir -p "$clients"
     tar -C "$root/clients" --exclude=node_modules --exclude=__pycache__ -cf - . | tar -C "$clients" -xf -
@@ -28,13 +28,11 @@ has_programs() { # has_programs NAME...
 }
 
 prepare_node() { # prepare_node NAME
-    local folder=$BUILD/clients/$1 lacks=$clients/$1.lacks
-    if ! has_programs node npm || ! node -e 'process.exit(parseInt(process.versions.node) < 18 ? 1 : 0)'; then
-        echo "node 18 or later, or npm, is not installed" >"$lacks"
-    elif timeout 200 "$root/tests/browser/install" "$clients/$1" "$folder"; then
+    local folder=$BUILD/clients/$1 why
+    if why=$(timeout 200 "$root/tests/browser/install" "$clients/$1" "$folder" 2>&1); then
         ln -s "$folder/node_modules" "$clients/$1"
     else
-        echo "npm ci failed: $(grep -m1 -E '^npm (ERR!|error)' "$folder/npm.log")" >"$lacks"
+        echo "${why:-npm took too long}" >"$clients/$1.lacks"
     fi
 }
 

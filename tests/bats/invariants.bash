@@ -111,7 +111,7 @@ broken_for_real() {
 # Makes the library that lets the clock on the wall jump.
 step_clock() {
     local compiler
-    read -r -a compiler <<<"${CC:-gcc}"
+    read -r -a compiler <<<"${CC:-$("$root/tools/compiler")}"
     export stepped_clock=$BATS_FILE_TMPDIR/stepped_clock.so
-    "${compiler[@]}" -O2 -shared -fPIC -o "$stepped_clock" "$root/tests/tools/stepped_clock.c"
+    "${compiler[@]}" -std=c23 -O2 -shared -fPIC -o "$stepped_clock" "$root/tests/tools/stepped_clock.c"
 }

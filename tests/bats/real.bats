@@ -7,7 +7,7 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 setup() {
     begin_test
     # Debian's python3, which starts at once, and where Debian puts haproxy and nginx.
-    PATH=/usr/bin:$PATH:/usr/sbin
+    PATH=$root/tests/tools/system-python:$PATH:/usr/sbin
     mkdir private
     export TMPDIR=$PWD/private
 }

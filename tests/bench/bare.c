@@ -26,16 +26,16 @@ static int64_t now(void)
     return time.tv_sec * INT64_C(1000000000) + time.tv_nsec;
 }
 
-/* watched: not NULL once epoll knows the socket. */
+/* watched: not nullptr once epoll knows the socket. */
 static int socket_wants(CURL *easy, curl_socket_t fd, int what, void *context, void *watched)
 {
     struct epoll_event event = {.data.fd = fd};
-    int operation = watched == NULL ? EPOLL_CTL_ADD : EPOLL_CTL_MOD;
+    int operation = watched == nullptr ? EPOLL_CTL_ADD : EPOLL_CTL_MOD;
     (void)easy;
     (void)context;
     event.events = (what & CURL_POLL_IN ? EPOLLIN : 0U) | (what & CURL_POLL_OUT ? EPOLLOUT : 0U);
     (void)epoll_ctl(epoll, what == CURL_POLL_REMOVE ? EPOLL_CTL_DEL : operation, fd, &event);
-    curl_multi_assign(multi, fd, what == CURL_POLL_REMOVE ? NULL : &epoll);
+    curl_multi_assign(multi, fd, what == CURL_POLL_REMOVE ? nullptr : &epoll);
     return 0;
 }
 
@@ -59,7 +59,7 @@ static void drive(curl_socket_t fd, int events)
     int left;
     CURLMsg *message;
     curl_multi_socket_action(multi, fd, events, &left);
-    while ((message = curl_multi_info_read(multi, &left)) != NULL) {
+    while ((message = curl_multi_info_read(multi, &left)) != nullptr) {
         CURL *easy = message->easy_handle;
         answers += message->data.result == CURLE_OK;
         curl_multi_remove_handle(multi, easy);
@@ -83,9 +83,9 @@ static void wait_until(int64_t until)
     int64_t left = (until < timer ? until : timer) - now();
     struct timespec time = {.tv_sec = left / 1000000000, .tv_nsec = left % 1000000000};
     if (left < 0) {
-        time = (struct timespec){0};
+        time = (struct timespec){};
     }
-    int count = epoll_pwait2(epoll, batch, BATCH_MAX, &time, NULL);
+    int count = epoll_pwait2(epoll, batch, BATCH_MAX, &time, nullptr);
     for (int i = 0; i < count; i++) {
         drive(batch[i].data.fd, (batch[i].events & EPOLLIN ? CURL_CSELECT_IN : 0) |
                                     (batch[i].events & EPOLLOUT ? CURL_CSELECT_OUT : 0));
@@ -101,8 +101,8 @@ int main(int count, char **words)
     if (count != 4) {
         return 2;
     }
-    int64_t rate = strtol(words[2], NULL, 10);
-    int64_t requests = rate * strtol(words[3], NULL, 10);
+    int64_t rate = strtol(words[2], nullptr, 10);
+    int64_t requests = rate * strtol(words[3], nullptr, 10);
     prctl(PR_SET_TIMERSLACK, 1UL);
     curl_global_init(CURL_GLOBAL_NOTHING);
     epoll = epoll_create1(EPOLL_CLOEXEC);

@@ -11,7 +11,6 @@
 #include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,7 +21,7 @@
 static bool reaches(const char *host)
 {
     const struct timeval patience = {.tv_usec = 200000};
-    struct addrinfo *found = NULL;
+    struct addrinfo *found = nullptr;
     if (getaddrinfo(host, "80", &(struct addrinfo){.ai_family = AF_INET}, &found) != 0) {
         return false;
     }
@@ -36,10 +35,10 @@ static bool reaches(const char *host)
 
 static int status_of(const char *request)
 {
-    if (strstr(request, " /api/") == NULL) {
-        return strstr(request, " /health ") != NULL ? 200 : 404;
+    if (strstr(request, " /api/") == nullptr) {
+        return strstr(request, " /health ") != nullptr ? 200 : 404;
     }
-    return getenv("PEER") == NULL || reaches(getenv("PEER")) ? 200 : 503;
+    return getenv("PEER") == nullptr || reaches(getenv("PEER")) ? 200 : 503;
 }
 
 static void *serve(void *context)
@@ -51,12 +50,12 @@ static void *serve(void *context)
         request[length] = '\0';
         dprintf(fd, "HTTP/1.1 %d X\r\nContent-Length: 13\r\n\r\n{\"version\":%.1s}",
                 status_of(request), getenv("VERSION"));
-        if (getenv("TELLS") != NULL && strstr(request, " /api/") != NULL && ++callers == 20) {
+        if (getenv("TELLS") != nullptr && strstr(request, " /api/") != nullptr && ++callers == 20) {
             dprintf(STDOUT_FILENO, "version %s has served\n", getenv("VERSION"));
         }
     }
     close(fd);
-    return NULL;
+    return nullptr;
 }
 
 static bool saves;
@@ -64,7 +63,7 @@ static bool saves;
 static void end(int signal)
 {
     if (saves) {
-        (void)poll(NULL, 0, 900);
+        (void)poll(nullptr, 0, 900);
         _exit(write(STDOUT_FILENO, "saved\n", strlen("saved\n")) < 0);
     }
     _exit(signal == SIGQUIT && write(STDOUT_FILENO, "quits\n", sizeof "quits") < 0);
@@ -75,13 +74,13 @@ int main(int argc, char **argv)
     const struct sockaddr_in place = {.sin_family = AF_INET, .sin_port = htons(80)};
     if (argc > 1) {
         (void)fprintf(stderr, "told to end with %s\n", argv[1]);
-        return (int)strtol(argv[1], NULL, 10);
+        return (int)strtol(argv[1], nullptr, 10);
     }
-    saves = getenv("SAVES") != NULL;
+    saves = getenv("SAVES") != nullptr;
     (void)signal(SIGTERM, end);
     (void)signal(SIGQUIT, end);
     (void)signal(SIGPIPE, SIG_IGN);
-    if (getenv("IDLE") != NULL) {
+    if (getenv("IDLE") != nullptr) {
         return pause();
     }
     int listener = socket(AF_INET, SOCK_STREAM, 0);
@@ -97,8 +96,8 @@ int main(int argc, char **argv)
     }
     dprintf(STDOUT_FILENO, "version %s listens\n", getenv("VERSION"));
     for (pthread_t thread;;) {
-        intptr_t fd = accept(listener, NULL, NULL);
-        if (pthread_create(&thread, NULL, serve, (void *)fd) == 0) {
+        intptr_t fd = accept(listener, nullptr, nullptr);
+        if (pthread_create(&thread, nullptr, serve, (void *)fd) == 0) {
             pthread_detach(thread);
         }
     }

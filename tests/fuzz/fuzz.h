@@ -32,7 +32,7 @@ static inline void fuzz_log_add(struct fuzz_log *log, const void *bytes, size_t 
 
 static inline void fuzz_log_add_text(struct fuzz_log *log, const char *text)
 {
-    fuzz_log_add(log, text == NULL ? "" : text, text == NULL ? 0 : strlen(text));
+    fuzz_log_add(log, text == nullptr ? "" : text, text == nullptr ? 0 : strlen(text));
 }
 
 static inline void fuzz_log_compare(const struct fuzz_log *a, const struct fuzz_log *b)

@@ -5,8 +5,6 @@
 #include "base/encoding.h"
 #include "fuzz/fuzz.h"
 
-#include <stdbool.h>
-
 static bool is_printable(const char *text)
 {
     size_t length = strlen(text);
@@ -25,15 +23,15 @@ static void check_promises(const struct exec_line *line)
 {
     bool has_why = line->event == EXEC_EVENT_ERROR || line->event == EXEC_EVENT_NODE ||
                    line->event == EXEC_EVENT_REFUSED || line->event == EXEC_EVENT_CLOSED;
-    CHECK(has_why == (line->why != NULL));
+    CHECK(has_why == (line->why != nullptr));
     CHECK(!has_why || (is_printable(line->why) && strlen(line->why) <= EXEC_WHY_MAX));
     CHECK((line->event != EXEC_EVENT_NODE && line->event != EXEC_EVENT_ACTIVE) ||
-          line->node != NULL);
+          line->node != nullptr);
     CHECK((line->event == EXEC_EVENT_RESPONSE) ==
           (line->http_status >= 100 && line->http_status <= 599));
     for (size_t i = 0; i < line->status_nodes; i++) {
         struct exec_status status = exec_line_status_node(line, i);
-        CHECK(status.node != NULL && status.latency >= 0 && status.latency <= NANOS_PER_HOUR);
+        CHECK(status.node != nullptr && status.latency >= 0 && status.latency <= NANOS_PER_HOUR);
     }
 }
 

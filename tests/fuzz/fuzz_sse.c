@@ -4,8 +4,6 @@
 
 #include "fuzz/fuzz.h"
 
-#include <stdbool.h>
-
 #define HEAD 2
 
 static struct fuzz_log in_pieces;
@@ -33,7 +31,7 @@ static bool feed(struct sse_parser *parser, const char *bytes, size_t length, st
         note(log, event.type, event.id, event.data, event.data_length);
         step = sse_parser_step(parser, &at, bytes + length, &event);
     }
-    CHECK((step == SSE_BROKEN) == (parser->why != NULL));
+    CHECK((step == SSE_BROKEN) == (parser->why != nullptr));
     CHECK(step == SSE_BROKEN || at == bytes + length);
     return step == SSE_MORE;
 }
@@ -67,9 +65,9 @@ static bool is_field(const char *line, size_t length, const char *name)
 
 static void naive_line(struct naive *naive, const char *line, size_t length)
 {
-    const char *colon = length == 0 ? NULL : memchr(line, ':', length);
-    size_t name = colon == NULL ? length : (size_t)(colon - line);
-    const char *value = colon == NULL ? line + length : colon + 1;
+    const char *colon = length == 0 ? nullptr : memchr(line, ':', length);
+    size_t name = colon == nullptr ? length : (size_t)(colon - line);
+    const char *value = colon == nullptr ? line + length : colon + 1;
     size_t size = (size_t)(line + length - value);
 
     if (size > 0 && *value == ' ') {
@@ -90,7 +88,7 @@ static void naive_line(struct naive *naive, const char *line, size_t length)
     } else if (is_field(line, name, "event")) {
         memcpy(naive->type, value, size);
         naive->type[size] = '\0';
-    } else if (is_field(line, name, "id") && (size == 0 || memchr(value, '\0', size) == NULL)) {
+    } else if (is_field(line, name, "id") && (size == 0 || memchr(value, '\0', size) == nullptr)) {
         memcpy(naive->id, value, size);
         naive->id[size] = '\0';
     }
@@ -134,7 +132,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     bool goes_on = feed(&parser, bytes, length, &at_once);
     fuzz_log_compare(&in_pieces, &at_once);
     naive_parse(bytes, length);
-    if (goes_on && memchr(bytes, '\0', length) == NULL) {
+    if (goes_on && memchr(bytes, '\0', length) == nullptr) {
         fuzz_log_compare(&at_once, &by_lines);
     }
     return 0;

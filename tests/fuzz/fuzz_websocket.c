@@ -19,7 +19,7 @@ static char message_buffer[1024];
 static void note_answer(struct fuzz_log *log, const struct websocket_answer *answer,
                         enum websocket_step step, size_t used)
 {
-    CHECK((step == WEBSOCKET_BROKEN) == (answer->why != NULL));
+    CHECK((step == WEBSOCKET_BROKEN) == (answer->why != nullptr));
     fuzz_log_add(log, &step, sizeof step);
     fuzz_log_add(log, &used, sizeof used);
     fuzz_log_add(log, &answer->status, sizeof answer->status);
@@ -77,7 +77,7 @@ static struct websocket_frames *frames_for(enum websocket_role role, struct fuzz
 
 static void note_end(struct websocket_frames *frames, struct fuzz_log *log, const char *why)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = websocket_frames_output(frames, &bytes);
 
     fuzz_log_add_text(log, why);
@@ -91,7 +91,7 @@ static void note_end(struct websocket_frames *frames, struct fuzz_log *log, cons
 static void fuzz_frames(enum websocket_role role, uint32_t seed, const char *bytes, size_t length)
 {
     struct websocket_frames *frames = frames_for(role, &in_pieces);
-    struct error error = {0};
+    struct error error = {};
     size_t done = 0;
 
     while (!error_is_set(&error) && done < length) {
@@ -102,7 +102,7 @@ static void fuzz_frames(enum websocket_role role, uint32_t seed, const char *byt
     }
     note_end(frames, &in_pieces, error.text);
     frames = frames_for(role, &at_once);
-    error = (struct error){0};
+    error = (struct error){};
     (void)websocket_frames_feed(frames, bytes, length, &error);
     note_end(frames, &at_once, error.text);
 }

@@ -4,7 +4,6 @@
 #include "fuzz/fuzz.h"
 
 #include <dirent.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -27,12 +26,12 @@ static int is_file(const struct dirent *entry)
 static bool read_input(const char *folder, const char *name)
 {
     char path[1024];
-    FILE *file = NULL;
+    FILE *file = nullptr;
     struct input *input = &corpus[corpus_count];
 
     (void)snprintf(path, sizeof path, "%s/%s", folder, name);
     file = fopen(path, "rbe");
-    if (file == NULL || corpus_count == FILES_MAX) {
+    if (file == nullptr || corpus_count == FILES_MAX) {
         return false;
     }
     input->size = fread(input->bytes, 1, sizeof input->bytes, file);
@@ -43,7 +42,7 @@ static bool read_input(const char *folder, const char *name)
 /* In the order of names: the same on every machine. */
 static bool read_corpus(const char *folder)
 {
-    struct dirent **entries = NULL;
+    struct dirent **entries = nullptr;
     int count = scandir(folder, &entries, is_file, alphasort);
     bool fine = count > 0;
 
@@ -105,7 +104,7 @@ static void mutate(struct input *input, struct prng *prng)
 
 int main(int argc, char **argv)
 {
-    long mutations = argc > 2 ? strtol(argv[2], NULL, 10) : MUTATIONS_USUAL;
+    long mutations = argc > 2 ? strtol(argv[2], nullptr, 10) : MUTATIONS_USUAL;
     struct prng prng;
     static struct input input;
 

@@ -1,7 +1,7 @@
 # For tests that plant a bug of tests/sim/policy-mutants into the client: compiles the changed file and
 # links a program with it. Sourced from the project's folder; make sets the environment.
 
-: "${BUILD:=build/release}" "${CC:=gcc}" "${PLANT_CFLAGS:?}" "${PLANT_LDFLAGS=}" "${PLANT_LIBS=}"
+: "${BUILD:=build/release}" "${CC:?}" "${PLANT_CFLAGS:?}" "${PLANT_LDFLAGS=}" "${PLANT_LIBS=}"
 read -r -a plant_compile <<<"$CC $PLANT_CFLAGS"
 read -r -a plant_link <<<"$CC $PLANT_LDFLAGS"
 read -r -a plant_libraries <<<"$PLANT_LIBS"

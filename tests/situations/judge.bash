@@ -12,7 +12,7 @@ BATS_TEST_TIMEOUT=1500
 
 # A wrapper around python3 would cost each little server half a second.
 avoid_wrappers() {
-    PATH=/usr/bin:$PATH
+    PATH=$BATS_TEST_DIRNAME/../tools/system-python:$PATH
 }
 
 # is_awaited NAME: it comes out wrong today, and that is known.

@@ -37,7 +37,7 @@ time_t time(time_t *ret)
     struct timespec now;
 
     clock_gettime(CLOCK_REALTIME, &now);
-    if (ret != NULL) {
+    if (ret != nullptr) {
         *ret = now.tv_sec;
     }
     return now.tv_sec;

@@ -15,7 +15,7 @@ static inline struct scenario scenario_of(const char *yaml)
     struct scenario scenario;
 
     diagnostics_init(&diagnostics, &test_arena);
-    if (scenario_read(&test_arena, &source, NULL, &diagnostics, &scenario) < 0) {
+    if (scenario_read(&test_arena, &source, nullptr, &diagnostics, &scenario) < 0) {
         fail_msg("%s", diagnostics_render(&test_arena, &diagnostics, yaml, source.length));
     }
     return scenario;

@@ -5,7 +5,6 @@
 #include "base/check.h"
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -33,9 +32,10 @@ void test_register_file(struct test_file *file)
 
 static bool is_wanted(const struct test *test, char **parts)
 {
-    bool wanted = *parts == NULL;
-    for (; *parts != NULL && !wanted; parts++) {
-        wanted = strstr(test->file, *parts) != NULL || strstr(test->unit.name, *parts) != NULL;
+    bool wanted = *parts == nullptr;
+    for (; *parts != nullptr && !wanted; parts++) {
+        wanted =
+            strstr(test->file, *parts) != nullptr || strstr(test->unit.name, *parts) != nullptr;
     }
     return wanted;
 }
@@ -43,7 +43,7 @@ static bool is_wanted(const struct test *test, char **parts)
 static const struct test_file *file_of(const char *name)
 {
     static const struct test_file plain;
-    for (const struct test_file *file = files; file != NULL; file = file->next) {
+    for (const struct test_file *file = files; file != nullptr; file = file->next) {
         if (strcmp(file->file, name) == 0) {
             return file;
         }
@@ -57,16 +57,16 @@ static size_t gather(struct CMUnitTest units[static TESTS_MAX], const char *name
 {
     const struct test_file *file = file_of(name);
     size_t count = 0;
-    for (const struct test *test = tests; test != NULL; test = test->next) {
+    for (const struct test *test = tests; test != nullptr; test = test->next) {
         count += strcmp(test->file, name) == 0 && is_wanted(test, parts);
     }
     CHECK(count <= TESTS_MAX);
     size_t at = count;
-    for (const struct test *test = tests; test != NULL; test = test->next) {
+    for (const struct test *test = tests; test != nullptr; test = test->next) {
         if (strcmp(test->file, name) == 0 && is_wanted(test, parts)) {
             struct CMUnitTest *unit = &units[--at];
             *unit = test->unit;
-            if (unit->setup_func == NULL && unit->teardown_func == NULL) {
+            if (unit->setup_func == nullptr && unit->teardown_func == nullptr) {
                 unit->setup_func = file->set_up;
                 unit->teardown_func = file->tear_down;
             }
@@ -109,7 +109,7 @@ static int by_name(const void *left, const void *right)
 static size_t list_files(const char *names[static TESTS_MAX])
 {
     size_t count = 0;
-    for (const struct test *test = tests; test != NULL && count < TESTS_MAX; test = test->next) {
+    for (const struct test *test = tests; test != nullptr && count < TESTS_MAX; test = test->next) {
         if (count == 0 || strcmp(names[count - 1], test->file) != 0) {
             names[count++] = test->file;
         }

@@ -38,20 +38,20 @@ void test_register_file(struct test_file *file);
 
 #define TEST_WITH(title, up, down)                                                                 \
     static void test_##title(void **state);                                                        \
-    __attribute__((constructor)) static void register_##title(void)                                \
+    [[gnu::constructor]] static void register_##title(void)                                        \
     {                                                                                              \
         static struct test self = {                                                                \
             .file = __FILE__,                                                                      \
-            .unit = {#title, test_##title, up, down, NULL},                                        \
+            .unit = {#title, test_##title, up, down, nullptr},                                     \
         };                                                                                         \
         test_register(&self);                                                                      \
     }                                                                                              \
-    static void test_##title(__attribute__((unused)) void **state)
+    static void test_##title([[maybe_unused]] void **state)
 
-#define TEST(title) TEST_WITH(title, NULL, NULL)
+#define TEST(title) TEST_WITH(title, nullptr, nullptr)
 
 #define TEST_FILE(...)                                                                             \
-    __attribute__((constructor)) static void register_file(void)                                   \
+    [[gnu::constructor]] static void register_file(void)                                           \
     {                                                                                              \
         static struct test_file self = {.file = __FILE__, __VA_ARGS__};                            \
         test_register_file(&self);                                                                 \

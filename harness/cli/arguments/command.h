@@ -43,7 +43,7 @@ extern const struct command command_compare;
 extern const struct command command_history;
 extern const struct command command_schema;
 
-/* All of them, ended by NULL. */
+/* All of them, ended by nullptr. */
 extern const struct command *const command_list[];
 
 /* Prints "bascule NAME: text" and where help is; returns STATUS_USAGE. */

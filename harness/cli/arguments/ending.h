@@ -7,7 +7,6 @@
 #include "report/document/diagnosis.h"
 #include "report/text/terminal.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -16,7 +15,7 @@ struct scenario_ending {
     enum verdict verdict;
     bool client_broke; /* it died, or did not keep to the protocol */
     bool must_unmet;
-    const char *report;         /* name of its file in the report folder; NULL: not written */
+    const char *report;         /* name of its file in the report folder; nullptr: not written */
     const char *details;        /* for the end of the output, "" if there is nothing to say */
     const char *brief;          /* the same in one line: what was missed, or not shown */
     const char *causes;         /* as JSON, for a worker to hand on */
@@ -26,7 +25,7 @@ struct scenario_ending {
                            a figure, and that was not asked for */
 };
 
-_Static_assert(METRICS <= 64, "a bit each");
+static_assert(METRICS <= 64, "a bit each");
 
 struct ending_list {
     struct scenario_ending *items;

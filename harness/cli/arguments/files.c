@@ -48,8 +48,8 @@ static void grow(struct file_list *list)
 
 static void add_file(struct file_list *list, const char *path)
 {
-    char *resolved = realpath(path, NULL);
-    const char *real_path = resolved != NULL ? resolved : path;
+    char *resolved = realpath(path, nullptr);
+    const char *real_path = resolved != nullptr ? resolved : path;
 
     real_path = arena_copy(list->arena, real_path, strlen(real_path));
     free(resolved);
@@ -76,7 +76,7 @@ static bool has_ending(const char *name, const char *ending)
 
 static bool is_wanted(const struct file_list *list, const char *name)
 {
-    for (const char *const *ending = list->wanted->endings; *ending != NULL; ending++) {
+    for (const char *const *ending = list->wanted->endings; *ending != nullptr; ending++) {
         if (has_ending(name, *ending)) {
             return true;
         }
@@ -113,10 +113,10 @@ static void tell_if_more_is_below(const struct file_list *list, FTS *tree, const
         utf8_printable(list->arena, arena_printf(list->arena, "%s", folder->fts_path));
     const FTSENT *child = fts_children(tree, FTS_NAMEONLY);
 
-    while (child != NULL && !is_wanted(list, child->fts_name)) {
+    while (child != nullptr && !is_wanted(list, child->fts_name)) {
         child = child->fts_link;
     }
-    if (child != NULL) {
+    if (child != nullptr) {
         (void)fprintf(stderr, "%s: passed over: it has a %s too; name it by itself\n", path,
                       list->wanted->kind);
     }
@@ -147,7 +147,7 @@ static size_t visit(struct file_list *list, FTS *tree, FTSENT *entry)
         if (!hidden && is_wanted(list, entry->fts_name)) {
             files_complain(list->arena, entry->fts_path, "the link leads nowhere");
             list->complaints++;
-        } else if (!hidden && strchr(entry->fts_name, '.') == NULL) {
+        } else if (!hidden && strchr(entry->fts_name, '.') == nullptr) {
             /* It may be meant for a folder, such as a submodule that was not checked out. */
             (void)fprintf(stderr, "%s: warning: the link leads nowhere, and is left out\n",
                           utf8_printable(list->arena, entry->fts_path));
@@ -175,15 +175,15 @@ static void add_folder(struct file_list *list, const char *folder)
     while (length > 1 && start[length - 1] == '/') {
         start[--length] = '\0';
     }
-    char *const roots[] = {start, NULL};
+    char *const roots[] = {start, nullptr};
     size_t complaints = list->complaints;
     FTS *tree = fts_open(roots, FTS_LOGICAL | FTS_NOCHDIR, by_name);
-    if (tree == NULL) {
+    if (tree == nullptr) {
         files_complain(list->arena, folder, strerrordesc_np(errno));
         list->complaints++;
         return;
     }
-    for (FTSENT *entry = fts_read(tree); entry != NULL; entry = fts_read(tree)) {
+    for (FTSENT *entry = fts_read(tree); entry != nullptr; entry = fts_read(tree)) {
         if (list->looked_at++ == FILES_LOOKED_AT_MAX) {
             files_complain(list->arena, folder,
                            arena_printf(list->arena,

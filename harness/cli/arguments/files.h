@@ -5,7 +5,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct files {
@@ -14,7 +13,7 @@ struct files {
 };
 
 struct files_wanted {
-    const char *const *endings; /* NULL at the end */
+    const char *const *endings; /* nullptr at the end */
     const char *kind;           /* for the complaint about a folder: "scenario (*.yaml, *.yml)" */
     bool flat;                  /* without the folders below a folder */
 };

@@ -6,7 +6,6 @@
 #include "base/error.h"
 #include "report/render.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The words of --format LIST are "json", which is written anyway, and then by enum

@@ -29,7 +29,7 @@ static struct scenario *load(struct arena *arena, const char *path,
     diagnostics_init(&diagnostics, arena);
     if (scenario_load(arena, path, overrides, &diagnostics, scenario) < 0) {
         inputs_complain(path, &diagnostics);
-        return NULL;
+        return nullptr;
     }
     return scenario;
 }
@@ -55,7 +55,8 @@ static bool name_is_free(struct arena *arena, const struct inputs *inputs, size_
 bool inputs_read(struct inputs *ret, struct arena *arena, const char *const *paths,
                  size_t path_count, const struct scenario_overrides *overrides)
 {
-    static const char *const endings[] = {".yaml", ".yml", ".YAML", ".YML", ".Yaml", ".Yml", NULL};
+    static const char *const endings[] = {".yaml", ".yml", ".YAML", ".YML",
+                                          ".Yaml", ".Yml", nullptr};
     static const struct files_wanted wanted = {.endings = endings,
                                                .kind = "scenario (*.yaml, *.yml)"};
     struct files files;
@@ -64,7 +65,7 @@ bool inputs_read(struct inputs *ret, struct arena *arena, const char *const *pat
     *ret = (struct inputs){.scenarios = ARENA_ARRAY(arena, struct scenario *, files.count)};
     for (size_t i = 0; i < files.count; i++) {
         struct scenario *scenario = load(arena, files.paths[i], overrides);
-        if (scenario == NULL) {
+        if (scenario == nullptr) {
             good = false;
             continue;
         }

@@ -7,7 +7,6 @@
 #include "scenario/read/scenario_read.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct inputs {

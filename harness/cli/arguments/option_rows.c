@@ -45,9 +45,9 @@ const struct option option_rows[] = {
     {"report", OF_SIMULATE, .help = "write DIR/NAME.json; with --seeds: of the first failing seed"},
     {"jobs", OF_RUN, 'j', "N", .least = 1, .most = 256, .help = "scenarios at once, each in namespaces of its own", .usual = "1"},
     {"jobs", OF_SIMULATE, 'j', "N", .least = 1, .most = 256, .help = "processes at once for --seeds", .usual = "one a processor"},
-    {"isolate", OF_RUN | OF_SURVEY | OF_REPLAY, 0, NULL, "auto|always|never", .help = "a network of its own for each scenario", .usual = "auto"},
-    {"cures", OF_RUN | OF_SURVEY, 0, NULL, "none|simulated|real", .help = "which cures are tried after a failure", .usual = "simulated"},
-    {"cures", OF_SIMULATE | OF_REPLAY, 0, NULL, "none|simulated", .help = "which cures are tried after a failure", .usual = "simulated"},
+    {"isolate", OF_RUN | OF_SURVEY | OF_REPLAY, 0, nullptr, "auto|always|never", .help = "a network of its own for each scenario", .usual = "auto"},
+    {"cures", OF_RUN | OF_SURVEY, 0, nullptr, "none|simulated|real", .help = "which cures are tried after a failure", .usual = "simulated"},
+    {"cures", OF_SIMULATE | OF_REPLAY, 0, nullptr, "none|simulated", .help = "which cures are tried after a failure", .usual = "simulated"},
     {"tag", OF_RUN | OF_SIMULATE, 0, "TAG", .help = "only scenarios that have this tag; may come again"},
     {"repeat", OF_RUN, 0, "N", .least = 1, .most = 10000, .help = "runs of each scenario, whatever it says itself"},
     {"repeat", OF_SIMULATE, 0, "N", .least = 1, .most = 10000, .help = "runs of each scenario, or with --seeds of each seed"},
@@ -69,6 +69,6 @@ const struct option option_rows[] = {
     {"trace", OF_SIMULATE, .help = "print what happened, a line an event"},
     {"threshold", OF_COMPARE, 0, "PCT", .help = "changes up to that much are none", .usual = "10%"},
     {"no-color", OF_RUN | OF_WATCH | OF_SIMULATE | OF_REPLAY | OF_COMPARE, .help = "no colours, as NO_COLOR=1 does"},
-    {0},
+    {},
 };
 /* clang-format on */

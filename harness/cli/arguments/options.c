@@ -8,6 +8,7 @@
 #include "scenario/read/units.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/random.h>
@@ -34,14 +35,14 @@ static bool is_help(const char *argument)
 
 const char *option_takes(const struct option *option)
 {
-    return option->value != NULL ? option->value : option->words;
+    return option->value != nullptr ? option->value : option->words;
 }
 
 /* By its name, or by its letter where that is not 0. */
 static const struct option *find_option(const struct option_reader *reader, const char *name,
                                         size_t length, char letter)
 {
-    for (const struct option *row = reader->options->rows; row->name != NULL; row++) {
+    for (const struct option *row = reader->options->rows; row->name != nullptr; row++) {
         bool is_it = letter != '\0'
                          ? row->letter == letter
                          : strlen(row->name) == length && memcmp(row->name, name, length) == 0;
@@ -49,16 +50,16 @@ static const struct option *find_option(const struct option_reader *reader, cons
             return row;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
-/* The option whose name begins so, else the nearest one; NULL if none is near. */
+/* The option whose name begins so, else the nearest one; nullptr if none is near. */
 static const char *meant_option(const struct option_reader *reader, const char *name)
 {
     const char *words[OPTIONS_MAX] = {"help"};
     size_t count = 1;
 
-    for (const struct option *row = reader->options->rows; row->name != NULL; row++) {
+    for (const struct option *row = reader->options->rows; row->name != nullptr; row++) {
         if (!(row->of & reader->options->command)) {
             continue;
         }
@@ -76,22 +77,22 @@ static int unknown(const struct option_reader *reader, struct arena *arena, cons
 {
     const char *name = arena_copy(arena, argument, strcspn(argument, "="));
     const char *meant =
-        text_has_prefix(name, "--") && name[2] != '\0' ? meant_option(reader, name + 2) : NULL;
+        text_has_prefix(name, "--") && name[2] != '\0' ? meant_option(reader, name + 2) : nullptr;
 
-    if (meant == NULL) {
+    if (meant == nullptr) {
         return error_plain(reterr, "unknown option '%s'", name);
     }
     return error_plain(reterr, "unknown option '%s' (did you mean '--%s'?)", name, meant);
 }
 
-/* value: what stood in the same argument, NULL if nothing did. */
+/* value: what stood in the same argument, nullptr if nothing did. */
 static int take(struct option_reader *reader, const struct option *option, const char *shown,
                 const char *value, struct error *reterr)
 {
-    if (option_takes(option) == NULL && value != NULL) {
+    if (option_takes(option) == nullptr && value != nullptr) {
         return error_plain(reterr, "option '%s' takes no value", shown);
     }
-    if (option_takes(option) != NULL && value == NULL) {
+    if (option_takes(option) != nullptr && value == nullptr) {
         if (reader->next == reader->count) {
             return error_plain(reterr, "option '%s' needs a value: %s %s", shown, shown,
                                option_takes(option));
@@ -109,10 +110,10 @@ static int take_long(struct option_reader *reader, struct arena *arena, const ch
     size_t length = strcspn(argument + 2, "=");
     const struct option *option = find_option(reader, argument + 2, length, '\0');
 
-    if (option == NULL) {
+    if (option == nullptr) {
         return unknown(reader, arena, argument, reterr);
     }
-    const char *value = argument[2 + length] == '=' ? argument + 3 + length : NULL;
+    const char *value = argument[2 + length] == '=' ? argument + 3 + length : nullptr;
     return take(reader, option, arena_copy(arena, argument, 2 + length), value, reterr);
 }
 
@@ -120,12 +121,12 @@ static int take_long(struct option_reader *reader, struct arena *arena, const ch
 static int take_short(struct option_reader *reader, struct arena *arena, const char *argument,
                       struct error *reterr)
 {
-    const struct option *option = find_option(reader, NULL, 0, argument[1]);
+    const struct option *option = find_option(reader, nullptr, 0, argument[1]);
 
-    if (option == NULL) {
+    if (option == nullptr) {
         return unknown(reader, arena, argument, reterr);
     }
-    const char *value = argument[2] != '\0' ? argument + 2 : NULL;
+    const char *value = argument[2] != '\0' ? argument + 2 : nullptr;
     return take(reader, option, arena_copy(arena, argument, 2), value, reterr);
 }
 
@@ -174,19 +175,19 @@ static const struct option_use *last_use(const struct options *options, const ch
             return &options->uses[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool options_has(const struct options *options, const char *name)
 {
-    return last_use(options, name) != NULL;
+    return last_use(options, name) != nullptr;
 }
 
 const char *options_value(const struct options *options, const char *name)
 {
     const struct option_use *use = last_use(options, name);
 
-    return use == NULL ? NULL : use->value;
+    return use == nullptr ? nullptr : use->value;
 }
 
 const char *const *options_values(const struct options *options, struct arena *arena,
@@ -212,8 +213,8 @@ static bool parse_number(const char *text, uint64_t *ret)
         return false;
     }
     for (; *text != '\0'; text++) {
-        if (*text < '0' || *text > '9' || __builtin_mul_overflow(number, UINT64_C(10), &number) ||
-            __builtin_add_overflow(number, (uint64_t)(*text - '0'), &number)) {
+        if (*text < '0' || *text > '9' || ckd_mul(&number, number, UINT64_C(10)) ||
+            ckd_add(&number, number, (uint64_t)(*text - '0'))) {
             return false;
         }
     }
@@ -227,7 +228,7 @@ int options_number(const struct options *options, const char *name, uint64_t *re
     const struct option_use *use = last_use(options, name);
     uint64_t number = 0;
 
-    if (use == NULL) {
+    if (use == nullptr) {
         return 0;
     }
     const struct option *option = use->option;
@@ -259,7 +260,7 @@ static int find_word(const struct option *option, const char *text, size_t lengt
     unsigned count = 0;
 
     (void)snprintf(copy, sizeof(copy), "%s", option->words);
-    for (char *rest = copy; rest != NULL && count < WORDS_MAX; count++) {
+    for (char *rest = copy; rest != nullptr && count < WORDS_MAX; count++) {
         words[count] = strsep(&rest, "|");
         if (strlen(words[count]) == length && memcmp(text, words[count], length) == 0) {
             *ret = count;
@@ -274,8 +275,8 @@ static int find_word(const struct option *option, const char *text, size_t lengt
     (void)snprintf(given, sizeof(given), "%.*s", (int)length, text);
     const char *meant = text_nearest(given, words, count);
     return error_plain(reterr, "option '--%s' wants %s, not '%s'%s%s%s", option->name, buffer,
-                       given, meant != NULL ? " (did you mean '" : "", meant != NULL ? meant : "",
-                       meant != NULL ? "'?)" : "");
+                       given, meant != nullptr ? " (did you mean '" : "",
+                       meant != nullptr ? meant : "", meant != nullptr ? "'?)" : "");
 }
 
 int options_word(const struct options *options, const char *name, unsigned *ret,
@@ -284,7 +285,7 @@ int options_word(const struct options *options, const char *name, unsigned *ret,
     const struct option_use *use = last_use(options, name);
     unsigned index = 0;
 
-    if (use == NULL) {
+    if (use == nullptr) {
         return 0;
     }
     if (find_word(use->option, use->value, strlen(use->value), &index, reterr) < 0) {
@@ -300,14 +301,14 @@ int options_words(const struct options *options, const char *name, unsigned *ret
     const struct option_use *use = last_use(options, name);
 
     *ret = 0;
-    for (const char *word = use != NULL ? use->value : NULL; word != NULL;) {
+    for (const char *word = use != nullptr ? use->value : nullptr; word != nullptr;) {
         size_t length = strcspn(word, ",");
         unsigned index = 0;
         if (find_word(use->option, word, length, &index, reterr) < 0) {
             return -1;
         }
         *ret |= 1U << index;
-        word = word[length] == ',' ? word + length + 1 : NULL;
+        word = word[length] == ',' ? word + length + 1 : nullptr;
     }
     return 0;
 }
@@ -318,11 +319,11 @@ int options_ratio(const struct options *options, const char *name, uint32_t most
     const char *text = options_value(options, name);
     int64_t ppm = 0;
 
-    if (text == NULL) {
+    if (text == nullptr) {
         return 0;
     }
     bool is_ratio = units_parse_ratio(text, &ppm);
-    if (is_ratio && strchr(text, '%') == NULL && ppm >= RATIO_ONE) {
+    if (is_ratio && strchr(text, '%') == nullptr && ppm >= RATIO_ONE) {
         if (ppm == RATIO_ONE) {
             return error_plain(reterr, "option '--%s %s' may be 1%% or 100%%: write which", name,
                                text);

@@ -6,7 +6,6 @@
 #include "base/arena.h"
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -29,7 +28,7 @@ struct option {
     const char *name;  /* without the dashes */
     unsigned of;       /* the commands that take it */
     char letter;       /* 'o' for -o; 0: none */
-    const char *value; /* "DIR"; NULL: it takes none, or one of the words */
+    const char *value; /* "DIR"; nullptr: it takes none, or one of the words */
     const char *words; /* "auto|always|never": all that the value may be */
     uint64_t least;    /* of a number */
     uint64_t most;
@@ -40,12 +39,12 @@ struct option {
 /* Ended by one without a name. */
 extern const struct option option_rows[];
 
-/* "DIR" or "auto|always|never"; NULL if it takes no value. */
+/* "DIR" or "auto|always|never"; nullptr if it takes no value. */
 const char *option_takes(const struct option *option);
 
 struct option_use {
     const struct option *option;
-    const char *value; /* NULL if it takes none */
+    const char *value; /* nullptr if it takes none */
 };
 
 struct options {
@@ -66,7 +65,7 @@ int options_parse(struct options *options, struct arena *arena, const char *cons
                   size_t count, struct error *reterr);
 
 bool options_has(const struct options *options, const char *name);
-/* Of the last use; NULL if there is none. */
+/* Of the last use; nullptr if there is none. */
 const char *options_value(const struct options *options, const char *name);
 /* All values in order, in the arena. */
 const char *const *options_values(const struct options *options, struct arena *arena,

@@ -37,7 +37,8 @@ void client_check_bad(struct client_check *check, const char *name, const char *
 void client_check_bad_or_problem(struct client_check *check, const char *name, const char *text)
 {
     const char *problem = check->bench->problem;
-    client_check_bad(check, name, problem != NULL ? utf8_printable(check->arena, problem) : text);
+    client_check_bad(check, name,
+                     problem != nullptr ? utf8_printable(check->arena, problem) : text);
 }
 
 bool client_check_has(const struct client_check *check, unsigned feature)
@@ -50,16 +51,16 @@ bool client_check_has(const struct client_check *check, unsigned feature)
 void client_check_each(struct client_check *check,
                        void (*const tries[])(struct client_check *check), size_t count)
 {
-    for (size_t i = 0; i < count && check->bench->problem == NULL; i++) {
+    for (size_t i = 0; i < count && check->bench->problem == nullptr; i++) {
         tries[i](check);
     }
 }
 
 static void try_stop(struct client_check *check)
 {
-    bool was_fine = check->bench->problem == NULL;
+    bool was_fine = check->bench->problem == nullptr;
     client_bench_finish(check->bench);
-    if (was_fine && check->bench->problem == NULL) {
+    if (was_fine && check->bench->problem == nullptr) {
         client_check_good("stop", "the program ended within 2 s");
     } else if (was_fine) {
         client_check_bad(check, "stop", utf8_printable(check->arena, check->bench->problem));
@@ -72,7 +73,7 @@ static void try_all(struct client_check *check)
     if (check->answers) {
         client_check_nodes(check);
     }
-    bool is_whole = check->answers && check->bench->problem == NULL;
+    bool is_whole = check->answers && check->bench->problem == nullptr;
     try_stop(check);
     if (is_whole) {
         client_check_logs(check);
@@ -109,7 +110,7 @@ static int check_with(struct client_check *check, const struct command_line *lin
                       struct error *reterr)
 {
     const char *program = programs_find(check->arena, line->words[0], ".", getenv("PATH"));
-    if (program == NULL) {
+    if (program == nullptr) {
         return error_plain(reterr, "'%s' is no program that is here or on PATH", line->words[0]);
     }
     uint32_t failed = check->failed;
@@ -124,7 +125,7 @@ static int check_with(struct client_check *check, const struct command_line *lin
         try_all(check);
     }
     /* What goes wrong between two tries ends the rest, and is the fault of neither. */
-    if (check->bench->problem != NULL && check->bench->signal == 0 && check->failed == failed) {
+    if (check->bench->problem != nullptr && check->bench->signal == 0 && check->failed == failed) {
         client_check_bad(check, "program", utf8_printable(check->arena, check->bench->problem));
     }
     client_bench_close(check->bench);
@@ -135,7 +136,7 @@ static int judge(struct client_check *check, const struct command_line *line)
 {
     struct error error = {.text = ""};
     int status = check_with(check, line, false, &error);
-    if (status == 0 && check->bench->problem == NULL && check->answers) {
+    if (status == 0 && check->bench->problem == nullptr && check->answers) {
         if (client_check_has(check, CLIENT_FEATURE_STREAMS)) {
             status = check_with(check, line, true, &error);
         } else {

@@ -18,7 +18,7 @@ static const struct event *executed(const struct client_bench *bench, uint32_t r
             return event;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* As execution logs have it: the first 8 bytes. */
@@ -28,10 +28,10 @@ static void look_at_body(struct client_check *check)
     const struct event *event = executed(bench, check->post);
     const char *body = bench->scenario.traffic.requests[CLIENT_BENCH_POST].body;
     const char *mark = strstr(body, "$(request)");
-    CHECK(mark != NULL);
+    CHECK(mark != nullptr);
     const char *sent = arena_printf(check->arena, "%.*s%u%s", (int)(mark - body), body, check->post,
                                     mark + strlen("$(request)"));
-    if (event == NULL) {
+    if (event == nullptr) {
         return; /* said already */
     }
     if (event->executed.body_hash == sha256_head(sent, strlen(sent))) {
@@ -64,7 +64,7 @@ static void look_at_form(struct client_check *check)
     const struct event *event = executed(check->bench, check->request_for_404);
     uint32_t ordered = request_form("DELETE", CLIENT_BENCH_MISSING_PATH, true, false, 0);
 
-    if (check->request_for_404 == check->first_get || event == NULL) {
+    if (check->request_for_404 == check->first_get || event == nullptr) {
         return; /* said already */
     }
     if (((event->executed.form ^ ordered) & REQUEST_FORM_OUTLINE) == 0) {
@@ -80,7 +80,7 @@ static void look_at_hash(struct client_check *check)
 {
     const struct client_bench_answer *answer = &check->bench->answers[check->first_get];
     const struct event *event = executed(check->bench, check->first_get);
-    if (!answer->is_answer || event == NULL) {
+    if (!answer->is_answer || event == nullptr) {
         return;
     }
     if (!answer->has_body_hash) {
@@ -93,37 +93,37 @@ static void look_at_hash(struct client_check *check)
     }
 }
 
-/* The answer's body: as the program tells it, or the list without entries that a stub gives; NULL:
-   the node's log knows another one. */
+/* The answer's body: as the program tells it, or the list without entries that a stub gives;
+   nullptr: the node's log knows another one. */
 static const char *text_of(const struct client_check *check, const struct event *event)
 {
     const char *const texts[] = {check->told.body, "[]"};
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        if (texts[i] != NULL &&
+        if (texts[i] != nullptr &&
             sha256_head(texts[i], strlen(texts[i])) == event->executed.answer_hash) {
             return texts[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void look_at_kind(struct client_check *check, const char *text)
 {
     const struct client_bench_told *told = &check->told;
-    if (told->type == NULL || !told->has_length) {
+    if (told->type == nullptr || !told->has_length) {
         client_check_missing(check, "type, length",
                              "not both in responses: a node that answers something else than "
                              "before is noticed by its status alone");
     } else if (strncasecmp(told->type, "application/json", strlen("application/json")) != 0) {
         client_check_bad(check, "type", "is not the answer's Content-Type");
-    } else if (text != NULL && told->length != strlen(text)) {
+    } else if (text != nullptr && told->length != strlen(text)) {
         client_check_bad(check, "length",
                          arena_printf(check->arena, "is %llu, but the body has %zu bytes",
                                       (unsigned long long)told->length, strlen(text)));
     } else {
         client_check_good("type, length", "are those of the answer");
     }
-    if (told->encoding != NULL && told->encoding[0] != '\0') {
+    if (told->encoding != nullptr && told->encoding[0] != '\0') {
         client_check_bad(check, "encoding", "is told of an answer without Content-Encoding");
     }
 }
@@ -131,12 +131,12 @@ static void look_at_kind(struct client_check *check, const char *text)
 static void look_at_judged(struct client_check *check)
 {
     const struct event *event = executed(check->bench, check->judged);
-    if (check->judged == check->first_get || event == NULL) {
+    if (check->judged == check->first_get || event == nullptr) {
         return; /* said already */
     }
     const char *text = text_of(check, event);
     look_at_kind(check, text);
-    if (check->told.body == NULL) {
+    if (check->told.body == nullptr) {
         client_check_missing(
             check, "want",
             "no \"body\" in the response to a request that wants it: right.has and "

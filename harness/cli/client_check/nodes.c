@@ -108,7 +108,7 @@ static void try_telemetry(struct client_check *check)
 {
     /* Who spreads load may have asked the other node only. */
     for (int i = 0; i < REQUESTS_AFTER_KILL && !check->bench->told_failed; i++) {
-        (void)client_check_ask(check, CLIENT_BENCH_GET, NULL);
+        (void)client_check_ask(check, CLIENT_BENCH_GET, nullptr);
     }
     if (!client_check_has(check, CLIENT_FEATURE_TELEMETRY)) {
         client_check_missing(
@@ -134,8 +134,8 @@ static void try_failover(struct client_check *check)
         client_check_bad_or_problem(check, "failover", "the node could not be killed");
         return;
     }
-    for (int i = 0; i < REQUESTS_AFTER_KILL && !answered && check->bench->problem == NULL; i++) {
-        answered = client_check_ask(check, CLIENT_BENCH_GET, NULL);
+    for (int i = 0; i < REQUESTS_AFTER_KILL && !answered && check->bench->problem == nullptr; i++) {
+        answered = client_check_ask(check, CLIENT_BENCH_GET, nullptr);
     }
     if (answered) {
         client_check_good("failover", "requests are answered after a node was killed");
@@ -144,7 +144,7 @@ static void try_failover(struct client_check *check)
             check, "failover",
             "no request was answered after the first node was killed, though the second one runs");
     }
-    if (check->bench->problem == NULL) {
+    if (check->bench->problem == nullptr) {
         try_telemetry(check);
     }
     (void)fault(check, CLIENT_BENCH_RESTART);
@@ -152,7 +152,7 @@ static void try_failover(struct client_check *check)
 
 void client_check_nodes(struct client_check *check)
 {
-    static void (*const tries[])(struct client_check * check) = {
+    static void (*const tries[])(struct client_check *check) = {
         try_status,
         try_reset,
         try_switch,

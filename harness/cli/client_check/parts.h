@@ -7,7 +7,6 @@
 #include "cli/client_bench.h"
 #include "world/exec/client.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

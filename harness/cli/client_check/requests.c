@@ -31,7 +31,7 @@ static bool is_success(const struct client_check *check, uint32_t number)
 bool client_check_ask(struct client_check *check, enum client_bench_mix mix, uint32_t *ret_number)
 {
     uint32_t number = client_bench_ask(check->bench, mix);
-    if (ret_number != NULL) {
+    if (ret_number != nullptr) {
         *ret_number = number;
     }
     return client_bench_until(check->bench, is_ended, number, CLIENT_CHECK_WITHIN) &&
@@ -76,7 +76,7 @@ static void try_post(struct client_check *check)
         client_check_good("post", "a POST with a body was answered");
         /* Some node gets it twice, however the program takes turns. */
         for (size_t i = 0; i < check->bench->scenario.node_count; i++) {
-            (void)client_check_ask(check, CLIENT_BENCH_POST, NULL);
+            (void)client_check_ask(check, CLIENT_BENCH_POST, nullptr);
         }
     } else {
         client_check_bad_or_problem(check, "post",
@@ -136,7 +136,7 @@ static void try_unknown(struct client_check *check)
 {
     exec_client_say(real_exec_client(check->bench->world),
                     "{\"op\":\"of-a-later-version\",\"id\":1}\n");
-    if (client_check_ask(check, CLIENT_BENCH_GET, NULL)) {
+    if (client_check_ask(check, CLIENT_BENCH_GET, nullptr)) {
         client_check_good("unknown op", "was ignored");
     } else {
         client_check_bad_or_problem(check, "unknown op",
@@ -155,7 +155,7 @@ static void try_cancel(struct client_check *check)
     }
     uint32_t number = client_bench_ask(bench, CLIENT_BENCH_GET);
     bench->world->ops->withdraw_request(bench->world, 0, number);
-    if (client_check_ask(check, CLIENT_BENCH_GET, NULL)) {
+    if (client_check_ask(check, CLIENT_BENCH_GET, nullptr)) {
         client_check_good("cancel", "a cancelled request was taken back");
     } else {
         client_check_bad_or_problem(check, "cancel",
@@ -165,7 +165,7 @@ static void try_cancel(struct client_check *check)
 
 void client_check_requests(struct client_check *check)
 {
-    static void (*const tries[])(struct client_check * check) = {
+    static void (*const tries[])(struct client_check *check) = {
         try_request_id, try_post, try_judged, try_missing, try_concurrent, try_unknown, try_cancel,
     };
     try_first(check);

@@ -28,7 +28,7 @@ static long ask(uint16_t port, const char *path)
     long status = 0;
     CURL *curl = curl_easy_init();
 
-    CHECK_MEMORY(curl != NULL);
+    CHECK_MEMORY(curl != nullptr);
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", port, path);
     curl_easy_setopt(curl, CURLOPT_URL, url);
     curl_easy_setopt(curl, CURLOPT_PROXY, "");
@@ -52,7 +52,7 @@ static bool try_port(struct stack_member *member, struct published_port port)
             return status < 0 || !listened;
         }
         if (status / 100 == 2) {
-            member->path = member->path != NULL ? member->path : paths[i];
+            member->path = member->path != nullptr ? member->path : paths[i];
             member->port = port;
             member->answering |= 1U << i;
         }
@@ -65,11 +65,11 @@ static void find_path(struct stack_member *member, nanos limit)
 {
     for (;;) {
         bool is_starting = false;
-        member->path = NULL;
+        member->path = nullptr;
         member->answering = 0;
-        for (size_t i = 0; i < member->container.port_count && member->path == NULL; i++) {
+        for (size_t i = 0; i < member->container.port_count && member->path == nullptr; i++) {
             is_starting = try_port(member, member->container.ports[i]) ||
-                          (is_starting && member->path == NULL);
+                          (is_starting && member->path == nullptr);
         }
         if (!is_starting || loop_clock() > limit) {
             return;
@@ -82,7 +82,7 @@ static void find_path(struct stack_member *member, nanos limit)
 static size_t stem_length(const char *name)
 {
     size_t length = strlen(name);
-    while (length > 0 && strchr("0123456789-_", name[length - 1]) != NULL) {
+    while (length > 0 && strchr("0123456789-_", name[length - 1]) != nullptr) {
         length--;
     }
     return length;
@@ -104,7 +104,7 @@ static size_t choose(struct stack *stack, const struct stack_member *model)
 
     for (struct stack_member *member = stack->members; member < stack->members + stack->count;
          member++) {
-        member->is_node = model == NULL ? member->path != NULL : are_replicas(model, member);
+        member->is_node = model == nullptr ? member->path != nullptr : are_replicas(model, member);
         count += member->is_node;
     }
     return count;
@@ -114,7 +114,7 @@ static void tell_nodes(struct engine_api *api, const struct stack *stack, const 
 {
     for (size_t i = 0; i < stack->count; i++) {
         if (stack->members[i].is_node) {
-            (void)api_done(api_ask(api, NULL, &(struct error){0}, "POST /containers/%s/%s",
+            (void)api_done(api_ask(api, nullptr, &(struct error){}, "POST /containers/%s/%s",
                                    stack->members[i].container.id, verb));
         }
     }
@@ -127,7 +127,7 @@ static void find_front(struct engine_api *api, struct stack *stack)
     tell_nodes(api, stack, "pause");
     for (struct stack_member *member = stack->members; member < stack->members + stack->count;
          member++) {
-        for (size_t i = 0; i < PATHS && stack->front == NULL && !member->is_node; i++) {
+        for (size_t i = 0; i < PATHS && stack->front == nullptr && !member->is_node; i++) {
             if ((member->answering >> i & 1) && ask(member->port.outer, paths[i]) / 100 != 2) {
                 member->path = paths[i];
                 stack->front = member;
@@ -170,11 +170,11 @@ int init_explore(struct engine_api *api, const char *project, struct stack *ret,
     for (size_t i = 0; i < ret->count && !ret->has_replicas; i++) {
         if (!ret->members[i].is_node && choose(ret, &ret->members[i]) > 1) {
             find_front(api, ret);
-            ret->has_replicas = ret->front != NULL || ret->members[i].path != NULL;
-            ret->unreached = ret->has_replicas ? NULL : &ret->members[i];
+            ret->has_replicas = ret->front != nullptr || ret->members[i].path != nullptr;
+            ret->unreached = ret->has_replicas ? nullptr : &ret->members[i];
         }
     }
-    if (!ret->has_replicas && choose(ret, NULL) == 0) {
+    if (!ret->has_replicas && choose(ret, nullptr) == 0) {
         return error_plain(
             reterr,
             "none of its %zu running containers answers /health, / or the like with 2xx on a "

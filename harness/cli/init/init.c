@@ -47,7 +47,7 @@ static void give_names(struct arena *arena, const struct stack *stack)
          member++) {
         char *stem = arena_printf(arena, "%.56s", member->service);
         const char *name = stem;
-        for (char *at; (at = strpbrk(stem, "._")) != NULL;) {
+        for (char *at; (at = strpbrk(stem, "._")) != nullptr;) {
             *at = '-';
         }
         for (unsigned number = 2; is_taken(stack, name); number++) {
@@ -68,23 +68,24 @@ static void write_members(FILE *out, struct arena *arena, const struct stack *st
         }
         (void)fprintf(out, "%s  - {name: %s, service: %s", head, quoted(arena, member->name),
                       quoted(arena, member->service));
-        if (member->path != NULL && member->container.port_count > 1) {
+        if (member->path != nullptr && member->container.port_count > 1) {
             (void)fprintf(out, ", port: %u", member->port.inner);
         }
         (void)fprintf(out, ", ready: {%swithin: 30s}}\n",
-                      member->path != NULL ? arena_printf(arena, "http: %s, ", member->path) : "");
+                      member->path != nullptr ? arena_printf(arena, "http: %s, ", member->path)
+                                              : "");
         head = "";
     }
 }
 
 static void write_callers(FILE *out, struct arena *arena, const struct stack *stack)
 {
-    const struct stack_member *asked = stack->front != NULL ? stack->front : stack->members;
+    const struct stack_member *asked = stack->front != nullptr ? stack->front : stack->members;
 
-    while (stack->front == NULL && !asked->is_node) {
+    while (stack->front == nullptr && !asked->is_node) {
         asked++;
     }
-    if (stack->front != NULL) {
+    if (stack->front != nullptr) {
         (void)fprintf(out,
                       "\n# Callers ask '%s', which hands on to the nodes.\nclient: {direct: "
                       "\"http://127.0.0.1:%u\"}\n",
@@ -94,7 +95,7 @@ static void write_callers(FILE *out, struct arena *arena, const struct stack *st
                       "\n# No load balancer was found, so bascule's own client fails over. Put "
                       "yours here.\nclient: {order: round-robin, health_check: {path: %s}}\n",
                       asked->path);
-    } else if (stack->unreached != NULL) {
+    } else if (stack->unreached != nullptr) {
         (void)fprintf(
             out,
             "\n# '%s' seems to have replicas, but no path was found that leads to them. So this\n"
@@ -121,12 +122,12 @@ static void write_callers(FILE *out, struct arena *arena, const struct stack *st
 static int write_scenario(struct arena *arena, const struct stack *stack, const char *compose,
                           const char *path, struct error *reterr)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&text, &length);
     unsigned at = FIRST_S;
 
-    CHECK_MEMORY(out != NULL);
+    CHECK_MEMORY(out != nullptr);
     give_names(arena, stack);
     (void)fprintf(
         out,
@@ -156,15 +157,17 @@ static int write_scenario(struct arena *arena, const struct stack *stack, const 
 /* Ctrl-C simply ends this process: the guardian takes the project down then. */
 static int visit(struct engine_api *api, const char *file, struct stack *ret, struct error *reterr)
 {
-    struct ledger_entry entry = {.path = NULL};
+    struct ledger_entry entry = {.path = nullptr};
     const struct project project = {.name = project_name(api->arena, file),
                                     .file = file,
-                                    .guardian = guardian_new(1, NULL, ledger_heal_after, reterr)};
+                                    .guardian =
+                                        guardian_new(1, nullptr, ledger_heal_after, reterr)};
 
     (void)ledger_heal(stderr);
-    bool is_seen =
-        project.guardian != NULL && ledger_note_project(&entry, api, project.name, reterr) == 0 &&
-        project_up(api, &project, reterr) == 0 && init_explore(api, project.name, ret, reterr) == 0;
+    bool is_seen = project.guardian != nullptr &&
+                   ledger_note_project(&entry, api, project.name, reterr) == 0 &&
+                   project_up(api, &project, reterr) == 0 &&
+                   init_explore(api, project.name, ret, reterr) == 0;
     int status = ledger_settle(&entry, api->arena, reterr);
     guardian_free(project.guardian);
     return is_seen ? status : -1;
@@ -179,8 +182,8 @@ static void warn_of_chosen_port(struct arena *arena, const struct stack_member *
     size_t length = 0;
     const char *text = input_file_text(arena, file, COMPOSE_BYTES_MAX, &length);
 
-    if (front != NULL && front->port.outer >= CHOSEN_FROM && text != NULL &&
-        strstr(text, arena_printf(arena, "%u", front->port.outer)) == NULL) {
+    if (front != nullptr && front->port.outer >= CHOSEN_FROM && text != nullptr &&
+        strstr(text, arena_printf(arena, "%u", front->port.outer)) == nullptr) {
         (void)fprintf(
             stderr,
             "bascule init: warning: port %u of '%s' is not in the compose file, so the next "

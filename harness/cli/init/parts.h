@@ -10,7 +10,7 @@ struct stack_member {
     const char *service;
     const char *command;
     const char *name;           /* in the scenario */
-    const char *path;           /* that answers with 2xx; NULL: none does */
+    const char *path;           /* that answers with 2xx; nullptr: none does */
     struct published_port port; /* where it does */
     unsigned answering;         /* a bit for each path that is tried */
     bool is_node;
@@ -20,7 +20,7 @@ struct stack {
     struct stack_member *members;
     size_t count;
     bool has_replicas;                /* The nodes can stand in for each other. */
-    const struct stack_member *front; /* It hands its path on to the nodes; NULL: nobody does. */
+    const struct stack_member *front; /* It hands its path on to the nodes; nullptr: nobody does. */
     const struct stack_member
         *unreached; /* It has replicas, and no path that was tried needs them. */
 };

@@ -99,15 +99,15 @@ static void print_questions(struct arena *arena, const struct scenario *scenario
 
     if (leader->enabled) {
         print_question(arena, "leader", &leader->question);
-        (void)printf(" %s %s\n", leader->is != NULL ? "is" : "same as",
-                     utf8_printable(arena, leader->is != NULL ? leader->is : leader->same_as));
+        (void)printf(" %s %s\n", leader->is != nullptr ? "is" : "same as",
+                     utf8_printable(arena, leader->is != nullptr ? leader->is : leader->same_as));
     }
     const struct register_settings *registers = &scenario->registers;
     if (registers->enabled) {
         (void)printf("register new keys and %" PRIu32
                      " busy ones; %s after the last write each node is asked%s\n",
                      registers->keys, plan_time(arena, registers->settle),
-                     registers->local.path != NULL ? ", also for its own copy" : "");
+                     registers->local.path != nullptr ? ", also for its own copy" : "");
     }
     if (scenario->verify.enabled) {
         print_question(arena, "verify", &scenario->verify.question);

@@ -72,11 +72,11 @@ const char *plan_right(struct arena *arena, const struct right_answer *right)
         text =
             arena_printf(arena, "%s%s%u", text, i == 0 ? "" : " or ", (unsigned)right->statuses[i]);
     }
-    if (right->has != NULL) {
+    if (right->has != nullptr) {
         text = arena_printf(arena, "%s%sholding '%s'", text, text[0] == '\0' ? "" : ", ",
                             utf8_printable(arena, right->has));
     }
-    if (right->field != NULL) {
+    if (right->field != nullptr) {
         text = arena_printf(arena, "%s%swith %s", text, text[0] == '\0' ? "" : ", ",
                             utf8_printable(arena, right->field));
     }

@@ -70,12 +70,12 @@ int run_all_prepare(struct run_command *command, struct error *reterr)
         return 0;
     }
     command->stub_program = programs_find_stub(command->arena, reterr);
-    if (command->stub_program == NULL || run_jobs_prepare(command, reterr) < 0) {
+    if (command->stub_program == nullptr || run_jobs_prepare(command, reterr) < 0) {
         return -1;
     }
     if (needs_proxy(command)) {
         command->proxy_program = programs_find_proxy(command->arena, reterr);
-        if (command->proxy_program == NULL) {
+        if (command->proxy_program == nullptr) {
             return -1;
         }
     }
@@ -96,7 +96,7 @@ static void hold_signals(void)
     for (size_t i = 0; i < sizeof(signals) / sizeof(signals[0]); i++) {
         CHECK(loop_signal_is_ignored(signals[i]) || sigaddset(&held, signals[i]) == 0);
     }
-    CHECK(sigprocmask(SIG_BLOCK, &held, NULL) == 0);
+    CHECK(sigprocmask(SIG_BLOCK, &held, nullptr) == 0);
 }
 
 static size_t longest_name(const struct inputs *inputs)
@@ -136,7 +136,7 @@ void run_all_begin(struct run_command *command)
         ARENA_ARRAY(command->arena, struct scenario_ending, command->inputs.count);
     run_view_init(&command->view, command->name, longest_name(&command->inputs),
                   options_has(command->options, "no-color"));
-    command->view.visitor = command->overrides.client != NULL;
+    command->view.visitor = command->overrides.client != nullptr;
     command->colour = command->view.colour;
     command->listener = (struct run_listener){
         .progress = show_progress,
@@ -151,7 +151,7 @@ static size_t written_reports(const struct run_command *command, struct latest_r
 
     for (size_t i = 0; i < command->endings.count; i++) {
         const struct scenario_ending *ending = &command->endings.items[i];
-        if (ending->report != NULL) {
+        if (ending->report != nullptr) {
             ret_reports[written++] = (struct latest_report){
                 .name = ending->headline.name,
                 .file = ending->report,
@@ -188,7 +188,7 @@ static void write_index(struct run_command *command)
     size_t count = 0;
 
     for (size_t i = 0; i < command->endings.count; i++) {
-        if (command->endings.items[i].report != NULL) {
+        if (command->endings.items[i].report != nullptr) {
             files[count++] = command->endings.items[i].report;
         }
     }
@@ -225,13 +225,13 @@ void run_all_print_interruption(const struct run_command *command)
 
 void run_all_print_totals(const struct run_command *command)
 {
-    size_t counts[TOLDS] = {0};
+    size_t counts[TOLDS] = {};
 
     for (size_t i = 0; i < command->endings.count; i++) {
         counts[command->endings.items[i].headline.told]++;
     }
     (void)fputs("\n", stdout);
-    told_totals(stdout, counts, command->overrides.client != NULL);
+    told_totals(stdout, counts, command->overrides.client != nullptr);
 }
 
 void run_all_print_folder(const struct run_command *command)

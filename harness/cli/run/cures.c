@@ -33,7 +33,7 @@ struct clinic {
 
 static bool is_simulated(const struct scenario *scenario)
 {
-    return simulation_cannot(scenario) == NULL;
+    return simulation_cannot(scenario) == nullptr;
 }
 
 /* Servers that are not ours are never hit again unasked, and a balancer has no settings of ours. */
@@ -60,7 +60,7 @@ static void run_trial(struct run_command *command, struct scenario *scenario, st
     aside.inputs = (struct inputs){.scenarios = &scenario, .count = 1};
     aside.endings = (struct ending_list){.items = &trial->ending};
     aside.repeat = trial->runs;
-    aside.schedules = NULL;
+    aside.schedules = nullptr;
     aside.lacks_runs = false;
     aside.report = aside.journal = aside.trace = false;
     aside.view.quiet = true;
@@ -74,14 +74,14 @@ static void run_trial(struct run_command *command, struct scenario *scenario, st
     command->endings.signal = aside.endings.signal;
 }
 
-/* Returns NULL if the client does not take the settings, or the search is cut short. */
+/* Returns nullptr if the client does not take the settings, or the search is cut short. */
 static const struct scenario_ending *outcome(struct clinic *clinic, size_t row,
                                              const struct remedy *remedy, uint32_t runs)
 {
     struct run_command *command = clinic->command;
     const struct document_texts wanted = settings_of(remedy);
 
-    for (const struct trial *trial = clinic->trials[row]; trial != NULL; trial = trial->next) {
+    for (const struct trial *trial = clinic->trials[row]; trial != nullptr; trial = trial->next) {
         const struct document_texts tried = settings_of(&trial->remedy);
         if (trial->runs == runs && document_same_texts(&tried, &wanted)) {
             return &trial->ending;
@@ -89,10 +89,10 @@ static const struct scenario_ending *outcome(struct clinic *clinic, size_t row,
     }
     struct scenario *scenario = remedy_apply(remedy, command, command->inputs.scenarios[row]);
     uint64_t cost =
-        scenario != NULL && is_simulated(scenario) ? runs * scenario_request_count(scenario) : 0;
+        scenario != nullptr && is_simulated(scenario) ? runs * scenario_request_count(scenario) : 0;
     clinic->is_cut_short |= cost > clinic->requests_left || command->endings.signal != 0;
-    if (scenario == NULL || clinic->is_cut_short) {
-        return NULL;
+    if (scenario == nullptr || clinic->is_cut_short) {
+        return nullptr;
     }
     clinic->requests_left -= cost;
     struct trial *trial = ARENA_NEW(command->arena, struct trial);
@@ -143,7 +143,7 @@ static bool is_worse(const struct scenario_ending *before, const struct scenario
             grew(before->headline.switchover, after->headline.switchover, 100 * NANOS_PER_MS));
 }
 
-/* Returns which one gets worse, and how; NULL: none. */
+/* Returns which one gets worse, and how; nullptr: none. */
 static const char *harm_to_others(struct clinic *clinic, size_t row, const struct remedy *remedy)
 {
     struct run_command *command = clinic->command;
@@ -157,19 +157,19 @@ static const char *harm_to_others(struct clinic *clinic, size_t row, const struc
         }
         const struct scenario_ending *before = untreated(clinic, i);
         const struct scenario_ending *after = outcome(clinic, i, remedy, runs_of(command, i, 1));
-        if (before != NULL && after != NULL && is_worse(before, after)) {
+        if (before != nullptr && after != nullptr && is_worse(before, after)) {
             return arena_printf(command->arena, "%s gets worse (%s)", other->name,
                                 after->brief[0] != '\0' ? after->brief : "by its figures");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- The search ---- */
 
 static bool passes(const struct scenario_ending *ending)
 {
-    return ending != NULL && ending->verdict == VERDICT_PASS;
+    return ending != nullptr && ending->verdict == VERDICT_PASS;
 }
 
 /* Takes out the settings without which it passes as well. */
@@ -189,11 +189,11 @@ static struct document_cure judge(struct clinic *clinic, size_t row, const struc
 {
     struct arena *arena = clinic->command->arena;
     const struct scenario_ending *after =
-        remedy->count > 0 ? outcome(clinic, row, remedy, runs) : NULL;
+        remedy->count > 0 ? outcome(clinic, row, remedy, runs) : nullptr;
     struct remedy *kept = ARENA_NEW(arena, struct remedy);
     char time[HUMAN_MAX];
 
-    if (after == NULL) {
+    if (after == nullptr) {
         return (struct document_cure){.holds = false};
     }
     *kept = *remedy;
@@ -201,7 +201,7 @@ static struct document_cure judge(struct clinic *clinic, size_t row, const struc
     const char *objection = passes(after)
                                 ? harm_to_others(clinic, row, remedy)
                                 : arena_printf(arena, "it does not pass (%s)", after->brief);
-    if (objection != NULL) {
+    if (objection != nullptr) {
         for (size_t i = 0; i < remedy->count; i++) {
             text = arena_printf(arena, "%s%s %s", text, i == 0 ? "" : " and", remedy->settings[i]);
         }
@@ -226,7 +226,7 @@ static struct document_cure try_settings(struct clinic *clinic, size_t row, unsi
     uint32_t runs = runs_of(command, row, RUNS);
     struct remedy remedy = {.fifths = fifths};
 
-    for (size_t round = 0; round < ROUNDS && ending != NULL &&
+    for (size_t round = 0; round < ROUNDS && ending != nullptr &&
                            remedy_extend(&remedy, command, scenario, &ending->diagnosis);
          round++) {
         ending = outcome(clinic, row, &remedy, runs);
@@ -248,7 +248,7 @@ static struct document_cure search(struct clinic *clinic, size_t row)
     const struct scenario_ending *before = untreated(clinic, row);
 
     /* A simulation that does not miss the same would pass with any remedy. */
-    if (before == NULL || (command->endings.items[row].missed & ~before->missed) != 0) {
+    if (before == nullptr || (command->endings.items[row].missed & ~before->missed) != 0) {
         return (struct document_cure){.holds = false};
     }
     struct document_cure first = try_settings(clinic, row, 1);
@@ -298,7 +298,7 @@ void cures_try(struct run_command *command)
         struct document_cure cure = search(&clinic, row);
         if (cure.settings.count > 0 && !clinic.is_cut_short && command->endings.signal == 0) {
             ending->diagnosis.cure = cure;
-            if (ending->report != NULL) {
+            if (ending->report != nullptr) {
                 write_down(command, ending, scenario->name);
             }
         }

@@ -21,14 +21,14 @@ static int signal_between(void)
     const struct timespec at_once = {.tv_sec = 0};
     CHECK(sigemptyset(&signals) == 0 && sigaddset(&signals, SIGINT) == 0 &&
           sigaddset(&signals, SIGTERM) == 0 && sigaddset(&signals, SIGHUP) == 0);
-    int signal = sigtimedwait(&signals, NULL, &at_once);
+    int signal = sigtimedwait(&signals, nullptr, &at_once);
     return signal > 0 ? signal : 0;
 }
 
 static struct scenario_ending run_here(struct run_command *command, const struct scenario *scenario)
 {
-    const char *unfit = command->simulated ? simulation_cannot(scenario) : NULL;
-    if (unfit != NULL) {
+    const char *unfit = command->simulated ? simulation_cannot(scenario) : nullptr;
+    if (unfit != nullptr) {
         return run_scenario_not_run(command, scenario, VERDICT_SKIPPED, "simulation", unfit);
     }
     if (!command->simulated && real_needs_filter(scenario)) {
@@ -191,7 +191,7 @@ static void run_in_workers(struct run_command *command)
         .over = worker_over,
         .context = &jobs,
     };
-    if (jobs.loop == NULL || loop_take_signals(jobs.loop, signals, 3, &error) < 0) {
+    if (jobs.loop == nullptr || loop_take_signals(jobs.loop, signals, 3, &error) < 0) {
         run_scenario_unwritten(command, &error);
         loop_free(jobs.loop);
         return;

@@ -22,10 +22,11 @@ static void remove_old(const char *folder)
 {
     DIR *entries = opendir(folder);
 
-    if (entries == NULL) {
+    if (entries == nullptr) {
         return;
     }
-    for (const struct dirent *entry = readdir(entries); entry != NULL; entry = readdir(entries)) {
+    for (const struct dirent *entry = readdir(entries); entry != nullptr;
+         entry = readdir(entries)) {
         if (is_log(entry->d_name)) {
             (void)unlinkat(dirfd(entries), entry->d_name, 0);
         }
@@ -45,7 +46,7 @@ const char *run_logs_prepare(struct arena *arena, const char *report_folder,
 
     if (mkdir(path, 0777) < 0 && errno != EEXIST) {
         (void)error_os(reterr, errno, "cannot make the folder '%s' for logs", path);
-        return NULL;
+        return nullptr;
     }
     remove_old(path);
     return path;

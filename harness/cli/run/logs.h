@@ -9,7 +9,7 @@
 /* Its name within the report folder: "NAME.logs". */
 const char *run_logs_name(struct arena *arena, const struct scenario *scenario);
 
-/* Makes it, without the logs of an earlier run. Its path, NULL on failure. */
+/* Makes it, without the logs of an earlier run. Its path, nullptr on failure. */
 const char *run_logs_prepare(struct arena *arena, const char *report_folder,
                              const struct scenario *scenario, struct error *reterr);
 

@@ -12,7 +12,7 @@ static int check_settings(const struct scenario_overrides *overrides, struct err
 {
     for (size_t i = 0; i < overrides->setting_count; i++) {
         const char *setting = overrides->settings[i];
-        if (setting[0] == '=' || strchr(setting, '=') == NULL) {
+        if (setting[0] == '=' || strchr(setting, '=') == nullptr) {
             return error_plain(reterr, "option '--set' wants KEY=VALUE, not '%s'", setting);
         }
     }
@@ -29,7 +29,7 @@ int run_options_take(struct run_command *command, struct error *reterr)
     unsigned isolate = command->isolate;
     unsigned cures = command->cures;
 
-    command->folder = folder != NULL ? folder : command->folder;
+    command->folder = folder != nullptr ? folder : command->folder;
     command->overrides.settings =
         options_values(options, command->arena, "set", &command->overrides.setting_count);
     if (options_number(options, "repeat", &repeat, reterr) < 0 ||
@@ -113,7 +113,7 @@ const char *run_options_to_repeat(const struct run_command *command,
         text = arena_printf(arena, "%s%s--port-base %u", text, text[0] != '\0' ? " " : "",
                             command->overrides.port_base);
     }
-    if (command->overrides.client != NULL) {
+    if (command->overrides.client != nullptr) {
         text = arena_printf(arena, "%s%s--client %s", text, text[0] != '\0' ? " " : "",
                             shell_word(arena, command->overrides.client));
     }

@@ -21,18 +21,18 @@ static const char *found_in(struct arena *arena, const char *folder, const char 
 {
     const char *path = arena_printf(arena, "%s/%s", folder, name);
 
-    return is_program(path) ? path : NULL;
+    return is_program(path) ? path : nullptr;
 }
 
 static const char *found_on(struct arena *arena, const char *name, const char *search_path)
 {
-    const char *folder = search_path != NULL ? search_path : usual_folders;
+    const char *folder = search_path != nullptr ? search_path : usual_folders;
 
     for (;;) {
         size_t length = strcspn(folder, ":");
         const char *prefix = length == 0 ? "." : arena_copy(arena, folder, length);
         const char *path = found_in(arena, prefix, name);
-        if (path != NULL || folder[length] == '\0') {
+        if (path != nullptr || folder[length] == '\0') {
             return path;
         }
         folder += length + 1;
@@ -42,7 +42,7 @@ static const char *found_on(struct arena *arena, const char *name, const char *s
 static const char *found_by_path(struct arena *arena, const char *path, const char *folder)
 {
     if (path[0] == '/') {
-        return is_program(path) ? path : NULL;
+        return is_program(path) ? path : nullptr;
     }
     return found_in(arena, folder, path);
 }
@@ -52,8 +52,8 @@ bool programs_exists(const char *name, const char *folder, const char *search_pa
     struct arena arena;
 
     arena_init(&arena, 0);
-    bool exists = strchr(name, '/') != NULL ? found_by_path(&arena, name, folder) != NULL
-                                            : found_on(&arena, name, search_path) != NULL;
+    bool exists = strchr(name, '/') != nullptr ? found_by_path(&arena, name, folder) != nullptr
+                                               : found_on(&arena, name, search_path) != nullptr;
     arena_done(&arena);
     return exists;
 }
@@ -64,10 +64,10 @@ const char *programs_find(struct arena *arena, const char *name, const char *fol
     char here[PATH_MAX];
     const char *path = found_by_path(arena, name, folder);
 
-    if (path == NULL && strchr(name, '/') == NULL) {
+    if (path == nullptr && strchr(name, '/') == nullptr) {
         path = found_on(arena, name, search_path);
     }
-    if (path == NULL || path[0] == '/' || getcwd(here, sizeof(here)) == NULL) {
+    if (path == nullptr || path[0] == '/' || getcwd(here, sizeof(here)) == nullptr) {
         return path;
     }
     return arena_printf(arena, "%s/%s", here, path);
@@ -79,12 +79,12 @@ const char *programs_beside_ourselves(struct arena *arena, const char *name)
     ssize_t length = readlink("/proc/self/exe", self, sizeof(self) - 1);
 
     if (length < 0) {
-        return NULL;
+        return nullptr;
     }
     self[length] = '\0';
     char *slash = strrchr(self, '/');
-    if (slash == NULL) {
-        return NULL;
+    if (slash == nullptr) {
+        return nullptr;
     }
     return arena_printf(arena, "%.*s/%s", (int)(slash - self), self, name);
 }
@@ -94,22 +94,22 @@ static const char *find(struct arena *arena, const char *name, const char *varia
 {
     const char *named = getenv(variable);
 
-    if (named != NULL && named[0] != '\0') {
+    if (named != nullptr && named[0] != '\0') {
         if (!is_program(named)) {
             (void)error_plain(reterr, "%s names '%s', which is no program", variable, named);
-            return NULL;
+            return nullptr;
         }
         return named;
     }
     const char *path = programs_beside_ourselves(arena, name);
-    if (path == NULL) {
+    if (path == nullptr) {
         (void)error_os(reterr, errno, "cannot find %s, since /proc/self/exe is unreadable", name);
-        return NULL;
+        return nullptr;
     }
     if (!is_program(path)) {
         (void)error_plain(reterr, "cannot find %s: it should be at '%s', or be named by %s", name,
                           path, variable);
-        return NULL;
+        return nullptr;
     }
     return path;
 }

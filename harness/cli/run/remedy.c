@@ -25,9 +25,9 @@ struct scenario *remedy_apply(const struct remedy *remedy, const struct run_comm
         settings[i] = i < given ? command->overrides.settings[i] : remedy->settings[i - given];
     }
     if (scenario_read(arena, &source, &overrides, &diagnostics, changed) < 0) {
-        return NULL;
+        return nullptr;
     }
-    changed->known_why = NULL;
+    changed->known_why = nullptr;
     changed->known_fails_count = 0;
     changed->alerts.command = (struct command_line){.count = 0}; /* A trial wakes nobody up. */
     return changed;
@@ -51,7 +51,7 @@ static void add(struct remedy *remedy, const struct run_command *command,
     }
     if (remedy->count < REMEDY_SETTINGS_MAX) {
         remedy->settings[remedy->count++] = setting;
-        if (remedy_apply(remedy, command, scenario) == NULL) {
+        if (remedy_apply(remedy, command, scenario) == nullptr) {
             remedy->count--;
         }
     }
@@ -62,7 +62,7 @@ static void add(struct remedy *remedy, const struct run_command *command,
 static void shorten_own_limits(struct remedy *remedy, const struct run_command *command,
                                const struct scenario *scenario)
 {
-    json_t *options = json_loads(scenario->client.options, 0, NULL);
+    json_t *options = json_loads(scenario->client.options, 0, nullptr);
     const char *key;
     json_t *value;
 
@@ -71,7 +71,7 @@ static void shorten_own_limits(struct remedy *remedy, const struct run_command *
         double now = json_number_value(value);
         double wanted =
             (double)short_time(remedy, scenario) / (double)(now < 100 ? NANOS_PER_S : NANOS_PER_MS);
-        if (strcasestr(key, "timeout") != NULL && now > wanted) {
+        if (strcasestr(key, "timeout") != nullptr && now > wanted) {
             add(remedy, command, scenario,
                 arena_printf(command->arena, "client.options.%s=%g", key, wanted));
         }
@@ -87,7 +87,7 @@ static void add_all(struct remedy *remedy, const struct run_command *command,
     while (*words != '\0') {
         size_t length = strcspn(words, " ");
         const char *word = arena_copy(command->arena, words, length);
-        bool has_value = strchr(word, '=') != NULL;
+        bool has_value = strchr(word, '=') != nullptr;
         add(remedy, command, scenario,
             arena_printf(command->arena, "client.%s%s%s", word, has_value ? "" : "=",
                          has_value ? "" : nanos_text(short_time(remedy, scenario), time)));

@@ -16,7 +16,7 @@ struct remedy {
 bool remedy_extend(struct remedy *remedy, const struct run_command *command,
                    const struct scenario *scenario, const struct diagnosis *diagnosis);
 
-/* The scenario with these settings, and without an announcement that it fails. NULL: its client
+/* The scenario with these settings, and without an announcement that it fails. nullptr: its client
    does not take them. */
 struct scenario *remedy_apply(const struct remedy *remedy, const struct run_command *command,
                               const struct scenario *scenario);

@@ -17,7 +17,7 @@ static bool is_named(const char *path, const char *const *paths, size_t count)
 bool report_files_find(struct files *ret, struct arena *arena, const char *const *paths,
                        size_t path_count, bool flat)
 {
-    static const char *const endings[] = {".json", NULL};
+    static const char *const endings[] = {".json", nullptr};
     const struct files_wanted wanted = {
         .endings = endings, .kind = "report (*.json)", .flat = flat};
     struct files found;

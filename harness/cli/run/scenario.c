@@ -39,7 +39,7 @@ struct scenario_run {
     struct journal_jsonl journal;
     struct cause_list causes;
     struct command_line page_driver;
-    const char *logs_path; /* NULL: nobody writes logs */
+    const char *logs_path; /* nullptr: nobody writes logs */
     nanos shown_at;        /* of a simulation, in real time */
     bool journal_open;
     bool journal_broken; /* told once, then left alone */
@@ -54,7 +54,7 @@ int64_t run_scenario_clock(void)
     return now.tv_sec * NANOS_PER_S + now.tv_nsec;
 }
 
-/* Returns why the scenario has to be skipped, or NULL. */
+/* Returns why the scenario has to be skipped, or nullptr. */
 static const char *find_required(struct scenario_run *run)
 {
     struct arena *arena = &run->arena;
@@ -62,15 +62,15 @@ static const char *find_required(struct scenario_run *run)
     const char *folder = scenario_programs_folder(arena, scenario);
     const char *missing = scenario_programs_missing(arena, scenario);
 
-    if (missing != NULL) {
+    if (missing != nullptr) {
         return arena_printf(arena, "'%s' is not on PATH", missing);
     }
     missing = find_lack(arena, scenario);
-    if (missing != NULL) {
+    if (missing != nullptr) {
         return missing;
     }
     return scenario->client.page.given ? browser_find(arena, scenario, folder, &run->page_driver)
-                                       : NULL;
+                                       : nullptr;
 }
 
 /* The result of a scenario that was never begun. */
@@ -95,7 +95,7 @@ static void show_progress(void *context, const struct progress *progress)
     struct scenario_run *run = context;
     struct run_command *command = run->command;
 
-    if (command->watcher != NULL) {
+    if (command->watcher != nullptr) {
         command->watcher->news(command->watcher->context, progress->journal, progress->now);
     }
     if (command->simulated) { /* its progress is so fast that the line would flicker */
@@ -155,7 +155,7 @@ static void print_trace(struct scenario_run *run, const struct run_result *run_r
     arena_init(&scratch, 0);
     (void)printf("%s, run %" PRIu32 ", seed %" PRIu64 "\n", run->scenario->name, run_result->index,
                  run_result->seed);
-    trace(&scratch, run_result, journal, print_trace_line, NULL);
+    trace(&scratch, run_result, journal, print_trace_line, nullptr);
     (void)printf("journal: %zu events, digest %016" PRIx64 "\n\n", journal->count,
                  journal_event_digest(&scratch, run_result->scenario, journal));
     arena_done(&scratch);
@@ -173,7 +173,7 @@ static int take_journal(void *context, const struct scenario_result *result,
     if (run->command->journal) {
         write_journal(run, run_result, journal);
     }
-    if (run->command->watcher != NULL) {
+    if (run->command->watcher != nullptr) {
         run->command->watcher->result(run->command->watcher->context, run_result, journal);
     }
     if (run->command->trace) {
@@ -213,7 +213,7 @@ static struct world *open_world(void *context, const struct world_settings *sett
         .page_driver = run->page_driver,
         .logs_folder = run->logs_path,
         .images = command->environment.images,
-        .are_attached = command->watcher != NULL,
+        .are_attached = command->watcher != nullptr,
     };
     scenario_programs_find(&run->arena, run->scenario, &programs);
     return real_new(settings, &programs, reterr);
@@ -225,7 +225,7 @@ static int prepare_logs(struct scenario_run *run, struct error *reterr)
         return 0;
     }
     run->logs_path = run_logs_prepare(&run->arena, run->command->folder, run->scenario, reterr);
-    return run->logs_path != NULL ? 0 : -1;
+    return run->logs_path != nullptr ? 0 : -1;
 }
 
 static void execute(struct scenario_run *run, struct scenario_result *ret)
@@ -240,9 +240,9 @@ static void execute(struct scenario_run *run, struct scenario_result *ret)
         .has_seed = command->has_seed || !run->scenario->has_seed,
         .seed = command->seed,
         .repeat = command->repeat,
-        .progress = command->simulated && !command->view.live ? NULL : show_progress,
+        .progress = command->simulated && !command->view.live ? nullptr : show_progress,
         .journal = take_journal,
-        .is_drill = command->watcher != NULL && run->scenario->fault_count == 0,
+        .is_drill = command->watcher != nullptr && run->scenario->fault_count == 0,
         .context = run,
     };
 
@@ -271,7 +271,7 @@ static void remove_old_journal(const struct scenario_run *run)
     }
 }
 
-/* Returns the report's file name in the folder, NULL if it could not be written. */
+/* Returns the report's file name in the folder, nullptr if it could not be written. */
 static const char *write_report(struct scenario_run *run, const struct scenario_result *result)
 {
     struct run_command *command = run->command;
@@ -280,12 +280,13 @@ static const char *write_report(struct scenario_run *run, const struct scenario_
     const char *path = arena_printf(&run->arena, "%s/%s", command->folder, name);
 
     if (!command->report) {
-        return NULL;
+        return nullptr;
     }
-    const char *logs = run->logs_path != NULL ? run_logs_name(&run->arena, run->scenario) : NULL;
+    const char *logs =
+        run->logs_path != nullptr ? run_logs_name(&run->arena, run->scenario) : nullptr;
     if (report_json_write(path, result, &command->environment, logs, &error) < 0) {
         run_scenario_unwritten(command, &error);
-        return NULL;
+        return nullptr;
     }
     remove_old_journal(run);
     if (formats_render(command->formats, command->folder, run->scenario->name, &error) < 0) {
@@ -297,11 +298,11 @@ static const char *write_report(struct scenario_run *run, const struct scenario_
 static const char *details_of(struct scenario_run *run, const struct story *story)
 {
     struct run_command *command = run->command;
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&text, &length);
 
-    CHECK(out != NULL);
+    CHECK(out != nullptr);
     report_text_story(out, &run->arena, story, command->colour);
     CHECK(fclose(out) == 0);
     const char *kept = arena_copy(command->arena, text, length);
@@ -332,10 +333,10 @@ static const char *brief_of(struct arena *arena, const struct story *story)
     for (size_t i = 0; i < story->reason_count && text[0] == '\0'; i++) {
         text = story->reasons[i].text;
     }
-    if (text[0] == '\0' && story->remark != NULL) {
+    if (text[0] == '\0' && story->remark != nullptr) {
         text = story->remark;
     }
-    if (text[0] == '\0' && story->told == TOLD_PASSED && story->caveats != NULL) {
+    if (text[0] == '\0' && story->told == TOLD_PASSED && story->caveats != nullptr) {
         text = story->caveats;
     }
     for (size_t i = 0; story->told == TOLD_PASSED && i < story->notes.count; i++) {
@@ -360,12 +361,13 @@ static uint64_t metrics_with(const struct scenario_result *result, enum verdict 
 static struct scenario_ending ending_of(struct scenario_run *run,
                                         const struct scenario_result *result, const char *report)
 {
-    const char *path =
-        report == NULL ? NULL : arena_printf(&run->arena, "%s/%s", run->command->folder, report);
+    const char *path = report == nullptr
+                           ? nullptr
+                           : arena_printf(&run->arena, "%s/%s", run->command->folder, report);
     const char *causes = report_causes_text(run->command->arena, result);
     struct document document;
 
-    document_of_result(&document, &run->arena, result, path == NULL ? "" : path);
+    document_of_result(&document, &run->arena, result, path == nullptr ? "" : path);
     struct story story = story_of(&run->arena, &document);
     story_run_again(&run->arena, &story, result, path);
 
@@ -398,7 +400,7 @@ static struct scenario_ending ended(struct scenario_run *run, struct scenario_re
     result->client = command->overrides.client;
     struct scenario_ending ending = ending_of(run, result, write_report(run, result));
     json_decref(command->environment.images);
-    run->command->environment.images = NULL;
+    run->command->environment.images = nullptr;
     arena_done(&run->arena);
     return ending;
 }
@@ -410,9 +412,9 @@ struct scenario_ending run_scenario(struct run_command *command, const struct sc
 
     arena_init(&run.arena, 0);
     command->environment.images = json_array();
-    const char *missing = command->simulated ? NULL : find_required(&run);
+    const char *missing = command->simulated ? nullptr : find_required(&run);
     int refusal = scenario_has_fault(scenario, FAULT_DISK) ? disk_calls_try() : 0;
-    if (missing != NULL) {
+    if (missing != nullptr) {
         not_run(&run, &result, VERDICT_SKIPPED, "requires", missing);
     } else if (refusal != 0) {
         not_run(

@@ -13,7 +13,6 @@
 #include "report/latest.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Who hears of a scenario while it goes on: the view, or the parent of a worker process. Neither
@@ -67,14 +66,15 @@ struct run_command {
     bool journal;
     unsigned formats; /* FORMAT_BIT of each, besides JSON */
     bool trace;       /* each run's story goes to stdout */
-    /* One a run of the only scenario: what is run in its place; NULL: none. */
+    /* One a run of the only scenario: what is run in its place; nullptr: none. */
     const struct scenario *const *schedules;
-    bool lacks_runs;   /* an interruption had prevented some */
-    const char *again; /* the whole command that does this again; NULL: as options and file tell */
+    bool lacks_runs; /* an interruption had prevented some */
+    const char
+        *again; /* the whole command that does this again; nullptr: as options and file tell */
     bool colour;
     struct environment environment;
     struct run_listener listener;
-    const struct run_watcher *watcher; /* NULL: none */
+    const struct run_watcher *watcher; /* nullptr: none */
     struct run_view view;
     struct ending_list endings; /* in the order of the inputs */
     bool write_failed;          /* so far, in this process */

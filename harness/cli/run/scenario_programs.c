@@ -18,12 +18,12 @@ const char *scenario_programs_folder(struct arena *arena, const struct scenario 
 {
     const char *slash = strrchr(scenario->file, '/');
 
-    if (scenario->folder != NULL) {
+    if (scenario->folder != nullptr) {
         int before =
-            slash == NULL || scenario->folder[0] == '/' ? 0 : (int)(slash + 1 - scenario->file);
+            slash == nullptr || scenario->folder[0] == '/' ? 0 : (int)(slash + 1 - scenario->file);
         return arena_printf(arena, "%.*s%s", before, scenario->file, scenario->folder);
     }
-    if (slash == NULL) {
+    if (slash == nullptr) {
         return ".";
     }
     return slash == scenario->file
@@ -37,8 +37,8 @@ struct use {
     const char *kind; /* "node", "service", "client", "alerts" */
     const char *name; /* "" if the kind says it all */
     const struct command_line *command;
-    const struct scenario_node *node; /* NULL: neither node nor service */
-    const char *container;            /* what it runs in; NULL: it runs here */
+    const struct scenario_node *node; /* nullptr: neither node nor service */
+    const char *container;            /* what it runs in; nullptr: it runs here */
 };
 
 #define OTHER_USES 2 /* the client, and who is told of alerts */
@@ -53,9 +53,9 @@ static struct use use_at(const struct scenario *scenario, size_t index)
             .name = node->name,
             .command = &node->command,
             .node = node,
-            .container = node->container.name != NULL    ? node->container.name
-                         : node->container.image != NULL ? node->container.image
-                                                         : node->container.service,
+            .container = node->container.name != nullptr    ? node->container.name
+                         : node->container.image != nullptr ? node->container.image
+                                                            : node->container.service,
         };
     }
     if (index >= scenario->process_count + OTHER_USES) {
@@ -70,7 +70,7 @@ static struct use use_at(const struct scenario *scenario, size_t index)
         struct use use = uses[place % FAULT_USES];
         use.container = use.command == &fault->version.command ? fault->version.image
                         : use.command->count > 0               ? fault->operation.in
-                                                               : NULL;
+                                                               : nullptr;
         return use;
     }
     bool is_client = index == scenario->process_count;
@@ -86,7 +86,7 @@ static bool next_use(const struct scenario *scenario, size_t *index, struct use 
 {
     while (*index < scenario->process_count + OTHER_USES + FAULT_USES * scenario->fault_count) {
         *ret = use_at(scenario, (*index)++);
-        if (ret->command->count > 0 || ret->container != NULL) {
+        if (ret->command->count > 0 || ret->container != nullptr) {
             return true;
         }
     }
@@ -105,7 +105,7 @@ static const char *folder_of(struct arena *arena, const struct scenario *scenari
 static const char *find(struct arena *arena, const struct scenario *scenario,
                         const struct command_line *command)
 {
-    return command->count == 0 ? NULL
+    return command->count == 0 ? nullptr
                                : programs_find(arena, command->words[0],
                                                folder_of(arena, scenario, command), getenv("PATH"));
 }
@@ -163,13 +163,13 @@ static const char *what_is_wrong(struct arena *arena, const struct scenario *sce
         return "does not exist";
     }
     if (command == &scenario->client.exec && scenario->client.exec_here) {
-        return strchr(name, '/') != NULL ? "does not exist here" : "is neither here nor on PATH";
+        return strchr(name, '/') != nullptr ? "does not exist here" : "is neither here nor on PATH";
     }
-    if (command->count == 1 && strchr(name, ' ') != NULL) {
+    if (command->count == 1 && strchr(name, ' ') != nullptr) {
         return "is no program: write each word as an item of its own, like [npm, start]";
     }
-    return strchr(name, '/') != NULL ? "is not in the scenario's folder"
-                                     : "is neither in the scenario's folder nor on PATH";
+    return strchr(name, '/') != nullptr ? "is not in the scenario's folder"
+                                        : "is neither in the scenario's folder nor on PATH";
 }
 
 /* A scenario that will be skipped may lack other programs, too. */
@@ -189,7 +189,7 @@ static void judge_working_folder(struct arena *arena, const struct scenario *sce
 {
     struct stat status;
 
-    if (node->cwd == NULL || strstr(node->cwd, "$(") != NULL) {
+    if (node->cwd == nullptr || strstr(node->cwd, "$(") != nullptr) {
         return;
     }
     const char *folder = scenario_programs_folder(arena, scenario);
@@ -215,7 +215,7 @@ static void judge_page_file(struct arena *arena, const struct scenario *scenario
 {
     const char *folder = scenario_programs_folder(arena, scenario);
 
-    if (name != NULL &&
+    if (name != nullptr &&
         access(name[0] == '/' ? name : arena_printf(arena, "%s/%s", folder, name), R_OK) != 0) {
         diagnostics_add(diagnostics, scenario->client.exec.at,
                         "there is no file '%s' from the scenario's folder (without files: 'page: "
@@ -230,7 +230,7 @@ static void judge_compose_file(struct arena *arena, const struct scenario *scena
     const char *folder = scenario_programs_folder(arena, scenario);
     const char *name = scenario->compose;
 
-    if (name != NULL &&
+    if (name != nullptr &&
         access(name[0] == '/' ? name : arena_printf(arena, "%s/%s", folder, name), R_OK) != 0) {
         diagnostics_add(diagnostics, scenario->compose_at,
                         "there is no file '%s' from the scenario's folder",
@@ -244,17 +244,18 @@ static bool are_there(struct arena *arena, const struct scenario *scenario)
     struct use use;
 
     diagnostics_init(&diagnostics, arena);
-    if (scenario->folder != NULL && access(scenario_programs_folder(arena, scenario), X_OK) != 0) {
+    if (scenario->folder != nullptr &&
+        access(scenario_programs_folder(arena, scenario), X_OK) != 0) {
         diagnostics_add(&diagnostics, (struct source_at){.file = scenario->file},
                         "there is no folder '%s': correct 'folder', or leave it out",
                         utf8_printable(arena, scenario->folder));
     }
     for (size_t i = 0; next_use(scenario, &i, &use);) {
-        if (use.container != NULL) {
+        if (use.container != nullptr) {
             continue;
         }
         const char *name = use.command->words[0];
-        if (find(arena, scenario, use.command) == NULL && !is_required(scenario, name)) {
+        if (find(arena, scenario, use.command) == nullptr && !is_required(scenario, name)) {
             diagnostics_add(&diagnostics, use.command->at, "'%s' %s", utf8_printable(arena, name),
                             what_is_wrong(arena, scenario, use.command));
         }
@@ -365,12 +366,12 @@ static const char *surroundings_text(struct arena *arena, const struct scenario_
 
     for (size_t i = 0; i < node->env_count; i++) {
         const struct environment_variable *variable = &node->env[i];
-        text = variable->value == NULL
+        text = variable->value == nullptr
                    ? arena_printf(arena, "%s, %s from the environment", text, variable->name)
                    : arena_printf(arena, "%s, %s=%s", text, variable->name,
                                   shell_word(arena, variable->value));
     }
-    if (node->cwd != NULL) {
+    if (node->cwd != nullptr) {
         text = arena_printf(arena, "%s, in %s", text, shell_word(arena, node->cwd));
     }
     return text[0] == '\0' ? text : arena_printf(arena, "  (%s)", text + strlen(", "));
@@ -379,11 +380,11 @@ static const char *surroundings_text(struct arena *arena, const struct scenario_
 static const char *use_text(struct arena *arena, const struct scenario *scenario,
                             const struct use *use)
 {
-    const char *rest = use->node != NULL ? surroundings_text(arena, use->node) : "";
+    const char *rest = use->node != nullptr ? surroundings_text(arena, use->node) : "";
 
-    if (use->container != NULL) {
-        const char *of = use->node == NULL || use->node->container.name != NULL ? "container"
-                         : use->node->container.image != NULL
+    if (use->container != nullptr) {
+        const char *of = use->node == nullptr || use->node->container.name != nullptr ? "container"
+                         : use->node->container.image != nullptr
                              ? "image"
                              : arena_printf(arena, "%s, service", scenario->compose);
         rest = arena_printf(arena, "%s%s %s%s", use->command->count > 0 ? ", in " : "", of,
@@ -391,9 +392,9 @@ static const char *use_text(struct arena *arena, const struct scenario *scenario
     }
     if (use->command == &scenario->client.exec && scenario->client.page.given) {
         const char *task = scenario->client.page.task;
-        return task == NULL ? "client: a browser"
-                            : arena_printf(arena, "client: a browser, and node with %s",
-                                           shell_word(arena, task));
+        return task == nullptr ? "client: a browser"
+                               : arena_printf(arena, "client: a browser, and node with %s",
+                                              shell_word(arena, task));
     }
     if (use->command == &scenario->client.exec && !text_equal(scenario->client.options, "{}")) {
         rest = arena_printf(arena, "  (options %s)", scenario->client.options);
@@ -419,7 +420,7 @@ void scenario_programs_show(FILE *out, const struct scenario *scenario)
     for (size_t i = 0; next_use(scenario, &i, &use);) {
         (void)fprintf(out, "  %s\n", utf8_printable(&arena, use_text(&arena, scenario, &use)));
     }
-    if (scenario->folder != NULL) {
+    if (scenario->folder != nullptr) {
         (void)fprintf(out, "  all from the folder %s\n", utf8_printable(&arena, scenario->folder));
     }
     arena_done(&arena);
@@ -453,5 +454,5 @@ const char *scenario_programs_missing(struct arena *arena, const struct scenario
             return scenario->requires[i];
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -8,13 +8,12 @@
 #include "scenario/scenario.h"
 #include "world/real/real.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /* The folder of the scenario's file, where they run. */
 const char *scenario_programs_folder(struct arena *arena, const struct scenario *scenario);
 
-/* All of *ret but our own programs and the folder of the logs. What is missing is NULL. */
+/* All of *ret but our own programs and the folder of the logs. What is missing is nullptr. */
 void scenario_programs_find(struct arena *arena, const struct scenario *scenario,
                             struct real_programs *ret);
 
@@ -30,7 +29,7 @@ bool scenario_programs_are_local(const struct inputs *inputs);
 /* Does it start anything of the user's whose words go to a log? */
 bool scenario_programs_need_logs(const struct scenario *scenario);
 
-/* Returns the first program that it `requires` and that is not there, or NULL. */
+/* Returns the first program that it `requires` and that is not there, or nullptr. */
 const char *scenario_programs_missing(struct arena *arena, const struct scenario *scenario);
 
 bool scenario_programs_any(const struct scenario *scenario);

@@ -29,7 +29,7 @@ void simulation_leave_signals(void)
         CHECK(loop_signal_is_ignored(signals[i]) || signal(signals[i], SIG_DFL) != SIG_ERR);
         CHECK(sigaddset(&set, signals[i]) == 0);
     }
-    CHECK(sigprocmask(SIG_UNBLOCK, &set, NULL) == 0);
+    CHECK(sigprocmask(SIG_UNBLOCK, &set, nullptr) == 0);
 }
 
 void simulation_note_signals(void)
@@ -37,7 +37,7 @@ void simulation_note_signals(void)
     const struct sigaction action = {.sa_handler = note, .sa_flags = SA_RESTART};
 
     for (size_t i = 0; i < sizeof(signals) / sizeof(signals[0]); i++) {
-        CHECK(loop_signal_is_ignored(signals[i]) || sigaction(signals[i], &action, NULL) == 0);
+        CHECK(loop_signal_is_ignored(signals[i]) || sigaction(signals[i], &action, nullptr) == 0);
     }
 }
 

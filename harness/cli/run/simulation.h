@@ -21,7 +21,7 @@ void simulation_keep_memory(void);
 struct world *simulation_open(void *context, const struct world_settings *settings,
                               struct error *reterr);
 
-/* Why this scenario has no simulation; NULL: it has one. */
+/* Why this scenario has no simulation; nullptr: it has one. */
 const char *simulation_cannot(const struct scenario *scenario);
 
 /* Virtual time of a run, warm-up and drain included. */

@@ -16,7 +16,7 @@ static bool waits_to_continue(const struct traffic *traffic)
 {
     for (size_t i = 0; i < traffic->request_count; i++) {
         const char *expect = scenario_header(&traffic->requests[i], "Expect");
-        if (expect != NULL && expect[0] != '\0' && traffic->requests[i].body != NULL) {
+        if (expect != nullptr && expect[0] != '\0' && traffic->requests[i].body != nullptr) {
             return true;
         }
     }
@@ -33,7 +33,7 @@ static bool has_own_route(const struct stub_routes *own, enum http_method method
     return false;
 }
 
-/* Returns the built-in route by which some stub answers that, or NULL. */
+/* Returns the built-in route by which some stub answers that, or nullptr. */
 static const struct api_route *route_of(struct arena *scratch, const struct scenario *scenario,
                                         enum http_method method, const char *target)
 {
@@ -44,13 +44,13 @@ static const struct api_route *route_of(struct arena *scratch, const struct scen
             return api_call_find_route(method, path);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The model takes each body for an object that begins like one. Marks stand for numbers. */
 static bool only_begins_as_object(struct arena *scratch, const char *body)
 {
-    if (body == NULL || body[strspn(body, API_BLANKS)] != '{') {
+    if (body == nullptr || body[strspn(body, API_BLANKS)] != '{') {
         return false;
     }
     char *filled = arena_alloc(scratch, strlen(body) + 1);
@@ -62,8 +62,8 @@ static bool only_begins_as_object(struct arena *scratch, const char *body)
         filled[length++] = (char)(is_mark ? '1' : *at);
         at += is_mark ? mark : 0;
     }
-    json_t *json = json_loadb(filled, length, 0, NULL);
-    bool is_broken = json == NULL;
+    json_t *json = json_loadb(filled, length, 0, nullptr);
+    bool is_broken = json == nullptr;
 
     json_decref(json);
     return is_broken;
@@ -87,17 +87,17 @@ static const char *why_not_request(struct arena *scratch, const struct scenario 
     if (api_route_is_stream(route)) {
         return "a request asks for a stream, which never ends; move its path to 'traffic.streams'";
     }
-    if (route != NULL && route->form == API_TAKES_OBJECT &&
+    if (route != nullptr && route->form == API_TAKES_OBJECT &&
         only_begins_as_object(scratch, request->body)) {
         return "the body of a request is broken JSON, which stubs refuse; look at its quotes and "
                "commas";
     }
-    if (request->body != NULL && strlen(request->body) > API_BODY_MAX) {
+    if (request->body != nullptr && strlen(request->body) > API_BODY_MAX) {
         return "the body of a request is over 1 MiB, which stubs refuse";
     }
     return head_bytes(request) > HEAD_BYTES_MAX
                ? "path and headers of a request are over 15,000 bytes, which stubs may refuse"
-               : NULL;
+               : nullptr;
 }
 
 static const char *why_not_stream(const struct traffic_stream *stream)
@@ -105,30 +105,30 @@ static const char *why_not_stream(const struct traffic_stream *stream)
     const char *interval = text_query_value(stream->path, "interval");
     nanos pace = 0;
 
-    if (interval != NULL && (!nanos_parse(interval, strcspn(interval, "&"), &pace) ||
-                             pace < API_INTERVAL_MIN || pace > API_INTERVAL_MAX)) {
+    if (interval != nullptr && (!nanos_parse(interval, strcspn(interval, "&"), &pace) ||
+                                pace < API_INTERVAL_MIN || pace > API_INTERVAL_MAX)) {
         return "the path of a stream has an 'interval' that stubs refuse; write 1ms to 1h";
     }
-    return text_query_value(stream->path, "lastEventId") != NULL
+    return text_query_value(stream->path, "lastEventId") != nullptr
                ? "the path of a stream has a 'lastEventId', which is not modelled"
-               : NULL;
+               : nullptr;
 }
 
 static const char *why_not_traffic(const struct scenario *scenario)
 {
     const struct traffic *traffic = &scenario->traffic;
     const char *probe = scenario->client.health_check.path;
-    const char *why = NULL;
+    const char *why = nullptr;
     struct arena scratch;
 
     arena_init(&scratch, 0);
-    for (size_t i = 0; why == NULL && i < traffic->request_count; i++) {
+    for (size_t i = 0; why == nullptr && i < traffic->request_count; i++) {
         why = why_not_request(&scratch, scenario, &traffic->requests[i]);
     }
-    for (size_t i = 0; why == NULL && i < traffic->stream_count; i++) {
+    for (size_t i = 0; why == nullptr && i < traffic->stream_count; i++) {
         why = why_not_stream(&traffic->streams[i]);
     }
-    if (why == NULL && probe != NULL &&
+    if (why == nullptr && probe != nullptr &&
         api_route_is_stream(route_of(&scratch, scenario, METHOD_GET, probe))) {
         why = "'health_check.path' is that of a stream, which never ends; name another one";
     }

@@ -13,14 +13,14 @@ static bool is_set(const char *variable)
 {
     const char *value = getenv(variable);
 
-    return value != NULL && value[0] != '\0' && !text_equal(value, "false");
+    return value != nullptr && value[0] != '\0' && !text_equal(value, "false");
 }
 
 static bool is_capable(int fd)
 {
     const char *term = getenv("TERM");
 
-    return isatty(fd) == 1 && term != NULL && !text_equal(term, "dumb");
+    return isatty(fd) == 1 && term != nullptr && !text_equal(term, "dumb");
 }
 
 void run_view_init(struct run_view *view, const char *command, size_t name_width, bool no_colour)
@@ -33,7 +33,7 @@ void run_view_init(struct run_view *view, const char *command, size_t name_width
         .terse = ci,
         .live = !ci && is_capable(STDERR_FILENO),
         .rows = !ci && isatty(STDOUT_FILENO) == 1,
-        .colour = !ci && !no_colour && (no_color == NULL || no_color[0] == '\0') &&
+        .colour = !ci && !no_colour && (no_color == nullptr || no_color[0] == '\0') &&
                   is_capable(STDOUT_FILENO),
     };
     view->table = (struct report_table){.name_width = name_width, .colour = view->colour};
@@ -62,7 +62,7 @@ void run_view_progress(struct run_view *view, const struct progress *progress)
         .ok = progress->ok,
         .failed = progress->failed,
         .in_flight = progress->in_flight,
-        .serving = served ? scenario->nodes[progress->serving].name : NULL,
+        .serving = served ? scenario->nodes[progress->serving].name : nullptr,
         .next_fault = progress->next_fault,
         .next_fault_at = progress->next_fault_at,
     };

@@ -8,8 +8,6 @@
 #include "report/progress.h"
 #include "report/text/terminal.h"
 
-#include <stdbool.h>
-
 struct run_view {
     struct report_table table;
     struct progress_line line;

@@ -89,8 +89,8 @@ static void report_progress(void *context, const struct progress *progress)
 {
     struct message message = {.kind = MESSAGE_PROGRESS};
     message.progress.progress = *progress;
-    message.progress.has_next_fault = progress->next_fault != NULL;
-    set_text(&message, progress->next_fault != NULL ? progress->next_fault : "");
+    message.progress.has_next_fault = progress->next_fault != nullptr;
+    set_text(&message, progress->next_fault != nullptr ? progress->next_fault : "");
     send_message(context, &message, MSG_DONTWAIT);
 }
 
@@ -124,7 +124,7 @@ static void report_ending(const struct reporter *reporter, const struct run_comm
     message.ending.headline = ending->headline;
     message.ending.verdict = ending->verdict;
     message.ending.must_unmet = ending->must_unmet;
-    message.ending.has_report = ending->report != NULL;
+    message.ending.has_report = ending->report != nullptr;
     message.ending.write_failed = command->write_failed;
     message.ending.signal = command->signal;
     message.ending.client_broke = ending->client_broke;
@@ -160,7 +160,7 @@ static struct scenario_ending run_isolated(struct run_command *command,
     return run_scenario(command, scenario);
 }
 
-_Noreturn static void work(struct run_command *command, const struct scenario *scenario, int fd)
+[[noreturn]] static void work(struct run_command *command, const struct scenario *scenario, int fd)
 {
     struct reporter reporter = {.fd = fd};
     command->listener = (struct run_listener){
@@ -182,7 +182,7 @@ static void take_progress(struct worker *worker, struct message *message)
 {
     struct progress progress = message->progress.progress;
     progress.scenario = worker->scenario;
-    progress.next_fault = message->progress.has_next_fault ? message->text : NULL;
+    progress.next_fault = message->progress.has_next_fault ? message->text : nullptr;
     worker->events->progress(worker->events->context, worker, &progress);
 }
 
@@ -190,7 +190,7 @@ static void take_details(struct worker *worker, const char *piece)
 {
     size_t length = strlen(piece);
     char *details = realloc(worker->details, worker->details_length + length + 1);
-    CHECK_MEMORY(details != NULL);
+    CHECK_MEMORY(details != nullptr);
     memcpy(details + worker->details_length, piece, length + 1);
     worker->details = details;
     worker->details_length += length;
@@ -199,7 +199,7 @@ static void take_details(struct worker *worker, const char *piece)
 static void take_ending(struct worker *worker, const struct message *message)
 {
     struct arena *arena = worker->command->arena;
-    const char *details = worker->details != NULL ? worker->details : "";
+    const char *details = worker->details != nullptr ? worker->details : "";
     worker->ended = true;
     worker->signal = message->ending.signal;
     worker->write_failed = message->ending.write_failed;
@@ -209,7 +209,7 @@ static void take_ending(struct worker *worker, const struct message *message)
         .must_unmet = message->ending.must_unmet,
         .report = message->ending.has_report
                       ? arena_printf(arena, "%s.json", worker->scenario->name)
-                      : NULL,
+                      : nullptr,
         .details = arena_copy(arena, details, strlen(details)),
         .brief = arena_copy(arena, message->text, strlen(message->text)),
         .diagnosis = worker->ending.diagnosis,
@@ -260,7 +260,7 @@ static void describe_death(struct worker *worker, int status)
 static void worker_over(struct worker *worker)
 {
     int status = 0;
-    (void)loop_watch(worker->loop, &worker->watch, 0, NULL);
+    (void)loop_watch(worker->loop, &worker->watch, 0, nullptr);
     close(worker->watch.fd);
     while (waitpid(worker->pid, &status, 0) < 0 && errno == EINTR) {
     }
@@ -269,7 +269,7 @@ static void worker_over(struct worker *worker)
         describe_death(worker, status);
     }
     free(worker->details);
-    worker->details = NULL;
+    worker->details = nullptr;
     worker->events->over(worker->events->context, worker);
 }
 
@@ -315,7 +315,7 @@ int worker_start(struct worker *worker, struct run_command *command, struct loop
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) < 0) {
         return error_os(reterr, errno, "cannot make a socket pair");
     }
-    (void)fflush(NULL); /* or what is buffered would be written twice */
+    (void)fflush(nullptr); /* or what is buffered would be written twice */
     pid_t pid = scenario_needs_host(scenario) ? fork_on_host(reterr) : isolation_fork(reterr);
     if (pid == 0) {
         close(ends[0]);
@@ -333,7 +333,7 @@ int worker_start(struct worker *worker, struct run_command *command, struct loop
     close(ends[0]);
     if (pid > 0) {
         kill(pid, SIGKILL);
-        waitpid(pid, NULL, 0);
+        waitpid(pid, nullptr, 0);
     }
     worker->pid = 0;
     return -1;

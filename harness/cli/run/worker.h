@@ -8,7 +8,6 @@
 #include "cli/run/scenario.h"
 #include "ipc/loop.h"
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 struct worker;

@@ -17,8 +17,8 @@
 #define QUEUE_MAX     4
 #define OUTCOMES_READ 16
 
-_Static_assert(sizeof(struct seed_outcome) <= PIPE_BUF, "records are written whole");
-_Static_assert(sizeof(struct seed_order) <= PIPE_BUF, "records are written whole");
+static_assert(sizeof(struct seed_outcome) <= PIPE_BUF, "records are written whole");
+static_assert(sizeof(struct seed_order) <= PIPE_BUF, "records are written whole");
 
 struct seed_worker {
     struct loop_watch watch; /* first: of the outcomes; the callback finds the worker from it */
@@ -31,7 +31,7 @@ struct seed_worker {
 
 /* ---- in the worker ---- */
 
-_Noreturn static void work(int orders, int outcomes, pid_t parent)
+[[noreturn]] static void work(int orders, int outcomes, pid_t parent)
 {
     struct seed_order order;
 
@@ -73,7 +73,7 @@ static int worker_start(struct seed_worker *worker, struct error *reterr)
         close_both(down);
         return error_os(reterr, errno, "cannot make a pipe");
     }
-    (void)fflush(NULL); /* or what is buffered would be written twice */
+    (void)fflush(nullptr); /* or what is buffered would be written twice */
     worker->pid = fork();
     if (worker->pid == 0) {
         (void)close(down[1]);
@@ -98,7 +98,7 @@ static int worker_stop(struct seed_worker *worker)
 {
     int status = 0;
 
-    (void)loop_watch(worker->pool->loop, &worker->watch, 0, NULL);
+    (void)loop_watch(worker->pool->loop, &worker->watch, 0, nullptr);
     (void)close(worker->watch.fd);
     (void)close(worker->orders);
     (void)kill(worker->pid, SIGKILL);
@@ -184,7 +184,7 @@ static void worker_ready(struct loop_watch *watch, unsigned events)
     }
     CHECK((size_t)length % sizeof(outcomes[0]) == 0);
     for (size_t i = 0; i < (size_t)length / sizeof(outcomes[0]); i++) {
-        take_outcome(worker, &outcomes[i], NULL);
+        take_outcome(worker, &outcomes[i], nullptr);
     }
 }
 
@@ -192,11 +192,11 @@ static void worker_ready(struct loop_watch *watch, unsigned events)
 
 static struct seed_worker *idlest(const struct seed_pool *pool)
 {
-    struct seed_worker *found = NULL;
+    struct seed_worker *found = nullptr;
 
     for (size_t i = 0; i < pool->count; i++) {
         struct seed_worker *worker = &pool->workers[i];
-        if (worker->pid != 0 && (found == NULL || worker->queued < found->queued)) {
+        if (worker->pid != 0 && (found == nullptr || worker->queued < found->queued)) {
             found = worker;
         }
     }
@@ -207,14 +207,14 @@ bool seed_pool_has_room(const struct seed_pool *pool)
 {
     const struct seed_worker *worker = idlest(pool);
 
-    return worker != NULL && worker->queued < QUEUE_MAX;
+    return worker != nullptr && worker->queued < QUEUE_MAX;
 }
 
 void seed_pool_order(struct seed_pool *pool, const struct seed_order *order)
 {
     struct seed_worker *worker = idlest(pool);
 
-    CHECK(worker != NULL && worker->queued < QUEUE_MAX);
+    CHECK(worker != nullptr && worker->queued < QUEUE_MAX);
     worker->queue[worker->queued++] = *order;
     pool->busy++;
     send_order(worker, order);
@@ -227,7 +227,7 @@ int seed_pool_open(struct seed_pool *pool, struct arena *arena, size_t workers,
 
     pool->workers = ARENA_ARRAY(arena, struct seed_worker, workers);
     pool->loop = loop_new(reterr);
-    if (pool->loop == NULL || loop_take_signals(pool->loop, signals, 3, reterr) < 0) {
+    if (pool->loop == nullptr || loop_take_signals(pool->loop, signals, 3, reterr) < 0) {
         return -1;
     }
     while (pool->count < workers) {

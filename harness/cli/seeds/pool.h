@@ -8,7 +8,6 @@
 #include "cli/seeds/run.h"
 #include "ipc/loop.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
@@ -25,7 +24,7 @@ struct seed_pool {
     struct seed_worker *workers;
     size_t count;
     size_t busy; /* orders without an outcome */
-    /* died: how its process ended; NULL, unless the seed broke it. */
+    /* died: how its process ended; nullptr, unless the seed broke it. */
     void (*outcome)(void *context, const struct seed_outcome *outcome, const char *died);
     void *context;
 };

@@ -54,7 +54,7 @@ static const char *budget_text(const struct survey_command *survey, double failu
 static void add_bound(struct scenario *scenario, struct expectation bound)
 {
     bound.fault = FAULT_NONE;
-    bound.name = bound.name != NULL ? bound.name : metric_word(bound.metric);
+    bound.name = bound.name != nullptr ? bound.name : metric_word(bound.metric);
     scenario->expectations[scenario->expectation_count++] = bound;
 }
 
@@ -62,27 +62,27 @@ static void add_bound(struct scenario *scenario, struct expectation bound)
 static const char *try_bound(const struct survey_command *survey, struct scenario *draft,
                              const char *fault, struct expectation bound)
 {
-    const char *why = NULL;
+    const char *why = nullptr;
 
     add_bound(draft, bound);
-    draft->expectation_count -= survey_read_with(survey, draft, fault, &why) == NULL;
+    draft->expectation_count -= survey_read_with(survey, draft, fault, &why) == nullptr;
     return why;
 }
 
-/* Either of these upper bounds may be NULL. */
+/* Either of these upper bounds may be nullptr. */
 static const struct expectation *tighter(const struct expectation *one,
                                          const struct expectation *other)
 {
-    return one == NULL || (other != NULL && other->limit < one->limit) ? other : one;
+    return one == nullptr || (other != nullptr && other->limit < one->limit) ? other : one;
 }
 
-/* Returns the user's bound of that name for rows of that kind, or NULL. One at the top speaks for
-   all. Where nothing speaks for a kind, as for FAULT_KINDS, the tightest of any fault holds. */
+/* Returns the user's bound of that name for rows of that kind, or nullptr. One at the top speaks
+   for all. Where nothing speaks for a kind, as for FAULT_KINDS, the tightest of any fault holds. */
 static const struct expectation *bound_for(const struct scenario *given, const char *name,
                                            enum fault_kind kind)
 {
-    const struct expectation *own = NULL;
-    const struct expectation *any = NULL;
+    const struct expectation *own = nullptr;
+    const struct expectation *any = nullptr;
 
     for (size_t i = 0; i < given->expectation_count; i++) {
         const struct expectation *bound = &given->expectations[i];
@@ -93,7 +93,7 @@ static const struct expectation *bound_for(const struct scenario *given, const c
             }
         }
     }
-    return own != NULL ? own : any;
+    return own != nullptr ? own : any;
 }
 
 /* Says what becomes of the bound of a fault that differs from that of the other rows. */
@@ -148,15 +148,16 @@ void survey_add_usual_bounds(struct survey_command *survey, nanos target)
     const struct expectation usual[USUAL_BOUNDS] = {
         {METRIC_SWITCHOVER, .limit = target, .limit_text = in_time},
         {METRIC_FAILED_REQUESTS,
-         .limit_text = scenario_bound(frame, METRIC_SUCCESS_RATIO) == NULL ? failures : NULL},
+         .limit_text = scenario_bound(frame, METRIC_SUCCESS_RATIO) == nullptr ? failures : nullptr},
         {METRIC_LOST, .limit_text = writes > 0 || frame->verify.enabled || frame->registers.enabled
                                         ? "== 0"
-                                        : NULL},
-        {METRIC_DUPLICATES, .limit_text = writes > 0 ? "== 0" : NULL},
+                                        : nullptr},
+        {METRIC_DUPLICATES, .limit_text = writes > 0 ? "== 0" : nullptr},
         {METRIC_STALE_READS,
-         .limit_text = frame->registers.enabled && scenario_bound(frame, METRIC_STALENESS) == NULL
-                           ? "== 0"
-                           : NULL},
+         .limit_text =
+             frame->registers.enabled && scenario_bound(frame, METRIC_STALENESS) == nullptr
+                 ? "== 0"
+                 : nullptr},
         {METRIC_STREAM_GAP, .limit = target, .limit_text = in_time},
     };
     /* The reader says what can be measured, beside a fault that any node can suffer. */
@@ -164,11 +165,11 @@ void survey_add_usual_bounds(struct survey_command *survey, nanos target)
         arena_printf(arena, "at: 1s, for: %s, cut_off: current", nanos_text(survey->hold, time));
 
     survey->has_own_budget = writes > 0 && !frame->client.idempotency_key &&
-                             scenario_bound(frame, METRIC_FAILED_REQUESTS) == NULL;
+                             scenario_bound(frame, METRIC_FAILED_REQUESTS) == nullptr;
     for (size_t i = 0; i < USUAL_BOUNDS; i++) {
-        if (usual[i].limit_text != NULL && scenario_bound(frame, usual[i].metric) == NULL) {
+        if (usual[i].limit_text != nullptr && scenario_bound(frame, usual[i].metric) == nullptr) {
             const char *why = try_bound(survey, frame, fault, usual[i]);
-            if (why != NULL && usual[i].metric != METRIC_STREAM_GAP) {
+            if (why != nullptr && usual[i].metric != METRIC_STREAM_GAP) {
                 survey_note(&survey->table, why, "not judged");
             }
         }
@@ -199,10 +200,10 @@ static const struct expectation *longest_wait(const struct survey_command *surve
     const struct expectation *wait = scenario_bound(frame, METRIC_LATENCY_MAX);
 
     /* Only the switchover that the survey has added gives way to a wider bound of the scenario. */
-    if (wait == NULL || scenario_bound(survey->given, METRIC_SWITCHOVER) != NULL) {
+    if (wait == nullptr || scenario_bound(survey->given, METRIC_SWITCHOVER) != nullptr) {
         wait = tighter(wait, scenario_bound(frame, METRIC_SWITCHOVER));
     }
-    return tighter(wait, way->is_spare ? scenario_bound(frame, METRIC_WORST_LATENCY) : NULL);
+    return tighter(wait, way->is_spare ? scenario_bound(frame, METRIC_WORST_LATENCY) : nullptr);
 }
 
 const struct scenario *survey_frame_of(const struct survey_command *survey, enum fault_kind kind)
@@ -215,7 +216,7 @@ const struct scenario *survey_frame_of(const struct survey_command *survey, enum
     for (size_t i = 0; i < survey->frame.expectation_count; i++) {
         const struct expectation *bound = &survey->frame.expectations[i];
         const struct expectation *own = bound_for(survey->given, bound->name, kind);
-        add_bound(frame, own != NULL ? *own : *bound);
+        add_bound(frame, own != nullptr ? *own : *bound);
     }
     return frame;
 }
@@ -224,7 +225,7 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
                       const char *fault, struct scenario *draft)
 {
     const struct scenario *frame = survey_frame_of(survey, way->kind);
-    const struct expectation *wait = is_left(way) ? NULL : longest_wait(survey, frame, way);
+    const struct expectation *wait = is_left(way) ? nullptr : longest_wait(survey, frame, way);
     double room = survey_comes_and_goes(way->kind) ? survey_room_of_successes(survey->given)
                                                    : survey_room_for_failures(survey);
 
@@ -247,24 +248,25 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
             bound.limit_text =
                 tighter(&bound, scenario_bound(frame, METRIC_STREAM_SWITCHOVER))->limit_text;
         }
-        if (is_judged(way, bound.metric) && (bound.metric != METRIC_LATENCY_MAX || wait == NULL)) {
+        if (is_judged(way, bound.metric) &&
+            (bound.metric != METRIC_LATENCY_MAX || wait == nullptr)) {
             const char *why = try_bound(survey, draft, fault, bound);
-            if (why != NULL) {
+            if (why != nullptr) {
                 survey_note(&survey->table, why, way->name);
             }
         }
     }
-    if (isfinite(room) && scenario_bound(frame, METRIC_FAILED_REQUESTS) == NULL) {
+    if (isfinite(room) && scenario_bound(frame, METRIC_FAILED_REQUESTS) == nullptr) {
         (void)try_bound(survey, draft, fault,
                         (struct expectation){.metric = METRIC_FAILED_REQUESTS,
                                              .limit_text = budget_text(survey, room)});
     }
     const struct expectation successes = {METRIC_SUCCESSES,
                                           .limit_text = survey_successes_text(survey)};
-    if (successes.limit_text != NULL) {
+    if (successes.limit_text != nullptr) {
         (void)try_bound(survey, draft, fault, successes);
     }
-    if (wait != NULL) {
+    if (wait != nullptr) {
         (void)try_bound(
             survey, draft, fault,
             (struct expectation){.metric = METRIC_LATENCY_MAX, .limit_text = wait->limit_text});

@@ -34,7 +34,7 @@ struct scenario *survey_read(const struct survey_command *survey, const char *te
     diagnostics_init(&diagnostics, survey->arena);
     if (scenario_read(survey->arena, &source, &overrides, &diagnostics, scenario) < 0) {
         *ret_why = diagnostics.items[0].text;
-        return NULL;
+        return nullptr;
     }
     return scenario;
 }
@@ -43,7 +43,7 @@ struct scenario *survey_read_with(const struct survey_command *survey, const str
                                   const char *fault, const char **ret_why)
 {
     const char *text = arena_printf(survey->arena, "%s\nfaults:\n  - {%s}\n",
-                                    scenario_write(survey->arena, draft, NULL, NULL), fault);
+                                    scenario_write(survey->arena, draft, nullptr, nullptr), fault);
 
     return survey_read(survey, text, survey->command.overrides.client, ret_why);
 }
@@ -70,17 +70,17 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
     survey->given = given;
     *frame = *given;
     frame->fault_count = frame->tag_count = frame->ask_count = frame->known_fails_count = 0;
-    frame->known_why = frame->must_reason = NULL;
+    frame->known_why = frame->must_reason = nullptr;
     frame->must = MUST_NOTHING;
     frame->chaos.enabled = false;
-    frame->alerts = (struct alert_settings){0}; /* Nobody wants a hundred alerts. */
+    frame->alerts = (struct alert_settings){}; /* Nobody wants a hundred alerts. */
     frame->seed = given->has_seed && !survey->command.has_seed ? given->seed : survey->command.seed;
     frame->has_seed = true;
     frame->repeat = survey->command.repeat;
     survey_take_bounds(survey, given);
 
     const struct expectation *switchover = scenario_bound(frame, METRIC_SWITCHOVER);
-    nanos target = switchover != NULL ? switchover->limit : TARGET_USUAL;
+    nanos target = switchover != nullptr ? switchover->limit : TARGET_USUAL;
     survey->cycle = checks->enabled && !checks->failed_only ? checks->interval : CYCLE_USUAL;
     /* A fault that ended within a bound on time would keep it without the client's help. */
     nanos longest = target;
@@ -161,8 +161,8 @@ struct scenario *survey_draft(struct survey_command *survey, const struct survey
             draft.nodes[i].may_end |= i < frame->node_count && frame->nodes[i].kind == NODE_COMMAND;
         }
     }
-    if (survey_read_with(survey, &draft, fault, ret_why) == NULL) {
-        return NULL;
+    if (survey_read_with(survey, &draft, fault, ret_why) == nullptr) {
+        return nullptr;
     }
     survey_bound_row(survey, way, fault, &draft);
     return survey_read_with(survey, &draft, fault, ret_why);

@@ -52,15 +52,15 @@ static int write_scenario(struct survey_command *survey, struct survey_finding *
     for (size_t i = 0; i < finding->line_count; i++) {
         head = arena_printf(arena, "%s\n%s", head, utf8_printable(arena, finding->lines[i]));
     }
-    const char *text = scenario_write(arena, &ready, head, NULL);
+    const char *text = scenario_write(arena, &ready, head, nullptr);
     if (atomic_file_put(path, text, strlen(text), reterr) < 0) {
         return -1;
     }
     finding->commands[0] = arena_printf(
-        arena, "bascule run %s%s%s%s", shell_word(arena, path), client != NULL ? " --client " : "",
-        client != NULL ? shell_word(arena, client) : "",
+        arena, "bascule run %s%s%s%s", shell_word(arena, path),
+        client != nullptr ? " --client " : "", client != nullptr ? shell_word(arena, client) : "",
         options_has(survey->command.options, "allow-remote") ? " --allow-remote" : "");
-    if (finding->cure != NULL) {
+    if (finding->cure != nullptr) {
         finding->commands[1] = arena_printf(arena, "%s%s", finding->commands[0], finding->cure);
     }
     return 0;
@@ -69,14 +69,14 @@ static int write_scenario(struct survey_command *survey, struct survey_finding *
 static int write_index(const struct survey_command *survey, enum render_format format,
                        struct error *reterr)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
 
     if ((survey->command.formats & FORMAT_BIT(format)) == 0) {
         return 0;
     }
     FILE *out = open_memstream(&text, &length);
-    CHECK(out != NULL);
+    CHECK(out != nullptr);
     (format == RENDER_HTML ? survey_write_html : survey_write_markdown)(out, &survey->table);
     CHECK(fclose(out) == 0);
     int written = atomic_file_put(path_of(survey, RENDER_INDEX_NAME, render_format_ending(format)),

@@ -58,7 +58,7 @@ void survey_add_usual_bounds(struct survey_command *survey, nanos target);
 double survey_room_for_failures(const struct survey_command *survey);
 /* Likewise, by `successes` alone. */
 double survey_room_of_successes(const struct scenario *given);
-/* These return the limit of that bound in a row; the first NULL if the row has none. */
+/* These return the limit of that bound in a row; the first nullptr if the row has none. */
 const char *survey_successes_text(const struct survey_command *survey);
 const char *survey_ratio_text(const struct survey_command *survey, const struct expectation *ratio);
 /* Gives a draft that has none the bounds that can be judged beside its fault. */
@@ -69,10 +69,10 @@ void survey_bound_row(struct survey_command *survey, const struct survey_way *wa
 void survey_frame(struct survey_command *survey, const struct scenario *given);
 /* Returns the frame with the bounds that the user's own faults of that kind have. */
 const struct scenario *survey_frame_of(const struct survey_command *survey, enum fault_kind kind);
-/* Returns the checked scenario of a row, or NULL and why the fault does not fit. */
+/* Returns the checked scenario of a row, or nullptr and why the fault does not fit. */
 struct scenario *survey_draft(struct survey_command *survey, const struct survey_way *way,
                               const char **ret_why);
-/* Returns the row's scenario as it is read from this text, or NULL and the first mistake. */
+/* Returns the row's scenario as it is read from this text, or nullptr and the first mistake. */
 struct scenario *survey_read(const struct survey_command *survey, const char *text,
                              const char *client, const char **ret_why);
 /* Likewise the draft with a fault, which is given as text. */

@@ -19,7 +19,7 @@ double survey_room_of_successes(const struct scenario *given)
 {
     const struct expectation *bound = scenario_bound(given, METRIC_SUCCESSES);
 
-    if (bound == NULL || bound->comparison <= COMPARISON_AT_MOST) {
+    if (bound == nullptr || bound->comparison <= COMPARISON_AT_MOST) {
         return INFINITY;
     }
     return fmax(0, requests_of(given) -
@@ -29,7 +29,7 @@ double survey_room_of_successes(const struct scenario *given)
 /* Returns INFINITY unless a longer row would dilute the failures of one switchover in its ratio. */
 static double room_of_ratio(const struct survey_command *survey, const struct expectation *ratio)
 {
-    return ratio == NULL || survey->frame.duration <= survey->given->duration
+    return ratio == nullptr || survey->frame.duration <= survey->given->duration
                ? (double)INFINITY
                : floor(requests_of(survey->given) * (double)(RATIO_ONE - ratio->limit) / RATIO_ONE);
 }
@@ -69,12 +69,12 @@ const char *survey_successes_text(const struct survey_command *survey)
 
     /* A floor excuses the harm that it bounds. One that is low, or lets some runs off, must not. */
     if (2 * room >= fmin(requests_of(survey->given), requests_of(&survey->frame))) {
-        return NULL;
+        return nullptr;
     }
     const struct expectation *bound = scenario_bound(survey->given, METRIC_SUCCESSES);
     return bound->pooled == POOLED_NONE || bound->pooled == POOLED_MIN
                ? arena_printf(survey->arena, "at least %.0f", floor_of_row(survey, room))
-               : NULL;
+               : nullptr;
 }
 
 const char *survey_ratio_text(const struct survey_command *survey, const struct expectation *ratio)

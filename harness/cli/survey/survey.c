@@ -37,7 +37,7 @@ static int take_kinds(struct survey_command *survey, const char *option, bool le
     const char *const *words = fault_kind_words(&kinds);
 
     for (size_t i = 0; i < count; i++) {
-        for (char *rest = arena_printf(survey->arena, "%s", lists[i]); rest != NULL;) {
+        for (char *rest = arena_printf(survey->arena, "%s", lists[i]); rest != nullptr;) {
             const char *word = strsep(&rest, ",");
             size_t kind = 0;
             word += strspn(word, " ");
@@ -48,7 +48,7 @@ static int take_kinds(struct survey_command *survey, const char *option, bool le
                 const char *near = text_nearest(word, words, kinds);
                 return error_plain(reterr,
                                    "option '--%s' wants kinds of faults, such as '%s', not '%s'",
-                                   option, near != NULL ? near : "kill,pause", word);
+                                   option, near != nullptr ? near : "kill,pause", word);
             }
             survey->left_out[kind] = left_out;
         }
@@ -109,9 +109,9 @@ static bool read_scenario(struct survey_command *survey)
         return false;
     }
     /* The text of a row holds all overrides but --client, which no file can say. */
-    if (loaded == 0 && overrides.client != NULL) {
+    if (loaded == 0 && overrides.client != nullptr) {
         const struct scenario_source source = {path, given->text, given->text_length};
-        overrides.client = NULL;
+        overrides.client = nullptr;
         loaded = scenario_read(survey->arena, &source, &overrides, &diagnostics, given);
     }
     if (loaded < 0) {
@@ -121,10 +121,10 @@ static bool read_scenario(struct survey_command *survey)
     command->overrides = (struct scenario_overrides){.client = command->overrides.client};
     survey->table.name = given->name;
     survey_frame(survey, given);
-    const char *why = command->overrides.client != NULL ? "--client names a program"
-                                                        : simulation_cannot(&survey->frame);
-    survey->can_simulate = why == NULL;
-    if (why != NULL && options_has(command->options, "simulate")) {
+    const char *why = command->overrides.client != nullptr ? "--client names a program"
+                                                           : simulation_cannot(&survey->frame);
+    survey->can_simulate = why == nullptr;
+    if (why != nullptr && options_has(command->options, "simulate")) {
         (void)fprintf(stderr, "%s: error: it cannot be simulated: %s\n",
                       utf8_printable(survey->arena, path), why);
         return false;
@@ -145,14 +145,14 @@ static struct scenario *varied(const struct survey_command *survey, const struct
                                const char *ending, uint64_t seed, uint32_t repeat)
 {
     struct scenario draft = *scenario;
-    const char *why = NULL;
+    const char *why = nullptr;
 
     draft.name = arena_printf(survey->arena, "%s%s", scenario->name, ending);
     draft.seed = seed;
     draft.repeat = repeat;
     struct scenario *read =
-        survey_read(survey, scenario_write(survey->arena, &draft, NULL, NULL), NULL, &why);
-    CHECK(read != NULL);
+        survey_read(survey, scenario_write(survey->arena, &draft, nullptr, nullptr), nullptr, &why);
+    CHECK(read != nullptr);
     return read;
 }
 
@@ -164,7 +164,7 @@ static void take_reports(struct survey_command *survey, struct run_command *comm
         const struct scenario_ending *ending = &command->endings.items[i];
         struct document *document = ARENA_NEW(survey->arena, struct document);
         struct error error = {.text = ""};
-        if (ending->report == NULL) {
+        if (ending->report == nullptr) {
             continue; /* That has been told, and counts in the exit status. */
         }
         const char *path = arena_printf(survey->arena, "%s/%s", command->folder, ending->report);
@@ -200,7 +200,7 @@ static uint64_t worst_seed(const struct survey_row *row)
             run = document->expectations[i].run;
         }
     }
-    return run < 0 ? row->scenario->seed : strtoull(document->runs[run].seed, NULL, 10);
+    return run < 0 ? row->scenario->seed : strtoull(document->runs[run].seed, nullptr, 10);
 }
 
 static void simulate_rows(struct survey_command *survey, struct survey_row **rows)
@@ -242,7 +242,7 @@ static bool matters(const struct survey_command *survey, size_t index)
             return true;
         }
     }
-    return row->document == NULL || row->result == SURVEY_SKIPPED ||
+    return row->document == nullptr || row->result == SURVEY_SKIPPED ||
            (row->result < SURVEY_PASS && !survey->quick) ||
            (row->result <= SURVEY_PASS && index + findings < ROWS_CONFIRMED);
 }
@@ -310,8 +310,8 @@ static void rerun_felt_spares(struct survey_command *survey, struct survey_row *
 
     for (size_t i = 0; i < survey->table.count; i++) {
         struct survey_row *row = &survey->table.rows[i];
-        if (row->with_all_bounds != NULL &&
-            (row->doubt != NULL || has_passed_by_budget(survey, row))) {
+        if (row->with_all_bounds != nullptr &&
+            (row->doubt != nullptr || has_passed_by_budget(survey, row))) {
             rows[count] = row;
             command->inputs.scenarios[count++] = row->scenario = row->with_all_bounds;
         }
@@ -352,7 +352,7 @@ static int prepare(struct survey_command *survey, struct error *reterr)
 {
     struct run_command *command = &survey->command;
 
-    if (command->folder == NULL) {
+    if (command->folder == nullptr) {
         command->folder = arena_printf(survey->arena, "surveys/%s", survey->table.name);
     }
     command->jobs = command->jobs != 0 ? command->jobs : usual_jobs(&survey->frame);
@@ -371,7 +371,7 @@ static int prepare(struct survey_command *survey, struct error *reterr)
 static bool have_only_spares_passed(const struct survey_table *table)
 {
     for (size_t i = 0; i < table->count; i++) {
-        if (table->rows[i].result == SURVEY_PASS && table->rows[i].frame == NULL) {
+        if (table->rows[i].result == SURVEY_PASS && table->rows[i].frame == nullptr) {
             return false;
         }
     }

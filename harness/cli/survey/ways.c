@@ -15,8 +15,8 @@
 static const struct variant {
     enum fault_kind kind;
     const char *keys;
-    const char *word; /* NULL: that of the kind */
-    const char *does; /* NULL: what the kind does */
+    const char *word; /* nullptr: that of the kind */
+    const char *does; /* nullptr: what the kind does */
 } variants[] = {
     {FAULT_RESPOND, "status: 503", "respond-503", "it answers requests with 503"},
     {FAULT_RESPOND, "status: 500, after_commit: true", "respond-500",
@@ -108,7 +108,7 @@ static void note_unfit(struct survey_command *survey, enum fault_kind kind, cons
 
     why += text_has_prefix(why, quoted) ? strlen(quoted) : 0;
     const char *hint = strstr(why, " (did you mean"); /* Nobody typed it. */
-    int length = (int)(hint != NULL ? (size_t)(hint - why) : strlen(why));
+    int length = (int)(hint != nullptr ? (size_t)(hint - why) : strlen(why));
     survey_note(&survey->table, arena_printf(survey->arena, "not tried (%.*s)", length, why), word);
 }
 
@@ -116,7 +116,7 @@ static const char *scenario_name(struct arena *arena, const char *fault, const c
 {
     char *name = arena_printf(arena, "survey-%s-%s", fault, role);
 
-    for (char *at = strchr(name, '_'); at != NULL; at = strchr(at, '_')) {
+    for (char *at = strchr(name, '_'); at != nullptr; at = strchr(at, '_')) {
         *at = '-';
     }
     return name;
@@ -127,14 +127,14 @@ static void add_variant(struct survey_command *survey, const struct variant *var
 {
     struct arena *arena = survey->arena;
     struct survey_table *table = &survey->table;
-    const char *word = variant->word != NULL ? variant->word : fault_kind_word(variant->kind);
+    const char *word = variant->word != nullptr ? variant->word : fault_kind_word(variant->kind);
     bool is_noted = false;
 
     for (size_t i = 0; i < role_count; i++) {
         struct survey_way way = {
             .kind = variant->kind,
             .name = scenario_name(arena, word, roles[i].word),
-            .does = variant->does != NULL ? variant->does : fault_kind_does(variant->kind),
+            .does = variant->does != nullptr ? variant->does : fault_kind_does(variant->kind),
             .target = roles[i].target,
             .keys = variant->keys,
             .is_spare = roles[i].is_spare,
@@ -144,15 +144,16 @@ static void add_variant(struct survey_command *survey, const struct variant *var
         if (!is_tried(survey, way.kind, &roles[i])) {
             continue;
         }
-        const char *why = NULL;
+        const char *why = nullptr;
         struct survey_row row = {.way = arena_printf(arena, "%s %s", word, roles[i].word),
                                  .scenario = survey_draft(survey, &way, &why),
-                                 .frame = way.is_spare ? survey_frame_of(survey, way.kind) : NULL};
-        if (row.scenario != NULL && way.is_spare && !survey->can_simulate) {
+                                 .frame =
+                                     way.is_spare ? survey_frame_of(survey, way.kind) : nullptr};
+        if (row.scenario != nullptr && way.is_spare && !survey->can_simulate) {
             way.is_spare = false;
             row.with_all_bounds = survey_draft(survey, &way, &why);
         }
-        if (row.scenario != NULL) {
+        if (row.scenario != nullptr) {
             ARENA_GROW(arena, table->rows, table->count, table->capacity);
             table->rows[table->count++] = row;
         } else if (!is_noted) {
@@ -216,7 +217,7 @@ void survey_add_ways(struct survey_command *survey)
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         bool is_done = !survey_has_rows_of(kind);
         if (kind == FAULT_CORRUPT && !survey->left_out[kind] &&
-            scenario_bound(&survey->frame, METRIC_CORRUPTED) == NULL) {
+            scenario_bound(&survey->frame, METRIC_CORRUPTED) == nullptr) {
             note_unfit(survey, kind, "corrupt",
                        "HTTP has no checksum; to try it, bound 'corrupted'");
             continue;
@@ -237,7 +238,7 @@ void survey_add_ways(struct survey_command *survey)
     }
 }
 
-/* Did a row of that kind hit the node? NULL stands for any. */
+/* Did a row of that kind hit the node? nullptr stands for any. */
 static bool was_hit(const struct survey_table *table, enum fault_kind kind, const char *node)
 {
     for (size_t i = 0; i < table->count; i++) {
@@ -246,7 +247,7 @@ static bool was_hit(const struct survey_table *table, enum fault_kind kind, cons
              k++) {
             const struct document_run *run = &report->runs[k];
             if (run->fault_count > 0 && run->faults[0].targets.count > 0 &&
-                (node == NULL || text_equal(run->faults[0].targets.items[0], node))) {
+                (node == nullptr || text_equal(run->faults[0].targets.items[0], node))) {
                 return true;
             }
         }
@@ -261,7 +262,7 @@ void survey_add_first_node(struct survey_command *survey)
     const struct role first = minor_role(survey, 0);
 
     for (size_t i = 0; i < SURVEY_LATE_ROWS; i++) {
-        if (!was_hit(&tried, kinds[i], first.target) && was_hit(&tried, kinds[i], NULL)) {
+        if (!was_hit(&tried, kinds[i], first.target) && was_hit(&tried, kinds[i], nullptr)) {
             add_variant(survey, &(struct variant){kinds[i], .keys = ""}, &first, 1);
         }
     }

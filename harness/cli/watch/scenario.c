@@ -28,7 +28,7 @@ static const char *given_or(const struct watch_draft *draft, const char *option,
 {
     const char *value = options_value(draft->watch->options, option);
 
-    return value != NULL ? value : usual;
+    return value != nullptr ? value : usual;
 }
 
 static json_t *time_value(nanos time)
@@ -40,9 +40,9 @@ static json_t *time_value(nanos time)
 
 static nanos time_given(const struct watch_draft *draft, const char *option, nanos usual)
 {
-    const char *text = given_or(draft, option, NULL);
+    const char *text = given_or(draft, option, nullptr);
 
-    if (text != NULL && (!units_parse_duration(text, &usual) || usual <= 0)) {
+    if (text != nullptr && (!units_parse_duration(text, &usual) || usual <= 0)) {
         (void)error_plain(draft->error, "option '--%s' wants a duration like 5s or 10m, not '%s'",
                           option, text);
     }
@@ -56,7 +56,7 @@ static void put_split(const struct watch_draft *draft, json_t *object, const cha
     const char *key = arena_copy(draft->watch->arena, text, length);
     const char *rest = text + length + (text[length] == ':');
 
-    if (json_object_get(object, key) != NULL) {
+    if (json_object_get(object, key) != nullptr) {
         (void)error_plain(draft->error, "'%s' is given twice", key);
     }
     value_put(object, key, json_string(rest + strspn(rest, " ")));
@@ -70,7 +70,7 @@ static bool is_secret(const char *header)
     static const char *const signs[] = {"auth", "cookie", "token", "key", "secret", "password"};
 
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
-        if (strcasestr(header, signs[i]) != NULL) {
+        if (strcasestr(header, signs[i]) != nullptr) {
             return true;
         }
     }
@@ -82,7 +82,7 @@ static json_t *headers_value(const struct watch_draft *draft)
     struct arena *arena = draft->watch->arena;
     size_t count = 0;
     const char *const *lines = options_values(draft->watch->options, arena, "header", &count);
-    json_t *headers = count == 0 ? NULL : json_object();
+    json_t *headers = count == 0 ? nullptr : json_object();
 
     for (size_t i = 0; i < count; i++) {
         size_t length = strcspn(lines[i], ":");
@@ -106,8 +106,8 @@ static json_t *right_value(const struct watch_draft *draft)
     size_t count = 0;
     const char *const *values =
         options_values(draft->watch->options, draft->watch->arena, "right", &count);
-    json_t *statuses = NULL;
-    const char *has = NULL;
+    json_t *statuses = nullptr;
+    const char *has = nullptr;
 
     for (size_t i = 0; i < count; i++) {
         const char *value = values[i];
@@ -117,18 +117,18 @@ static json_t *right_value(const struct watch_draft *draft)
                 "option '--right' names each status, as 200,204; any 2xx is right without it");
         } else if (strspn(value, "0123456789") == 3 &&
                    value[strspn(value, "0123456789, ")] == '\0') {
-            statuses = statuses != NULL ? statuses : json_array();
-            for (char *end = NULL; *value != '\0'; value = end + strspn(end, ", ")) {
+            statuses = statuses != nullptr ? statuses : json_array();
+            for (char *end = nullptr; *value != '\0'; value = end + strspn(end, ", ")) {
                 value_push(statuses, json_integer(strtol(value, &end, 10)));
             }
-        } else if (has != NULL) {
+        } else if (has != nullptr) {
             (void)error_plain(draft->error,
                               "option '--right' takes several statuses, but one text");
         } else {
             has = values[i];
         }
     }
-    return count == 0 ? NULL : json_pack("{s:o*, s:s*}", "status", statuses, "has", has);
+    return count == 0 ? nullptr : json_pack("{s:o*, s:s*}", "status", statuses, "has", has);
 }
 
 /* Returns the name of the node at that origin, which is added if it is new. */
@@ -148,13 +148,13 @@ static const char *node_at(struct arena *arena, json_t *nodes, const char *origi
     return name;
 }
 
-/* Several are the fields of one form, as for curl. NULL: there is none. */
+/* Several are the fields of one form, as for curl. nullptr: there is none. */
 static const char *data_of(const struct watch_draft *draft)
 {
     size_t count = 0;
     const char *const *parts =
         options_values(draft->watch->options, draft->watch->arena, "data", &count);
-    const char *body = count == 0 ? NULL : parts[0];
+    const char *body = count == 0 ? nullptr : parts[0];
 
     for (size_t i = 1; i < count; i++) {
         body = arena_printf(draft->watch->arena, "%s&%s", body, parts[i]);
@@ -168,13 +168,13 @@ static json_t *request_value(const struct watch_draft *draft, json_t *nodes, con
     const char *host = strstr(url, "://");
     const char *body = data_of(draft);
 
-    if (host == NULL) {
+    if (host == nullptr) {
         (void)error_plain(
             draft->error,
             "'%s' is no URL: begin it with http:// or https://, and put -- before a command", url);
         return json_null();
     }
-    if (body != NULL && body[0] == '@') {
+    if (body != nullptr && body[0] == '@') {
         (void)error_plain(draft->error, "option '--data' reads no file: write --data \"$(cat %s)\"",
                           body + 1);
     }
@@ -182,7 +182,7 @@ static json_t *request_value(const struct watch_draft *draft, json_t *nodes, con
     return json_pack(
         "{s:s, s:s, s:s, s:o*, s:s*, s:o*}", "node",
         node_at(arena, nodes, arena_copy(arena, url, (size_t)(path - url))), "method",
-        given_or(draft, "method", body != NULL ? "POST" : "GET"), "path",
+        given_or(draft, "method", body != nullptr ? "POST" : "GET"), "path",
         arena_printf(arena, "%s%.*s", path[0] == '/' ? "" : "/", (int)strcspn(path, "#"), path),
         "headers", headers_value(draft), "body", body, "right", right_value(draft));
 }
@@ -193,9 +193,9 @@ static void put_traffic(const struct watch_draft *draft, json_t *scenario)
     json_t *nodes = json_array();
     json_t *requests = json_array();
     json_t *tls =
-        json_pack("{s:s*, s:s*, s:s*, s:o*}", "ca", given_or(draft, "cacert", NULL), "cert",
-                  given_or(draft, "cert", NULL), "key", given_or(draft, "key", NULL), "verify",
-                  options_has(watch->options, "insecure") ? json_false() : NULL);
+        json_pack("{s:s*, s:s*, s:s*, s:o*}", "ca", given_or(draft, "cacert", nullptr), "cert",
+                  given_or(draft, "cert", nullptr), "key", given_or(draft, "key", nullptr),
+                  "verify", options_has(watch->options, "insecure") ? json_false() : nullptr);
 
     for (size_t i = 0; i < watch->url_count; i++) {
         value_push(requests, request_value(draft, nodes, watch->options->operands[i]));
@@ -203,14 +203,14 @@ static void put_traffic(const struct watch_draft *draft, json_t *scenario)
     value_put(scenario, "nodes", nodes);
     value_put(scenario, "client",
               json_pack("{s:s, s:o*, s:o}", "profile", "none", "keepalive",
-                        options_has(watch->options, "no-keepalive") ? json_false() : NULL,
+                        options_has(watch->options, "no-keepalive") ? json_false() : nullptr,
                         "request_deadline",
                         time_value(time_given(draft, "timeout", 10 * NANOS_PER_S))));
     value_put(scenario, "traffic",
               json_pack("{s:s, s:s*, s:o}", "rate",
                         arena_printf(watch->arena, "%.6f/s",
                                      (double)draft->rate_micro / (double)RATIO_ONE),
-                        "slow", given_or(draft, "slow", NULL), "requests", requests));
+                        "slow", given_or(draft, "slow", nullptr), "requests", requests));
     if (json_object_size(tls) > 0) {
         value_put(scenario, "tls", json_incref(tls));
     }
@@ -224,7 +224,7 @@ static const char *until_line(const struct watch_command *watch)
 {
     size_t count = 0;
     const char *const *lines = options_values(watch->options, watch->arena, "until", &count);
-    const char *all = NULL;
+    const char *all = nullptr;
 
     for (size_t i = 0; i < count; i++) {
         all = i == 0 ? lines[i] : arena_printf(watch->arena, "( %s\n) && ( %s\n)", all, lines[i]);
@@ -251,7 +251,7 @@ static void put_times(const struct watch_draft *draft, json_t *scenario)
     value_put(scenario, "warmup", json_string(has_handshake ? "1s" : "0s"));
     if (options->operand_count == watch->url_count) {
         value_put(scenario, "duration", time_value(time_given(draft, "for", longest)));
-        if (until != NULL || options_has(options, "within")) {
+        if (until != nullptr || options_has(options, "within")) {
             (void)error_plain(draft->error,
                               "'--until' and '--within' are about a command: put one behind --");
         }
@@ -264,7 +264,7 @@ static void put_times(const struct watch_draft *draft, json_t *scenario)
         json_pack("[{s:o, s:o, s:o*, s:o, s:o}]", "at", time_value(SCENARIO_BASELINE), "run",
                   value_texts(options->operands + watch->url_count,
                               options->operand_count - watch->url_count),
-                  "until", until == NULL ? NULL : json_pack("[s, s, s]", "sh", "-c", until),
+                  "until", until == nullptr ? nullptr : json_pack("[s, s, s]", "sh", "-c", until),
                   "settle", time_value(watch->settle), "within",
                   time_value(time_given(draft, "within", nanos_min(longest, NANOS_PER_HOUR)))));
 }
@@ -306,7 +306,7 @@ static const char *text_of(const struct watch_draft *draft)
     put_times(draft, scenario);
     value_put(scenario, "expect", expect_value(draft));
     char *text = json_dumps(scenario, JSON_INDENT(2));
-    CHECK_MEMORY(text != NULL);
+    CHECK_MEMORY(text != nullptr);
     const char *kept = arena_printf(draft->watch->arena, "%s\n", text);
     free(text);
     json_decref(scenario);
@@ -321,7 +321,7 @@ static int check_encoding(const struct watch_command *watch, struct error *reter
         const char *text = i < options->operand_count
                                ? options->operands[i]
                                : options->uses[i - options->operand_count].value;
-        if (text != NULL && !text_equal(text, utf8_repaired(watch->arena, text))) {
+        if (text != nullptr && !text_equal(text, utf8_repaired(watch->arena, text))) {
             return error_plain(reterr, "the argument '%s' is no UTF-8", text);
         }
     }
@@ -331,15 +331,15 @@ static int check_encoding(const struct watch_command *watch, struct error *reter
 int watch_scenario_make(struct watch_command *watch, struct error *reterr)
 {
     struct watch_draft draft = {.watch = watch, .error = reterr, .rate_micro = RATE_USUAL};
-    const char *rate = given_or(&draft, "rate", NULL);
+    const char *rate = given_or(&draft, "rate", nullptr);
     struct diagnostics diagnostics;
 
     if (check_encoding(watch, reterr) < 0) {
         return -1;
     }
-    if (rate != NULL && (!(units_parse_decimal(rate, &draft.rate_micro) ||
-                           units_parse_rate(rate, &draft.rate_micro)) ||
-                         draft.rate_micro < RATIO_ONE || draft.rate_micro > 50000 * RATIO_ONE)) {
+    if (rate != nullptr && (!(units_parse_decimal(rate, &draft.rate_micro) ||
+                              units_parse_rate(rate, &draft.rate_micro)) ||
+                            draft.rate_micro < RATIO_ONE || draft.rate_micro > 50000 * RATIO_ONE)) {
         return error_plain(reterr, "option '--rate' wants 1/s to 50000/s, not '%s'", rate);
     }
     draft.rate_micro *= (int64_t)watch->url_count;
@@ -352,7 +352,7 @@ int watch_scenario_make(struct watch_command *watch, struct error *reterr)
         return -1;
     }
     diagnostics_init(&diagnostics, watch->arena);
-    if (scenario_read(watch->arena, &source, &(struct scenario_overrides){0}, &diagnostics,
+    if (scenario_read(watch->arena, &source, &(struct scenario_overrides){}, &diagnostics,
                       &watch->scenario) == 0) {
         tls_files_check(&watch->scenario.tls, ".", &diagnostics);
     }

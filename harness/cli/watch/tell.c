@@ -130,7 +130,7 @@ static void print_rows(const struct watch_command *watch, const struct measureme
 static void print_option_for(const struct reason_list *reasons, const char *key, const char *option)
 {
     for (size_t i = 0; i < reasons->count; i++) {
-        if (strstr(reasons->items[i].text, key) != NULL) {
+        if (strstr(reasons->items[i].text, key) != nullptr) {
             (void)puts(option);
             return;
         }

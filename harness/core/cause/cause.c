@@ -84,12 +84,12 @@ static bool client_lagged(const struct inquest *q)
     for (size_t i = 0; i < q->measurement->request_count && !q->sees_attempts; i++) {
         const struct request_record *record = q->trips[i].record;
         const struct visit *visit = q->trips[i].logged;
-        while (visit != NULL &&
+        while (visit != nullptr &&
                (cause_visit_failed(visit) ||
-                cause_blow_on(q, visit->node, record->due, visit->to + CAUSE_MOMENT) != NULL)) {
+                cause_blow_on(q, visit->node, record->due, visit->to + CAUSE_MOMENT) != nullptr)) {
             visit = visit->next;
         }
-        if (visit != NULL) {
+        if (visit != nullptr) {
             answers++;
             late += record->ended - visit->to > CAUSE_MOMENT;
         }
@@ -112,7 +112,7 @@ static bool is_missed_anyway(const struct inquest *q)
     }
     for (size_t i = 0; i < q->victim_count; i++) {
         const struct trip *trip = q->victims[i];
-        beyond += !trip->record->disturbed && trip->attempts == 1 && trip->blow == NULL;
+        beyond += !trip->record->disturbed && trip->attempts == 1 && trip->blow == nullptr;
     }
     return beyond * 1000 > q->measurement->request_count * measure_thousandths_beyond(metric);
 }
@@ -182,7 +182,7 @@ static void explain(struct inquest *q)
         cause_of_blindness(q);
     }
     if (metric == METRIC_HERD && herd.state == FIGURE_VALUE && herd.value * 3 >= RATIO_ONE) {
-        cause_tell(q, CAUSE_HERD, NULL,
+        cause_tell(q, CAUSE_HERD, nullptr,
                    "%d%% of what reached the node in its first second came within 10ms",
                    (int)(herd.value * 100 / RATIO_ONE));
     }
@@ -220,7 +220,7 @@ void cause_find(struct arena *arena, const struct run_result *run, const struct 
         if (!may_be_missed(run, q.missed)) {
             continue;
         }
-        if (q.trips == NULL) {
+        if (q.trips == nullptr) {
             cause_gather(&q, journal);
             q.victims =
                 ARENA_ARRAY(&scratch, const struct trip *, run->measurement.request_count + 1);

@@ -22,7 +22,7 @@ struct cause {
     enum cause_kind kind;
     const struct expectation *explains;
     const char *evidence;
-    const char *way; /* of one request; NULL: none shows it */
+    const char *way; /* of one request; nullptr: none shows it */
 };
 
 struct cause_list {

@@ -9,7 +9,7 @@
 /* Each costs a pass over the requests, and so many of a node are enough to see what they share. */
 enum { EJECTIONS_MAX = 40 };
 
-/* An example of each thing that happened to requests in the moment of an ejection, or NULL. */
+/* An example of each thing that happened to requests in the moment of an ejection, or nullptr. */
 struct coincidence {
     const struct trip *failed_here, *poison, *got_4xx, *cancelled, *from_before, *failed_elsewhere;
 };
@@ -22,11 +22,11 @@ static bool is_near(nanos a, nanos b)
 /* Where attempts are not seen, the failure of one shows as the next, or as the end. */
 static bool moved_on_at(const struct inquest *q, const struct trip *trip, nanos at)
 {
-    for (const struct visit *visit = trip->visits; visit != NULL; visit = visit->next) {
+    for (const struct visit *visit = trip->visits; visit != nullptr; visit = visit->next) {
         if (q->sees_attempts ? cause_visit_failed(visit) && is_near(visit->to, at)
                              : is_near(visit->from, at)) {
             return q->sees_attempts || trip->attempts > 1 || trip->record->disturbed ||
-                   trip->visits->next != NULL;
+                   trip->visits->next != nullptr;
         }
     }
     return trip->record->failed && is_near(trip->record->ended, at);
@@ -38,31 +38,31 @@ static void note_trip(const struct inquest *q, const struct event *ejection, nan
     const struct request_record *record = trip->record;
     const struct visit *here = cause_visit_at(trip, ejection->node);
     bool was_here =
-        here != NULL && here->from <= ejection->at && here->to > ejection->at - CAUSE_MOMENT;
+        here != nullptr && here->from <= ejection->at && here->to > ejection->at - CAUSE_MOMENT;
 
-    if (trip->blow != NULL && trip->blow->node == ejection->node && record->due < back &&
+    if (trip->blow != nullptr && trip->blow->node == ejection->node && record->due < back &&
         moved_on_at(q, trip, ejection->at)) {
         moment->from_before = trip;
     } else if (record->cancelled) {
         moment->cancelled = is_near(record->ended, ejection->at) ? trip : moment->cancelled;
-    } else if (was_here && here->status >= 500 && record->unavoidable && trip->blow != NULL &&
-               trip->blow->fault->parameters.path != NULL) {
+    } else if (was_here && here->status >= 500 && record->unavoidable && trip->blow != nullptr &&
+               trip->blow->fault->parameters.path != nullptr) {
         moment->poison = trip;
     } else if (was_here && (cause_visit_failed(here) || here->status == 429 ||
                             here->to - here->from > q->scenario->traffic.slow)) {
         moment->failed_here = trip;
     } else if (was_here && here->status >= 400) {
         moment->got_4xx = trip;
-    } else if (trip->blow != NULL && trip->blow->node != ejection->node &&
-               moment->failed_elsewhere == NULL && moved_on_at(q, trip, ejection->at)) {
+    } else if (trip->blow != nullptr && trip->blow->node != ejection->node &&
+               moment->failed_elsewhere == nullptr && moved_on_at(q, trip, ejection->at)) {
         moment->failed_elsewhere = trip;
     }
 }
 
 bool cause_says_timeout(const struct event *ejection)
 {
-    return strstr(ejection->belief.why, "timeout") != NULL ||
-           strstr(ejection->belief.why, "Timeout") != NULL;
+    return strstr(ejection->belief.why, "timeout") != nullptr ||
+           strstr(ejection->belief.why, "Timeout") != nullptr;
 }
 
 /* Failures are booked on the wrong node only once the right one is out, and a silent node causes
@@ -82,10 +82,10 @@ static enum cause_kind judge(const struct inquest *q, const struct event *ejecti
         cause_belief_at(q, ejection->belief.client, ejection->node, ejection->at - 1);
     const struct blow *blow =
         cause_blow_on(q, ejection->node, ejection->at - CAUSE_MOMENT, ejection->at);
-    nanos back = before != NULL && before->belief.belief == BELIEF_HEALTHY ? before->at : 0;
+    nanos back = before != nullptr && before->belief.belief == BELIEF_HEALTHY ? before->at : 0;
     size_t count =
         COUNT_UP_TO(q->measurement->requests, q->measurement->request_count, due, ejection->at);
-    struct coincidence moment = {.failed_here = NULL};
+    struct coincidence moment = {.failed_here = nullptr};
 
     for (size_t i = 0; i < count; i++) {
         if (q->trips[i].record->ended > ejection->at - CAUSE_MOMENT &&
@@ -93,8 +93,8 @@ static enum cause_kind judge(const struct inquest *q, const struct event *ejecti
             note_trip(q, ejection, back, &q->trips[i], &moment);
         }
     }
-    if (moment.failed_here != NULL || cause_is_limited(q, ejection->node) ||
-        (blow != NULL && blow->fault->kind != FAULT_RESPOND)) {
+    if (moment.failed_here != nullptr || cause_is_limited(q, ejection->node) ||
+        (blow != nullptr && blow->fault->kind != FAULT_RESPOND)) {
         return CAUSE_KINDS;
     }
     const struct {
@@ -102,21 +102,21 @@ static enum cause_kind judge(const struct inquest *q, const struct event *ejecti
         const struct trip *example;
     } suspects[] = {
         {CAUSE_BLAMES_POISON, moment.poison},
-        {CAUSE_LATE_BLAME, blow == NULL ? moment.from_before : NULL},
-        {CAUSE_WRONG_BLAME, blow == NULL ? moment.failed_elsewhere : NULL},
+        {CAUSE_LATE_BLAME, blow == nullptr ? moment.from_before : nullptr},
+        {CAUSE_WRONG_BLAME, blow == nullptr ? moment.failed_elsewhere : nullptr},
         {CAUSE_BLAMES_4XX, moment.got_4xx},
         {CAUSE_BLAMES_CANCEL, moment.cancelled},
     };
     for (size_t i = 0; i < sizeof suspects / sizeof suspects[0]; i++) {
         *ret_example = suspects[i].example;
-        if (*ret_example != NULL) {
+        if (*ret_example != nullptr) {
             return suspects[i].kind != CAUSE_WRONG_BLAME ||
                            is_passed_on(q, ejection, (*ret_example)->blow)
                        ? suspects[i].kind
                        : CAUSE_KINDS;
         }
     }
-    return cause_blow_on(q, NODE_NONE, 0, ejection->at) == NULL && !cause_says_timeout(ejection)
+    return cause_blow_on(q, NODE_NONE, 0, ejection->at) == nullptr && !cause_says_timeout(ejection)
                ? CAUSE_BLAMES_FOR_NOTHING
                : CAUSE_KINDS;
 }
@@ -141,7 +141,7 @@ void cause_of_ejections(struct inquest *q, nanos from, nanos to)
     for (size_t node = 0; node < q->scenario->node_count && q->measurement->servers_known; node++) {
         for (size_t i = 0, judged = 0; i < q->beliefs[node].count && judged < EJECTIONS_MAX; i++) {
             const struct event *event = q->beliefs[node].items[i];
-            const struct trip *example = NULL;
+            const struct trip *example = nullptr;
             if (event->belief.belief != BELIEF_FAILED || event->at < from || event->at > to ||
                 text_equal(event->belief.why, "isolated") ||
                 text_equal(event->belief.why, "probe")) {
@@ -156,7 +156,7 @@ void cause_of_ejections(struct inquest *q, nanos from, nanos to)
             most = kind != CAUSE_KINDS && found[kind].count > found[most].count ? kind : most;
         }
     }
-    if (found[most].first != NULL) {
+    if (found[most].first != nullptr) {
         cause_tell(q, most, found[most].example, "%s was taken out at %s %s",
                    cause_node(q, found[most].first->node), cause_time(q, found[most].first->at),
                    when[most]);

@@ -14,7 +14,7 @@ const struct blow *cause_blow_on(const struct inquest *q, uint16_t node, nanos f
             return blow;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 size_t cause_nodes_hit(const struct inquest *q, nanos from, nanos to)
@@ -22,7 +22,7 @@ size_t cause_nodes_hit(const struct inquest *q, nanos from, nanos to)
     size_t count = 0;
 
     for (size_t node = 0; node < q->scenario->process_count; node++) {
-        count += cause_blow_on(q, (uint16_t)node, from, to) != NULL;
+        count += cause_blow_on(q, (uint16_t)node, from, to) != nullptr;
     }
     return count;
 }
@@ -52,7 +52,7 @@ const struct event *cause_belief_at(const struct inquest *q, uint16_t client, ui
             return beliefs->items[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 nanos cause_believed_from(const struct inquest *q, uint16_t node, enum belief belief, nanos from)
@@ -76,7 +76,7 @@ const struct visit *cause_visit_at(const struct trip *trip, uint16_t node)
 {
     const struct visit *visit = trip->visits;
 
-    while (visit != NULL && visit->node != node) {
+    while (visit != nullptr && visit->node != node) {
         visit = visit->next;
     }
     return visit;
@@ -86,7 +86,7 @@ const struct visit *cause_visit_elsewhere(const struct trip *trip, uint16_t node
 {
     const struct visit *visit = trip->visits;
 
-    while (visit != NULL && visit->node == node) {
+    while (visit != nullptr && visit->node == node) {
         visit = visit->next;
     }
     return visit;
@@ -143,13 +143,13 @@ static const struct blow *blow_met(const struct inquest *q, const struct trip *t
 {
     const struct request_record *record = trip->record;
 
-    for (const struct visit *visit = trip->visits; visit != NULL; visit = visit->next) {
+    for (const struct visit *visit = trip->visits; visit != nullptr; visit = visit->next) {
         const struct blow *blow = cause_blow_on(q, visit->node, record->due, record->ended);
-        if (blow != NULL || cause_visit_failed(visit)) {
+        if (blow != nullptr || cause_visit_failed(visit)) {
             return blow;
         }
     }
-    return q->sees_attempts ? NULL : cause_blow_on(q, NODE_NONE, record->due, record->ended);
+    return q->sees_attempts ? nullptr : cause_blow_on(q, NODE_NONE, record->due, record->ended);
 }
 
 static bool was_failed_there(const struct trip *trip)
@@ -157,7 +157,7 @@ static bool was_failed_there(const struct trip *trip)
     const struct request_record *record = trip->record;
     const struct visit *visit = cause_visit_at(trip, trip->blow->node);
 
-    return record->failed || (visit != NULL && cause_visit_failed(visit)) || record->disturbed;
+    return record->failed || (visit != nullptr && cause_visit_failed(visit)) || record->disturbed;
 }
 
 /* ---- Events ---- */
@@ -171,7 +171,7 @@ static void keep(struct inquest *q, struct cause_events *events, const struct ev
 
 static struct visit *add_visit(struct inquest *q, struct visit **list, const struct event *event)
 {
-    while (*list != NULL) {
+    while (*list != nullptr) {
         list = &(*list)->next;
     }
     *list = ARENA_NEW(q->scratch, struct visit);
@@ -201,7 +201,7 @@ static void take_into_trip(struct inquest *q, struct trip *trip, const struct ev
     } else if (event->kind == EVENT_ATTEMPT && q->sees_attempts) {
         add_visit(q, &trip->visits, event);
     } else if (event->kind == EVENT_ATTEMPT_END) {
-        for (struct visit *visit = trip->visits; visit != NULL; visit = visit->next) {
+        for (struct visit *visit = trip->visits; visit != nullptr; visit = visit->next) {
             if (visit->event->attempt.attempt == event->attempt_end.attempt) {
                 visit->to = event->at;
                 visit->status = event->attempt_end.status;
@@ -261,7 +261,7 @@ void cause_gather(struct inquest *q, const struct journal *journal)
     }
     for (size_t i = 0; i < journal->count; i++) {
         struct trip *trip = id_map_find(&by_number, request_of(events[i]));
-        if (trip != NULL) {
+        if (trip != nullptr) {
             take_into_trip(q, trip, events[i]);
         } else {
             take_other(q, events[i]);
@@ -272,7 +272,7 @@ void cause_gather(struct inquest *q, const struct journal *journal)
         struct trip *trip = &q->trips[i];
         trip->visits = q->sees_attempts ? trip->visits : trip->logged;
         trip->blow = blow_met(q, trip);
-        if (trip->blow != NULL && was_failed_there(trip)) {
+        if (trip->blow != nullptr && was_failed_there(trip)) {
             struct blow *blow = &q->blows[trip->blow - q->blows];
             blow->first_failure = nanos_min(blow->first_failure, trip->record->ended);
         }

@@ -21,7 +21,7 @@ static bool ended_in_error(const struct trip *trip)
 
 static bool met_dead_service(const struct inquest *q, const struct trip *trip)
 {
-    return trip->blow != NULL && trip->blow->node >= q->scenario->node_count &&
+    return trip->blow != nullptr && trip->blow->node >= q->scenario->node_count &&
            q->scenario->client.profile == PROFILE_DIRECT &&
            q->scenario->nodes[trip->blow->node].url.port == q->scenario->client.direct.port;
 }
@@ -31,15 +31,15 @@ static bool asked_nobody(const struct inquest *q, const struct trip *trip)
     bool has_arrived = trip->record->place != NODE_NONE && q->scenario->node_count > 1;
 
     return ended_in_error(trip) && q->knows_attempts && trip->attempts == 0 && !has_arrived &&
-           trip->visits == NULL && trip->record->ended - trip->record->started < CAUSE_MOMENT;
+           trip->visits == nullptr && trip->record->ended - trip->record->started < CAUSE_MOMENT;
 }
 
-/* Returns the last execution of the request that a node logged, NULL if none did. */
+/* Returns the last execution of the request that a node logged, nullptr if none did. */
 static const struct visit *last_logged(const struct trip *trip)
 {
     const struct visit *last = trip->logged;
 
-    while (last != NULL && last->next != NULL) {
+    while (last != nullptr && last->next != nullptr) {
         last = last->next;
     }
     return last;
@@ -51,20 +51,20 @@ static bool dropped_good_answer(const struct inquest *q, const struct trip *trip
     const struct request_record *record = trip->record;
     const struct visit *last = last_logged(trip);
 
-    return ended_in_error(trip) && last != NULL && last->outcome == OUTCOME_ANSWER &&
+    return ended_in_error(trip) && last != nullptr && last->outcome == OUTCOME_ANSWER &&
            last->status / 100 == 2 && last->to <= record->ended &&
            record->ended - record->started < CAUSE_MOMENT &&
            q->scenario->client.profile == PROFILE_EXEC &&
-           cause_blow_on(q, last->node, record->due, record->ended) == NULL;
+           cause_blow_on(q, last->node, record->due, record->ended) == nullptr;
 }
 
 static bool met_closed_connection(const struct inquest *q, const struct trip *trip)
 {
-    return ended_in_error(trip) && q->measurement->servers_known && trip->blow != NULL &&
-           trip->blow->fault->kind == FAULT_SLOW_CLOSE && trip->logged == NULL;
+    return ended_in_error(trip) && q->measurement->servers_known && trip->blow != nullptr &&
+           trip->blow->fault->kind == FAULT_SLOW_CLOSE && trip->logged == nullptr;
 }
 
-/* Returns the move of a name that held while the request was under way, NULL if none did. */
+/* Returns the move of a name that held while the request was under way, nullptr if none did. */
 static const struct fault_record *move_met(const struct inquest *q, const struct trip *trip)
 {
     for (size_t i = 0; i < q->measurement->fault_count; i++) {
@@ -74,15 +74,15 @@ static const struct fault_record *move_met(const struct inquest *q, const struct
             return move;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool went_by_old_address(const struct inquest *q, const struct trip *trip)
 {
     const struct fault_record *move = move_met(q, trip);
 
-    return move != NULL && move->hits == 0 &&
-           q->scenario->faults[move->fault].parameters.to != NODE_NONE && trip->blow != NULL &&
+    return move != nullptr && move->hits == 0 &&
+           q->scenario->faults[move->fault].parameters.to != NODE_NONE && trip->blow != nullptr &&
            move->target_count > 0 && trip->blow->node == move->targets[0] &&
            cause_nodes_hit(q, trip->record->due, trip->record->ended) == 1;
 }
@@ -92,8 +92,8 @@ static bool went_to_blow(const struct inquest *q, const struct trip *trip)
 {
     const struct request_record *record = trip->record;
 
-    if (trip->blow == NULL || trip->blow->node >= q->scenario->node_count ||
-        trip->entry->node != NULL || move_met(q, trip) != NULL) {
+    if (trip->blow == nullptr || trip->blow->node >= q->scenario->node_count ||
+        trip->entry->node != nullptr || move_met(q, trip) != nullptr) {
         return false;
     }
     size_t hit = cause_nodes_hit(q, record->due, record->ended);
@@ -101,11 +101,11 @@ static bool went_to_blow(const struct inquest *q, const struct trip *trip)
         (!q->sees_attempts && (hit > 1 || !q->measurement->servers_known))) {
         return false;
     }
-    if (cause_visit_at(trip, trip->blow->node) != NULL) {
+    if (cause_visit_at(trip, trip->blow->node) != nullptr) {
         return true;
     }
     if (q->knows_attempts) {
-        return trip->attempts > (trip->visits != NULL);
+        return trip->attempts > (trip->visits != nullptr);
     }
     return trip->blow->felt != FELT_ERRORS && q->scenario->client.profile == PROFILE_DIRECT;
 }
@@ -113,28 +113,30 @@ static bool went_to_blow(const struct inquest *q, const struct trip *trip)
 static bool failed_at_one_node(const struct inquest *q, const struct trip *trip)
 {
     if (!ended_in_error(trip) || !went_to_blow(q, trip) ||
-        cause_visit_elsewhere(trip, trip->blow->node) != NULL) {
+        cause_visit_elsewhere(trip, trip->blow->node) != nullptr) {
         return false;
     }
     /* A client that holds another node for failed may have tried it without reaching it. */
     for (uint16_t node = 0; !q->sees_attempts && node < q->scenario->node_count; node++) {
         const struct event *belief =
             cause_belief_at(q, trip->record->client, node, trip->record->ended);
-        if (node != trip->blow->node && belief != NULL && belief->belief.belief != BELIEF_HEALTHY) {
+        if (node != trip->blow->node && belief != nullptr &&
+            belief->belief.belief != BELIEF_HEALTHY) {
             return false;
         }
     }
     enum fault_kind kind = scenario_fault_acts_as(trip->blow->fault);
     return trip->entry->idempotent ||
-           ((kind == FAULT_KILL || kind == FAULT_REFUSE) && trip->logged == NULL &&
+           ((kind == FAULT_KILL || kind == FAULT_REFUSE) && trip->logged == nullptr &&
             trip->record->due > trip->blow->from + CAUSE_MOMENT);
 }
 
 static bool went_back(const struct inquest *q, const struct trip *trip)
 {
     /* A second attempt may be the first one again, on a new connection. */
-    return failed_at_one_node(q, trip) && ((q->knows_attempts && trip->attempts > 2) ||
-                                           (trip->logged != NULL && trip->logged->next != NULL));
+    return failed_at_one_node(q, trip) &&
+           ((q->knows_attempts && trip->attempts > 2) ||
+            (trip->logged != nullptr && trip->logged->next != nullptr));
 }
 
 static bool was_not_retried(const struct inquest *q, const struct trip *trip)
@@ -145,16 +147,16 @@ static bool was_not_retried(const struct inquest *q, const struct trip *trip)
 /* No fault held any more, so it is load that keeps the nodes from answering, and it added to it. */
 static bool fed_overload(const struct inquest *q, const struct trip *trip)
 {
-    for (const struct visit *visit = trip->visits; visit != NULL; visit = visit->next) {
+    for (const struct visit *visit = trip->visits; visit != nullptr; visit = visit->next) {
         const struct event *belief =
             cause_belief_at(q, trip->record->client, visit->node, visit->to);
-        if (belief != NULL && text_equal(belief->belief.why, "probe")) {
+        if (belief != nullptr && text_equal(belief->belief.why, "probe")) {
             return false; /* Probes that take busy nodes out may have begun it. */
         }
     }
-    return trip->record->failed && trip->visits != NULL && trip->visits->next != NULL &&
+    return trip->record->failed && trip->visits != nullptr && trip->visits->next != nullptr &&
            cause_is_limited(q, trip->visits->node) &&
-           cause_blow_on(q, NODE_NONE, trip->record->due, trip->record->ended) == NULL;
+           cause_blow_on(q, NODE_NONE, trip->record->due, trip->record->ended) == nullptr;
 }
 
 void cause_of_failures(struct inquest *q)
@@ -193,7 +195,7 @@ static bool should_have_known(const struct inquest *q, const struct trip *trip)
     }
     const struct event *belief =
         cause_belief_at(q, record->client, trip->blow->node, record->ended);
-    if (belief == NULL || belief->at < trip->blow->from) {
+    if (belief == nullptr || belief->at < trip->blow->from) {
         return !went_back(q, trip);
     }
     return belief->belief.belief == BELIEF_FAILED && belief->at < record->due - TIME_TO_LEARN &&
@@ -216,7 +218,7 @@ static bool ran_twice(const struct inquest *q, const struct trip *trip)
     size_t count = 0;
 
     (void)q;
-    for (const struct visit *visit = trip->logged; visit != NULL; visit = visit->next) {
+    for (const struct visit *visit = trip->logged; visit != nullptr; visit = visit->next) {
         count += measure_is_execution_of(visit->event, trip->entry);
     }
     return !trip->entry->idempotent && count > 1;
@@ -225,7 +227,7 @@ static bool ran_twice(const struct inquest *q, const struct trip *trip)
 static bool took_a_part(const struct inquest *q, const struct trip *trip)
 {
     (void)q;
-    return trip->record->success && trip->logged != NULL && trip->logged->next == NULL &&
+    return trip->record->success && trip->logged != nullptr && trip->logged->next == nullptr &&
            trip->logged->outcome == OUTCOME_TRUNCATED;
 }
 
@@ -240,14 +242,14 @@ static bool came_empty(const struct inquest *q, const struct trip *trip)
     const struct visit *last = last_logged(trip);
 
     (void)q;
-    return last != NULL && trip->entry->body != NULL && trip->entry->body[0] != '\0' &&
+    return last != nullptr && trip->entry->body != nullptr && trip->entry->body[0] != '\0' &&
            last->event->executed.body_hash == HASH_OF_NOTHING;
 }
 
 static bool was_retried(const struct inquest *q, const struct trip *trip)
 {
     (void)q;
-    return trip->visits != NULL && trip->visits->next != NULL;
+    return trip->visits != nullptr && trip->visits->next != nullptr;
 }
 
 static bool was_hopeless(const struct inquest *q, const struct trip *trip)
@@ -262,7 +264,7 @@ static bool heard_old_news(const struct inquest *q, const struct trip *trip)
     bool was_given = false;
 
     (void)q;
-    for (; visit != NULL && visit->next != NULL; visit = visit->next) {
+    for (; visit != nullptr && visit->next != nullptr; visit = visit->next) {
         was_given |= visit->status == trip->record->status;
     }
     return was_given && trip->record->status >= 500 && visit->status != trip->record->status;

@@ -35,7 +35,7 @@ struct trip {
     const struct traffic_request *entry;
     struct visit *logged;
     struct visit *visits;    /* its attempts if they are seen, else what is logged */
-    const struct blow *blow; /* the one that it met; NULL: none */
+    const struct blow *blow; /* the one that it met; nullptr: none */
     uint32_t attempts;       /* as seen, or as the client tells */
 };
 
@@ -68,7 +68,7 @@ void cause_gather(struct inquest *q, const struct journal *journal);
 /* The first blow on that node, or on any if NODE_NONE, that held at some time in between. */
 const struct blow *cause_blow_on(const struct inquest *q, uint16_t node, nanos from, nanos to);
 size_t cause_nodes_hit(const struct inquest *q, nanos from, nanos to);
-/* What the client last said of the node up to then; NULL: nothing. */
+/* What the client last said of the node up to then; nullptr: nothing. */
 const struct event *cause_belief_at(const struct inquest *q, uint16_t client, uint16_t node,
                                     nanos at);
 /* When any client first said so of the node from then on; NANOS_NEVER: none did. */
@@ -95,9 +95,10 @@ static inline bool cause_visit_failed(const struct visit *visit)
 const char *cause_time(const struct inquest *q, nanos time);
 const char *cause_node(const struct inquest *q, uint16_t node);
 bool cause_is_told(const struct inquest *q, enum cause_kind kind);
-/* example: NULL if no request shows it. */
+/* example: nullptr if no request shows it. */
+[[gnu::format(printf, 4, 5)]]
 void cause_tell(struct inquest *q, enum cause_kind kind, const struct trip *example,
-                const char *format, ...) __attribute__((format(printf, 4, 5)));
+                const char *format, ...);
 
 typedef bool cause_test(const struct inquest *q, const struct trip *trip);
 /* Tells the cause if a quarter of the victims or more show it: "3 of 4 ... requests" and `did`. */

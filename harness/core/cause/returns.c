@@ -9,7 +9,7 @@ static void judge_return(struct inquest *q, const struct event *back)
 {
     const struct blow *blow =
         cause_blow_on(q, back->node, back->at + CAUSE_MOMENT, back->at - CAUSE_MOMENT);
-    for (size_t k = 0; blow != NULL && k < q->measurement->request_count; k++) {
+    for (size_t k = 0; blow != nullptr && k < q->measurement->request_count; k++) {
         const struct trip *trip = &q->trips[k];
         if (trip->blow == blow && trip->record->due >= back->at &&
             (trip->record->disturbed || trip->attempts > 1)) {
@@ -24,13 +24,13 @@ static void judge_return(struct inquest *q, const struct event *back)
 /* Did a write fail at a node that had passed a trial while it refused all writes? */
 static bool came_after_trial(const struct inquest *q, const struct trip *trip)
 {
-    if (trip->blow == NULL || trip->blow->fault->kind != FAULT_WRONG_ROLE) {
+    if (trip->blow == nullptr || trip->blow->fault->kind != FAULT_WRONG_ROLE) {
         return false;
     }
     const struct event *back =
         cause_belief_at(q, trip->record->client, trip->blow->node, trip->record->due);
-    return back != NULL && back->at > trip->blow->from && back->belief.belief == BELIEF_HEALTHY &&
-           text_equal(back->belief.why, "trial");
+    return back != nullptr && back->at > trip->blow->from &&
+           back->belief.belief == BELIEF_HEALTHY && text_equal(back->belief.why, "trial");
 }
 
 void cause_of_trials(struct inquest *q)
@@ -73,7 +73,7 @@ void cause_of_flapping(struct inquest *q)
             }
         }
         if (count >= FLAPS_MIN && longest / 2 < first && longest < q->measurement->drain_end) {
-            cause_tell(q, CAUSE_EARLY_RETURN, NULL,
+            cause_tell(q, CAUSE_EARLY_RETURN, nullptr,
                        "%s was taken out %zu times, and never for longer than %s",
                        cause_node(q, (uint16_t)node), count, cause_time(q, longest));
         }
@@ -87,21 +87,22 @@ void cause_of_absence(struct inquest *q)
         const struct blow *blow = &q->blows[i];
         nanos due = nanos_min(nanos_add(blow->to, q->target), q->measurement->traffic_end);
         const struct event *belief = cause_belief_at(q, 0, blow->node, due);
-        if (belief == NULL || belief->belief.belief == BELIEF_HEALTHY ||
+        if (belief == nullptr || belief->belief.belief == BELIEF_HEALTHY ||
             due - blow->to < q->target / 2 || text_equal(belief->belief.why, "isolated") ||
-            cause_blow_on(q, blow->node, blow->to + 1, due) != NULL) {
+            cause_blow_on(q, blow->node, blow->to + 1, due) != nullptr) {
             continue;
         }
         const char *name = cause_node(q, blow->node);
         if (belief->belief.belief == BELIEF_FAILED) {
             bool unprobed = q->sees_attempts && !cause_was_probed(q, blow->node, blow->to, due);
-            cause_tell(q, unprobed ? CAUSE_NO_PROBES : CAUSE_NEVER_BACK, NULL,
+            cause_tell(q, unprobed ? CAUSE_NO_PROBES : CAUSE_NEVER_BACK, nullptr,
                        "%s was well from %s on, and at %s still counted as failed%s", name,
                        cause_time(q, blow->to), cause_time(q, due),
                        unprobed ? "; no probe had gone to it" : "");
         } else if (due - belief->at > 2 * NANOS_PER_S) {
-            cause_tell(q, CAUSE_TRIAL_STUCK, NULL, "%s was put on trial at %s, and still was at %s",
-                       name, cause_time(q, belief->at), cause_time(q, due));
+            cause_tell(q, CAUSE_TRIAL_STUCK, nullptr,
+                       "%s was put on trial at %s, and still was at %s", name,
+                       cause_time(q, belief->at), cause_time(q, due));
         }
     }
 }
@@ -112,7 +113,7 @@ void cause_of_blindness(struct inquest *q)
         const struct trip *trip = &q->trips[i];
         const struct blow *blow = trip->blow;
         nanos due = trip->record->due;
-        if (blow == NULL || blow->fault->kind != FAULT_UNHEALTHY ||
+        if (blow == nullptr || blow->fault->kind != FAULT_UNHEALTHY ||
             trip->record->node != blow->node || due - blow->from < 3 * NANOS_PER_S ||
             cause_nodes_hit(q, due, due) >= q->scenario->node_count) {
             continue;

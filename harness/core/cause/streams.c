@@ -21,35 +21,35 @@ static bool may_be_backing_off(const struct followed_stream *listener, nanos unt
     return until - listener->end->at < nanos_max(3 * tried_for, 4 * listener->pause);
 }
 
-/* next: the event that ended the silence, NULL if none did. A client that was only greeted time and
-   again is not to blame. */
+/* next: the event that ended the silence, nullptr if none did. A client that was only greeted time
+   and again is not to blame. */
 static void explain_silence(struct inquest *q, const struct followed_stream *listener,
                             const struct event *next)
 {
     const struct event *last = listener->last;
     enum metric metric = q->missed->metric;
-    nanos until = next != NULL ? next->at : q->measurement->traffic_end;
+    nanos until = next != nullptr ? next->at : q->measurement->traffic_end;
 
     if ((metric != METRIC_STREAM_GAP && metric != METRIC_STREAM_SWITCHOVER &&
          metric != METRIC_SWITCHOVER) ||
-        last == NULL || until - last->at < q->target || listener->greetings >= 3) {
+        last == nullptr || until - last->at < q->target || listener->greetings >= 3) {
         return;
     }
-    if (next == NULL && listener->end != NULL && listener->end->at <= until - q->target / 2 &&
+    if (next == nullptr && listener->end != nullptr && listener->end->at <= until - q->target / 2 &&
         !may_be_backing_off(listener, until)) {
-        cause_tell(q, CAUSE_STREAM_GIVEN_UP, NULL,
+        cause_tell(q, CAUSE_STREAM_GIVEN_UP, nullptr,
                    "stream %" PRIu32 " ended at %s, and nothing followed in the %s that were left",
                    last->stream.stream, cause_time(q, listener->end->at),
                    cause_time(q, until - listener->end->at));
-    } else if (!listener->went_elsewhere && (next == NULL || next->node == last->node) &&
+    } else if (!listener->went_elsewhere && (next == nullptr || next->node == last->node) &&
                q->scenario->node_count > 1 &&
-               cause_blow_on(q, last->node, last->at, until) != NULL &&
+               cause_blow_on(q, last->node, last->at, until) != nullptr &&
                (q->sees_attempts || cause_nodes_hit(q, last->at, until) == 1) &&
-               (last->node != NODE_NONE ||
-                cause_blow_on(q, NODE_NONE, until - NANOS_PER_S, last->at + NANOS_PER_S) != NULL) &&
+               (last->node != NODE_NONE || cause_blow_on(q, NODE_NONE, until - NANOS_PER_S,
+                                                         last->at + NANOS_PER_S) != nullptr) &&
                until - last->at >
                    2 * scenario_stream(&q->scenario->traffic, last->stream.stream)->interval) {
-        cause_tell(q, CAUSE_STREAM_STAYS, NULL,
+        cause_tell(q, CAUSE_STREAM_STAYS, nullptr,
                    "stream %" PRIu32
                    " heard nothing from %s for %s, and nothing from another node either",
                    last->stream.stream, cause_node(q, last->node), cause_time(q, until - last->at));
@@ -87,7 +87,7 @@ static void explain_numbers(struct inquest *q, const struct event *last, size_t 
                    is_late   ? CAUSE_LATE_BACKLOG
                    : is_lost ? CAUSE_NO_RESUME
                              : CAUSE_STREAM_DOUBLED,
-                   NULL,
+                   nullptr,
                    "stream %" PRIu32 " had event %" PRIu64 " from %s, and at %s event %" PRIu64
                    " from %s",
                    next->stream.stream, last->stream.number, cause_node(q, last->node),
@@ -109,14 +109,14 @@ void cause_of_streams(struct inquest *q)
         if (event->kind == EVENT_STREAM_END) {
             listener->end = event;
         } else if (event->kind == EVENT_STREAM_OPEN) {
-            listener->pause = nanos_max(listener->pause,
-                                        listener->end != NULL ? event->at - listener->end->at : 0);
-            listener->end = NULL;
+            listener->pause = nanos_max(
+                listener->pause, listener->end != nullptr ? event->at - listener->end->at : 0);
+            listener->end = nullptr;
             listener->openings++;
             listener->went_elsewhere |=
-                listener->last != NULL && event->node != listener->last->node;
+                listener->last != nullptr && event->node != listener->last->node;
         } else if (event->kind == EVENT_STREAM_EVENT && !event->stream.dropped) {
-            if (listener->last != NULL) {
+            if (listener->last != nullptr) {
                 explain_silence(q, listener, event);
                 explain_numbers(q, listener->last, i);
             }
@@ -127,6 +127,6 @@ void cause_of_streams(struct inquest *q)
         }
     }
     for (uint32_t i = 0; i < count; i++) {
-        explain_silence(q, &listeners[i], NULL);
+        explain_silence(q, &listeners[i], nullptr);
     }
 }

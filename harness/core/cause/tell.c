@@ -69,7 +69,7 @@ static const char *way_of(const struct inquest *q, const struct trip *trip)
     text_init(&way, buffer, sizeof buffer);
     text_printf(&way, "%s due at %s", http_method_word(trip->entry->method),
                 cause_time(q, record->due));
-    for (size_t told = 0; visit != NULL && visit->from <= record->ended; visit = visit->next) {
+    for (size_t told = 0; visit != nullptr && visit->from <= record->ended; visit = visit->next) {
         if (++told > VISITS_TOLD) {
             text_add(&way, told == VISITS_TOLD + 1 ? "; and so on" : "");
             continue;
@@ -89,11 +89,11 @@ static const char *way_of(const struct inquest *q, const struct trip *trip)
         last = visit->to;
     }
     /* Servers of the user's keep no log, so they may well have had it. */
-    text_add(&way, trip->visits == NULL && scenario_has_only_stubs(q->scenario)
+    text_add(&way, trip->visits == nullptr && scenario_has_only_stubs(q->scenario)
                        ? "; no node logs it"
                        : "");
     add_end(&way, q, record);
-    if (visit != NULL) {
+    if (visit != nullptr) {
         text_printf(&way, "; %s gets to it at %s", cause_node(q, visit->node),
                     cause_time(q, visit->from));
     }
@@ -129,14 +129,14 @@ void cause_tell(struct inquest *q, enum cause_kind kind, const struct trip *exam
         .kind = kind,
         .explains = q->missed,
         .evidence = arena_printf(q->arena, "%s", evidence),
-        .way = example == NULL ? NULL : way_of(q, example),
+        .way = example == nullptr ? nullptr : way_of(q, example),
     };
 }
 
 bool cause_tell_if_common(struct inquest *q, enum cause_kind kind, cause_test *shows,
                           const char *did)
 {
-    const struct trip *example = NULL;
+    const struct trip *example = nullptr;
     size_t count = 0;
 
     for (size_t i = 0; i < q->victim_count; i++) {

@@ -14,9 +14,9 @@ static nanos latency_of(const struct trip *trip)
 
 static bool met_silence(const struct inquest *q, const struct trip *trip)
 {
-    return trip->blow != NULL && trip->blow->felt == FELT_SILENCE &&
+    return trip->blow != nullptr && trip->blow->felt == FELT_SILENCE &&
            (trip->blow->fault->kind != FAULT_PARTITION ||
-            cause_visit_at(trip, trip->blow->node) != NULL) &&
+            cause_visit_at(trip, trip->blow->node) != nullptr) &&
            trip->blow->node < q->scenario->node_count && trip->record->outcome != OUTCOME_UNSENT;
 }
 
@@ -25,7 +25,7 @@ static nanos left_at(const struct trip *trip)
 {
     const struct visit *next = cause_visit_elsewhere(trip, trip->blow->node);
 
-    return nanos_min(next != NULL ? next->from : NANOS_NEVER, trip->record->ended);
+    return nanos_min(next != nullptr ? next->from : NANOS_NEVER, trip->record->ended);
 }
 
 /* ---- The limit of an attempt ---- */
@@ -37,7 +37,7 @@ static nanos longest_attempt(const struct inquest *q, const struct trip *trip)
     nanos longest = 0;
     int64_t there = 0;
 
-    for (const struct visit *visit = trip->visits; visit != NULL; visit = visit->next) {
+    for (const struct visit *visit = trip->visits; visit != nullptr; visit = visit->next) {
         if (visit->node == trip->blow->node) {
             longest = nanos_max(longest, visit->to - visit->from);
             there++;
@@ -81,7 +81,7 @@ static bool tell_limit(struct inquest *q, const struct trip *trip)
        out. */
     nanos out = cause_believed_from(q, blow->node, BELIEF_FAILED, record->due);
     const struct event *belief = cause_belief_at(q, record->client, blow->node, out);
-    if (!q->sees_attempts && !stayed && belief != NULL && belief->at == out &&
+    if (!q->sees_attempts && !stayed && belief != nullptr && belief->at == out &&
         cause_says_timeout(belief)) {
         waited = nanos_min(waited, out - record->due);
     }
@@ -98,7 +98,7 @@ static bool tell_limit(struct inquest *q, const struct trip *trip)
 
 static bool find_limit(struct inquest *q)
 {
-    const struct blow *judged = NULL;
+    const struct blow *judged = nullptr;
 
     for (size_t i = 0; i < q->victim_count; i++) {
         const struct trip *trip = q->victims[i];
@@ -126,7 +126,7 @@ static bool was_left_waiting(const struct inquest *q, const struct trip *trip)
     }
     const struct event *belief = cause_belief_at(q, trip->record->client, trip->blow->node,
                                                  left_at(trip) - 3 * CAUSE_MOMENT);
-    return belief != NULL && belief->belief.belief == BELIEF_FAILED &&
+    return belief != nullptr && belief->belief.belief == BELIEF_FAILED &&
            belief->at > trip->record->due &&
            (q->sees_attempts || cause_nodes_hit(q, trip->record->due, trip->record->ended) == 1);
 }
@@ -134,7 +134,7 @@ static bool was_left_waiting(const struct inquest *q, const struct trip *trip)
 /* A node that is only slow logs a request as soon as it comes. */
 static bool hides_arrivals(const struct blow *blow)
 {
-    return blow != NULL && blow->fault->kind != FAULT_SLOW;
+    return blow != nullptr && blow->fault->kind != FAULT_SLOW;
 }
 
 /* Most of its time had passed before a node heard of it. */
@@ -142,7 +142,7 @@ static bool began_late(const struct inquest *q, const struct trip *trip)
 {
     const struct visit *first = trip->visits;
 
-    return first != NULL && first->from <= trip->record->ended &&
+    return first != nullptr && first->from <= trip->record->ended &&
            (first->from - trip->record->started) * 2 > latency_of(trip) &&
            latency_of(trip) > CAUSE_MOMENT &&
            (q->sees_attempts ||
@@ -175,7 +175,7 @@ static bool waited_in_queue(const struct inquest *q, const struct trip *trip)
         return trip->attempts == 1;
     }
     /* No silent node can have held it meanwhile. */
-    return trip->visits->next == NULL && !hides_arrivals(trip->blow) &&
+    return trip->visits->next == nullptr && !hides_arrivals(trip->blow) &&
            cause_nodes_hit(q, trip->record->due, trip->record->ended) <= 1;
 }
 
@@ -183,11 +183,11 @@ static bool waited_in_queue(const struct inquest *q, const struct trip *trip)
 static const struct event *trial_met(const struct inquest *q, const struct trip *trip)
 {
     const struct event *belief = !met_silence(q, trip)
-                                     ? NULL
+                                     ? nullptr
                                      : cause_belief_at(q, trip->record->client, trip->blow->node,
                                                        trip->record->started + CAUSE_MOMENT);
 
-    return belief != NULL && belief->belief.belief == BELIEF_PROBING ? belief : NULL;
+    return belief != nullptr && belief->belief.belief == BELIEF_PROBING ? belief : nullptr;
 }
 
 static bool was_in_crowd(const struct inquest *q, const struct trip *trip)
@@ -195,7 +195,7 @@ static bool was_in_crowd(const struct inquest *q, const struct trip *trip)
     const struct event *trial = trial_met(q, trip);
     size_t count = 0;
 
-    for (; trial != NULL && trip > q->trips && trip->record->due >= trial->at && count < CROWD;
+    for (; trial != nullptr && trip > q->trips && trip->record->due >= trial->at && count < CROWD;
          trip--) {
         count += trip->record->disturbed && trial_met(q, trip) == trial;
     }
@@ -204,7 +204,7 @@ static bool was_in_crowd(const struct inquest *q, const struct trip *trip)
 
 static bool was_health_check(const struct inquest *q, const struct trip *trip)
 {
-    return trial_met(q, trip) != NULL || waited_for_probe(q, trip);
+    return trial_met(q, trip) != nullptr || waited_for_probe(q, trip);
 }
 
 static bool came_after_switch(const struct inquest *q, const struct trip *trip)
@@ -212,7 +212,7 @@ static bool came_after_switch(const struct inquest *q, const struct trip *trip)
     for (size_t i = 0; met_silence(q, trip) && i < q->measurement->fault_count; i++) {
         const struct fault_record *order = &q->measurement->faults[i];
         const struct fault *fault = &q->scenario->faults[order->fault];
-        if (fault->kind == FAULT_SWITCH_TO && order->refusal == NULL &&
+        if (fault->kind == FAULT_SWITCH_TO && order->refusal == nullptr &&
             !scenario_fault_names(fault, trip->blow->node) && order->effective > trip->blow->from &&
             order->effective < trip->record->due &&
             cause_believed_from(q, trip->blow->node, BELIEF_FAILED, trip->blow->from) >

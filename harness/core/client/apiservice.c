@@ -238,7 +238,7 @@ static const char *switch_to(struct policy *policy, uint16_t node)
         return "node is marked failed";
     }
     move_to(policy, node);
-    return NULL;
+    return nullptr;
 }
 
 static void reset(struct policy *policy)

@@ -7,7 +7,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BUDGET_SLOTS 10 /* of a second each */

@@ -12,7 +12,6 @@
 #include "core/client/outbox.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Any answer may need this long; a shorter wait proves nothing. */
@@ -56,7 +55,7 @@ enum health_change {
     HEALTH_BACK,
 };
 
-/* recent: breaker.failures times, NULL without a breaker. */
+/* recent: breaker.failures times, nullptr without a breaker. */
 void health_init(struct health *health, const struct client_settings *settings,
                  struct outbox *outbox, uint16_t node, nanos *recent);
 

@@ -12,7 +12,6 @@
 #include "core/client/policy.h"
 #include "core/client/timers.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* One attempt that is under way, or just ended. */

@@ -48,7 +48,7 @@ static const char *switch_to(struct policy *policy, uint16_t node)
 {
     bool is_there = node == 0 && policy->settings.profile == PROFILE_NONE;
 
-    return is_there ? NULL : "the client has no failover";
+    return is_there ? nullptr : "the client has no failover";
 }
 
 static enum belief belief(const struct policy *policy, uint16_t node)

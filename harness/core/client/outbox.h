@@ -7,7 +7,6 @@
 #include "base/arena.h"
 #include "core/client/policy.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct outbox {

@@ -21,7 +21,7 @@ static const struct profile *const profiles[] = {
 
 static const struct profile *profile_of(enum client_profile profile)
 {
-    CHECK(profile < sizeof(profiles) / sizeof(profiles[0]) && profiles[profile] != NULL);
+    CHECK(profile < sizeof(profiles) / sizeof(profiles[0]) && profiles[profile] != nullptr);
     return profiles[profile];
 }
 
@@ -53,7 +53,7 @@ struct policy *policy_new(struct arena *arena, const struct client_settings *set
 
 static bool has_urgent(const struct policy *policy)
 {
-    return policy->profile->has_urgent != NULL && policy->profile->has_urgent(policy);
+    return policy->profile->has_urgent != nullptr && policy->profile->has_urgent(policy);
 }
 
 nanos policy_deadline(const struct policy *policy)
@@ -97,7 +97,7 @@ static void step_cancel(struct policy *policy, const struct input *input)
     uint32_t slot = inflight_find(&policy->inflight, input->cancel.request);
     struct flight *flight = &policy->inflight.flights[slot];
 
-    if (policy->profile->cancelled != NULL) {
+    if (policy->profile->cancelled != nullptr) {
         policy->profile->cancelled(policy, slot);
     }
     abandon_legs(policy, slot);
@@ -131,15 +131,15 @@ static void step_switch(struct policy *policy, const struct input *input)
 
     outbox_add(&policy->outbox,
                (struct output){
-                   .kind = why == NULL ? OUTPUT_DONE : OUTPUT_REFUSED,
+                   .kind = why == nullptr ? OUTPUT_DONE : OUTPUT_REFUSED,
                    .node = input->command.node,
-                   .command = {.why = why == NULL ? "" : why, .fault = input->command.fault},
+                   .command = {.why = why == nullptr ? "" : why, .fault = input->command.fault},
                });
 }
 
 static void step_isolate(struct policy *policy, const struct input *input)
 {
-    bool obeys = policy->profile->isolate != NULL;
+    bool obeys = policy->profile->isolate != nullptr;
 
     CHECK(input->command.node < policy->node_count);
     if (obeys) {
@@ -193,7 +193,7 @@ void policy_step(struct policy *policy, nanos now, const struct input *input,
         step_cancel(policy, input);
         break;
     case INPUT_HEADERS:
-        CHECK(policy->profile->headers != NULL);
+        CHECK(policy->profile->headers != nullptr);
         policy->profile->headers(policy, input->headers.ref, input->headers.status);
         break;
     case INPUT_ATTEMPT_ENDED:
@@ -230,7 +230,7 @@ void policy_status(const struct policy *policy, uint16_t node, struct policy_sta
     *ret = (struct policy_status){
         .why = policy->told[node].why,
         .since = policy->told[node].at,
-        .latency = profile->latency != NULL ? profile->latency(policy, node) : 0,
+        .latency = profile->latency != nullptr ? profile->latency(policy, node) : 0,
         .belief = profile->belief(policy, node),
     };
 }

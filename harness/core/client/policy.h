@@ -10,7 +10,6 @@
 #include "core/journal/journal.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* An attempt's run-wide id, and the policy's own handle for it; the world carries both back

@@ -42,7 +42,7 @@ void policy_begin(struct policy *policy, uint32_t slot, uint16_t node, enum atte
                     .connect_limit = nanos_add(policy->now, policy->settings.connect_timeout),
                     .request = flight->request,
                     .purpose = purpose,
-                    .want_headers = policy->profile->headers != NULL,
+                    .want_headers = policy->profile->headers != nullptr,
                 },
         });
 }

@@ -8,7 +8,6 @@
 #include "core/client/outbox.h"
 #include "core/client/policy.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* One profile of client. Each function handles one thing at policy->now. */
@@ -17,19 +16,19 @@ struct profile {
     void (*start)(struct policy *policy); /* before the first input */
     void (*request)(struct policy *policy, uint32_t slot);
     void (*headers)(struct policy *policy, struct attempt_ref ref,
-                    uint16_t status); /* NULL: not wanted */
+                    uint16_t status); /* nullptr: not wanted */
     void (*ended)(struct policy *policy, const struct input *input);
-    /* Its caller gave up: before its attempts are taken back. NULL: nothing hangs on it. */
+    /* Its caller gave up: before its attempts are taken back. nullptr: nothing hangs on it. */
     void (*cancelled)(struct policy *policy, uint32_t slot);
     void (*timer)(struct policy *policy, uint32_t id); /* it rang, and is cleared */
-    /* Does something that waits only for its turn; false if there was nothing. NULL: never. */
+    /* Does something that waits only for its turn; false if there was nothing. nullptr: never. */
     bool (*urgent)(struct policy *policy);
     bool (*has_urgent)(const struct policy *policy);
-    const char *(*switch_to)(struct policy *policy, uint16_t node); /* why it refuses, or NULL */
+    const char *(*switch_to)(struct policy *policy, uint16_t node); /* why it refuses, or nullptr */
     void (*reset)(struct policy *policy);
-    void (*isolate)(struct policy *policy, uint16_t node, bool on); /* NULL: it refuses */
+    void (*isolate)(struct policy *policy, uint16_t node, bool on); /* nullptr: it refuses */
     enum belief (*belief)(const struct policy *policy, uint16_t node);
-    nanos (*latency)(const struct policy *policy, uint16_t node); /* NULL: it measures none */
+    nanos (*latency)(const struct policy *policy, uint16_t node); /* nullptr: it measures none */
     uint16_t (*active)(const struct policy *policy);
 };
 

@@ -46,7 +46,7 @@ static void create(struct policy *policy, struct arena *arena)
     for (uint16_t node = 0; node < node_count; node++) {
         nanos *recent = policy->settings.breaker.enabled
                             ? ARENA_ARRAY(arena, nanos, policy->settings.breaker.failures)
-                            : NULL;
+                            : nullptr;
         health_init(&resilient->nodes[node], &policy->settings, &policy->outbox, node, recent);
     }
     policy->resilient = resilient;
@@ -62,7 +62,7 @@ struct tried *resilient_tried(const struct policy *policy, uint32_t slot, uint16
             return &tried[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void remember_tried(struct policy *policy, uint32_t slot, uint16_t node)
@@ -70,9 +70,9 @@ static void remember_tried(struct policy *policy, uint32_t slot, uint16_t node)
     struct resilient *resilient = policy->resilient;
     struct flight *flight = &policy->inflight.flights[slot];
     struct tried *tried = resilient_tried(policy, slot, node);
-    bool renewed = tried != NULL && tried->renewed;
+    bool renewed = tried != nullptr && tried->renewed;
 
-    if (tried == NULL) {
+    if (tried == nullptr) {
         CHECK(flight->tried_count < resilient->tried_max);
         tried = &resilient->tried[(size_t)slot * resilient->tried_max + flight->tried_count++];
     } else if (!tried->anew) {
@@ -283,7 +283,7 @@ static const char *switch_to(struct policy *policy, uint16_t node)
     }
     resilient->held = node;
     resilient_rotate(policy);
-    return NULL;
+    return nullptr;
 }
 
 static void reset(struct policy *policy)

@@ -15,7 +15,6 @@
 #include "core/client/health.h"
 #include "core/client/policy_parts.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A node that a request was sent to. */
@@ -69,13 +68,13 @@ struct choice {
 void resilient_begin(struct policy *policy, uint32_t slot, struct choice choice,
                      enum attempt_purpose purpose);
 struct tried *resilient_tried(const struct policy *policy, uint32_t slot,
-                              uint16_t node); /* or NULL */
+                              uint16_t node); /* or nullptr */
 /* It was not there yet, or only over a connection that was lost. */
 static inline bool resilient_is_new_to(const struct policy *policy, uint32_t slot, uint16_t node)
 {
     const struct tried *tried = resilient_tried(policy, slot, node);
 
-    return tried == NULL || tried->anew;
+    return tried == nullptr || tried->anew;
 }
 
 /* resilient_retry.c */

@@ -26,7 +26,7 @@ static bool may_ask(const struct policy *policy, uint32_t slot, uint16_t node)
     const struct flight *flight = &policy->inflight.flights[slot];
     const struct tried *tried = resilient_tried(policy, slot, node);
 
-    return tried == NULL || tried->anew ||
+    return tried == nullptr || tried->anew ||
            (tried->returnable && !flight->returned && policy->now >= flight->again_from);
 }
 
@@ -108,16 +108,16 @@ static uint16_t first_in_order(struct policy *policy, uint32_t slot)
 /* Of the nodes that the request may return to now, the one that it asked first. */
 static uint16_t first_again(const struct policy *policy, uint32_t slot)
 {
-    const struct tried *first = NULL;
+    const struct tried *first = nullptr;
 
     for (uint16_t node = 0; node < policy->node_count; node++) {
         const struct tried *tried = resilient_tried(policy, slot, node);
-        if (tried != NULL && health_is_usable(&policy->resilient->nodes[node], policy->now) &&
-            may_ask(policy, slot, node) && (first == NULL || tried->asked < first->asked)) {
+        if (tried != nullptr && health_is_usable(&policy->resilient->nodes[node], policy->now) &&
+            may_ask(policy, slot, node) && (first == nullptr || tried->asked < first->asked)) {
             first = tried;
         }
     }
-    return first != NULL ? first->node : NODE_NONE;
+    return first != nullptr ? first->node : NODE_NONE;
 }
 
 uint16_t resilient_choose_new(struct policy *policy, uint32_t slot)

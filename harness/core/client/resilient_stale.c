@@ -39,7 +39,7 @@ void resilient_forgive(struct policy *policy, uint32_t slot)
     struct flight *flight = &policy->inflight.flights[slot];
     struct tried *tried = resilient_tried(policy, slot, flight->leg.node);
 
-    CHECK(tried != NULL);
+    CHECK(tried != nullptr);
     drop_kept(policy, flight);
     if (!may_renew(policy, flight, tried)) {
         return;

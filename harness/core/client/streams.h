@@ -28,7 +28,6 @@
 #include "core/journal/journal.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define STREAM_SILENCE_INTERVALS 3

@@ -40,8 +40,8 @@ static inline bool timers_take(struct timers *timers, nanos until, uint32_t *ret
 {
     const struct alarm *alarm = alarms_take(&timers->alarms, until);
 
-    *ret_id = alarm == NULL ? 0 : (uint32_t)(alarm - timers->items);
-    return alarm != NULL;
+    *ret_id = alarm == nullptr ? 0 : (uint32_t)(alarm - timers->items);
+    return alarm != nullptr;
 }
 
 #endif

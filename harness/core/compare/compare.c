@@ -145,8 +145,9 @@ static size_t first_alike(const struct compare_question *questions, const struct
 {
     const struct compare_question *own = &questions[i];
 
-    for (size_t k = i; own->by_run != NULL && k-- > 0 && questions[k].scenario == own->scenario;) {
-        if (members[k].stands && questions[k].by_run != NULL && same_order(&questions[k], own)) {
+    for (size_t k = i;
+         own->by_run != nullptr && k-- > 0 && questions[k].scenario == own->scenario;) {
+        if (members[k].stands && questions[k].by_run != nullptr && same_order(&questions[k], own)) {
             return k;
         }
     }

@@ -6,7 +6,6 @@
 
 #include "core/compare/sample.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* How likely the whole comparison may call at least one figure worse that did not change; and as
@@ -25,7 +24,7 @@ struct compare_question {
     enum compare_kind kind;
     double resolution; /* the larger of both, in the unit of the values; 0: they are exact */
     /* Figures of one scenario with the same runs, all those of base, then those of head, in the
-       same order; NULL: some run has no such figure. */
+       same order; nullptr: some run has no such figure. */
     const double *by_run;
     size_t scenario;
 };

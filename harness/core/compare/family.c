@@ -5,7 +5,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 static int by_least_p(const void *left, const void *right)

@@ -3,7 +3,6 @@
 #ifndef BASCULE_CORE_COMPARE_FAMILY_H
 #define BASCULE_CORE_COMPARE_FAMILY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct family_member {

@@ -7,7 +7,6 @@
 #include "base/arena.h"
 #include "core/compare/sample.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* p is exact, also with ties, up to so many values in both samples together. The largest group of

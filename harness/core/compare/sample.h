@@ -6,7 +6,6 @@
 #include "base/arena.h"
 
 #include <float.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Is it INFINITY or -INFINITY? */

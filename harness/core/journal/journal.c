@@ -3,7 +3,7 @@
 
 #include "base/check.h"
 
-_Static_assert(sizeof(struct event) <= 64, "an event is one cache line at most");
+static_assert(sizeof(struct event) <= 64, "an event is one cache line at most");
 
 static const char *const outcome_words[OUTCOMES] = {
 #define OUTCOME(name, word) [OUTCOME_##name] = (word),

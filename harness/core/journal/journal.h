@@ -9,7 +9,6 @@
 #include "base/nanos.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -178,7 +177,7 @@ enum json_flaw {
 #define MEDIA_TYPE_HTML "text/html"
 
 struct answer_facts {
-    const char *media_type;      /* small letters, no parameters; NULL: none, or not told */
+    const char *media_type;      /* small letters, no parameters; nullptr: none, or not told */
     uint32_t length;             /* bytes of the body as they came; UINT32_MAX: that many or more */
     uint16_t leads_to : 12;      /* a node or service, if ANSWER_LEADS_ON */
     uint16_t flaws : JSON_FLAWS; /* a bit for each */
@@ -218,7 +217,7 @@ enum page_sign {
 
 /* What the driver of a browser saw. */
 struct page_facts {
-    const char *text;   /* never NULL where there is a sign */
+    const char *text;   /* never nullptr where there is a sign */
     nanos length, span; /* STARVED; span also DATA, UNANSWERED, ACCEPTED */
     int32_t bytes;      /* DATA, SERVED: of the whole answer; -1: it has not ended */
     uint32_t question;  /* of an answer: numbers query and body; 0: not told */
@@ -326,7 +325,7 @@ struct event {
         struct {
             struct answer_facts answer; /* of OUTCOME_ANSWER, as far as they are known */
             uint64_t body_hash;         /* as an external client tells it, if has_body_hash */
-            const char *why;            /* OUTCOME_CLIENT_ERROR: the client's word, else NULL */
+            const char *why;            /* OUTCOME_CLIENT_ERROR: the client's word, else nullptr */
             uint32_t request;
             uint32_t attempt; /* whose answer the caller got, ATTEMPT_NONE */
             uint16_t status;
@@ -344,7 +343,7 @@ struct event {
             const char *text; /* FAULT_FAILED */
         } fault;
         struct {
-            const char *why; /* never NULL */
+            const char *why; /* never nullptr */
             nanos open_for;  /* READY: for so long before, its port had taken connections */
             uint8_t state;
             uint8_t signal;     /* EXITED: by which it ended; 0: by itself */
@@ -352,8 +351,8 @@ struct event {
             bool out_of_memory; /* EXITED by KILL: the kernel had run out of memory */
         } node_change;
         struct {
-            const char *why; /* never NULL: an outcome's word, "probe", "status", "passed", "trial",
-                                "reset" ... */
+            const char *why; /* never nullptr: an outcome's word, "probe", "status", "passed",
+                                "trial", "reset" ... */
             uint16_t client;
             uint8_t belief;
         } belief;
@@ -369,7 +368,7 @@ struct event {
             bool active; /* it is the node that the client prefers */
         } status;
         struct {
-            const char *why; /* never NULL: of the belief that began it, or ended it */
+            const char *why; /* never nullptr: of the belief that began it, or ended it */
             uint32_t alert;  /* its number in the run, from 0 */
             bool raised;
         } alert;
@@ -404,7 +403,7 @@ struct event {
         } command;
         struct {
             union {
-                const char *why;  /* STREAM_END: static text, never NULL */
+                const char *why;  /* STREAM_END: static text, never nullptr */
                 uint64_t members; /* STREAM_EVENT: `traits` as if it named no type */
             };
             uint64_t number;  /* of the event; 0: it has none */
@@ -423,11 +422,11 @@ struct event {
             uint8_t hint;      /* STREAM_EVENT: enum error_hint */
         } stream;
         struct {
-            const char *text; /* never NULL */
+            const char *text; /* never nullptr */
             uint8_t reason;
         } problem;
         struct {
-            const char *why; /* never NULL */
+            const char *why; /* never nullptr */
         } handshake;
         struct {
             struct page_facts page;
@@ -435,7 +434,7 @@ struct event {
             uint8_t features; /* CLIENT_FEATURE_... */
         } program;
         struct {
-            const char *text; /* what it answered; never NULL */
+            const char *text; /* what it answered; never nullptr */
             uint32_t fault;   /* for which it was asked */
         } leader;
         struct operation_news operation;

@@ -15,7 +15,7 @@
 /* Was the process stopped by a fault that pauses it? One that is ignored has left no effect. */
 static bool pause_explains(const struct measure_state *m, const struct event *event)
 {
-    for (size_t i = 0; m->ignored_faults != NULL && i < m->scenario->fault_count; i++) {
+    for (size_t i = 0; m->ignored_faults != nullptr && i < m->scenario->fault_count; i++) {
         if (m->ignored_faults[i] && m->scenario->faults[i].kind == FAULT_PAUSE) {
             return true;
         }

@@ -6,7 +6,7 @@
 
 /* The record that the alert of a number began or ended. */
 struct numbered {
-    struct alert_record *record; /* NULL: the journal has no such alert */
+    struct alert_record *record; /* nullptr: the journal has no such alert */
     bool raised;
 };
 
@@ -29,10 +29,10 @@ static void read_alert(struct reading *reading, const struct event *event)
                                   .raised = event->at,
                                   .cleared = NANOS_NEVER,
                                   .why = arena_printf(reading->arena, "%s", event->alert.why)};
-    } else if (record != NULL) {
+    } else if (record != nullptr) {
         record->cleared = event->at;
     }
-    reading->open[event->node] = event->alert.raised ? record : NULL;
+    reading->open[event->node] = event->alert.raised ? record : nullptr;
     if (event->alert.alert < reading->count) {
         reading->numbered[event->alert.alert] =
             (struct numbered){.record = record, .raised = event->alert.raised};
@@ -43,16 +43,16 @@ static void read_hook(const struct reading *reading, const struct event *event)
 {
     const struct numbered *of = event->hook.alert < reading->count
                                     ? &reading->numbered[event->hook.alert]
-                                    : &(struct numbered){.record = NULL};
+                                    : &(struct numbered){.record = nullptr};
     struct hook_result hook = {
         .known = true,
         .exit_status = event->hook.exit_status,
         .end = (enum hook_end)event->hook.end,
     };
 
-    if (of->record != NULL && of->raised) {
+    if (of->record != nullptr && of->raised) {
         of->record->raised_hook = hook;
-    } else if (of->record != NULL) {
+    } else if (of->record != nullptr) {
         of->record->cleared_hook = hook;
     }
 }

@@ -14,7 +14,7 @@ static struct hit *find_hit(const struct application *application, uint16_t node
             return &application->hits[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct hit *hit_of(const struct measure_state *m, struct application *application,
@@ -22,7 +22,7 @@ static struct hit *hit_of(const struct measure_state *m, struct application *app
 {
     struct hit *hit = find_hit(application, node);
 
-    if (hit != NULL) {
+    if (hit != nullptr) {
         return hit;
     }
     ARENA_GROW(m->scratch, application->hits, application->count, application->capacity);
@@ -93,9 +93,9 @@ static struct application *choose_application(struct application *last, uint16_t
 {
     struct application *chosen = last;
 
-    for (struct application *i = last; i != NULL; i = i->before) {
+    for (struct application *i = last; i != nullptr; i = i->before) {
         const struct hit *hit = find_hit(i, node);
-        if (hit == NULL || hit->cleared != NANOS_NEVER) {
+        if (hit == nullptr || hit->cleared != NANOS_NEVER) {
             break;
         }
         if (awaits(hit, event->kind)) {
@@ -113,12 +113,12 @@ static struct application *choose_application(struct application *last, uint16_t
 static struct application *application_of(const struct measure_state *m, struct application **last,
                                           const struct event *event)
 {
-    const struct hit *hit = *last == NULL ? NULL : find_hit(*last, event->node);
+    const struct hit *hit = *last == nullptr ? nullptr : find_hit(*last, event->node);
     bool is_flap = m->scenario->faults[event->fault.fault].kind == FAULT_FLAP;
     bool is_upgrade = m->scenario->faults[event->fault.fault].kind == FAULT_UPGRADE;
-    bool begins = event->kind == EVENT_FAULT_PLANNED && (is_upgrade || (hit != NULL && is_flap));
+    bool begins = event->kind == EVENT_FAULT_PLANNED && (is_upgrade || (hit != nullptr && is_flap));
 
-    if (*last == NULL || begins) {
+    if (*last == nullptr || begins) {
         *last = application_new(m, event->fault.fault, *last);
         return *last;
     }
@@ -129,7 +129,7 @@ static void note_event(const struct measure_state *m, struct application **last,
                        const struct event *event)
 {
     if (event->fault.fault >= m->scenario->fault_count ||
-        (m->ignored_faults != NULL && m->ignored_faults[event->fault.fault])) {
+        (m->ignored_faults != nullptr && m->ignored_faults[event->fault.fault])) {
         return;
     }
     struct application *application = application_of(m, &last[event->fault.fault], event);
@@ -144,7 +144,7 @@ static void note_event(const struct measure_state *m, struct application **last,
     } else if (event->kind == EVENT_FAULT_CLEARED) {
         application->cleared = event->at;
         application->hit_count += event->fault.hits;
-    } else if (application->failure == NULL) {
+    } else if (application->failure == nullptr) {
         application->failure = event->fault.text;
         application->is_refusal = event->fault.confirmed_by == CONFIRMED_BY_CLIENT;
     }
@@ -194,7 +194,7 @@ static struct application **sort_applications(const struct measure_state *m,
     size_t place = 0;
 
     for (uint32_t fault = 0; fault < m->scenario->fault_count; fault++) {
-        for (const struct application *i = last[fault]; i != NULL; i = i->before) {
+        for (const struct application *i = last[fault]; i != nullptr; i = i->before) {
             count++;
         }
     }
@@ -202,7 +202,7 @@ static struct application **sort_applications(const struct measure_state *m,
     struct application **of_fault = ARENA_ARRAY(m->scratch, struct application *, count + 1);
     for (uint32_t fault = 0; fault < m->scenario->fault_count; fault++) {
         size_t own = 0;
-        for (struct application *i = last[fault]; i != NULL; i = i->before) {
+        for (struct application *i = last[fault]; i != nullptr; i = i->before) {
             of_fault[own++] = i;
         }
         while (own > 0) {

@@ -44,12 +44,12 @@ static struct beliefs collect_beliefs(const struct measure_state *m)
     };
 }
 
-/* The last event before that moment, NULL if there is none. */
+/* The last event before that moment, nullptr if there is none. */
 static const struct event *last_before(const struct event_list *list, struct moment moment)
 {
     size_t count = measure_events_before(list, moment);
 
-    return count == 0 ? NULL : list->events[count - 1];
+    return count == 0 ? nullptr : list->events[count - 1];
 }
 
 /* A node is ejected wrongly if it had been able for a second. */
@@ -92,8 +92,8 @@ static bool was_known_bad(const struct measure_state *m, const struct beliefs *b
     const struct event *belief = last_before(&beliefs->of_node[pair], start);
     const struct event *panic = last_before(&beliefs->panic[attempt->client], start);
 
-    return belief != NULL && belief->belief.belief == BELIEF_FAILED &&
-           (panic == NULL || !panic->client.on);
+    return belief != nullptr && belief->belief.belief == BELIEF_FAILED &&
+           (panic == nullptr || !panic->client.on);
 }
 
 static int64_t count_known_bad(const struct measure_state *m, const struct beliefs *beliefs)
@@ -240,7 +240,7 @@ static void fill_switch_time(struct measure_state *m)
         if (m->scenario->faults[fault->fault].kind != FAULT_SWITCH_TO) {
             continue;
         }
-        if (fault->refusal != NULL) { /* then nobody was to move */
+        if (fault->refusal != nullptr) { /* then nobody was to move */
             worst = (struct figure){.state = FIGURE_ABSENT};
             break;
         }

@@ -28,12 +28,13 @@ static struct intervals intervals_new(struct measure_state *m, size_t count)
 /* Adds an interval that begins no earlier than the last one. */
 static void intervals_add(struct intervals *intervals, nanos from, nanos to)
 {
-    struct interval *last = intervals->count == 0 ? NULL : &intervals->items[intervals->count - 1];
+    struct interval *last =
+        intervals->count == 0 ? nullptr : &intervals->items[intervals->count - 1];
 
     if (to <= from) {
         return;
     }
-    if (last != NULL && from <= last->to) {
+    if (last != nullptr && from <= last->to) {
         last->to = nanos_max(last->to, to);
         return;
     }

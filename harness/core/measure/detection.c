@@ -121,7 +121,7 @@ static bool is_kept(const struct measure_state *m, const struct disturbance *dis
 static const char *kept_target_of(const struct measure_state *m,
                                   const struct disturbance *disturbance)
 {
-    const char *kept = NULL;
+    const char *kept = nullptr;
 
     for (size_t i = 0; disturbance->kind == DISTURBANCE_FAULT && i < disturbance->target_count;
          i++) {
@@ -130,9 +130,9 @@ static const char *kept_target_of(const struct measure_state *m,
             continue;
         }
         if (is_kept(m, disturbance, find_who_gave_up(m, disturbance, node))) {
-            kept = kept != NULL ? kept : m->scenario->nodes[node].name;
+            kept = kept != nullptr ? kept : m->scenario->nodes[node].name;
         } else if (!scenario_client_spreads(&m->scenario->client)) {
-            return NULL;
+            return nullptr;
         }
     }
     return kept;

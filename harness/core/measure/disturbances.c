@@ -84,7 +84,7 @@ static struct opening_event *find_openings(const struct measure_state *m, size_t
     }
     for (uint32_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        bool is_left_out = m->whole != NULL && m->whole->faults[i].is_bystander;
+        bool is_left_out = m->whole != nullptr && m->whole->faults[i].is_bystander;
         if (fault->opens && fault->onset < m->ret->traffic_end && !is_left_out) {
             openings[count++] = (struct opening_event){.at = fault->onset, .fault = i};
         }
@@ -206,7 +206,7 @@ static bool is_swallowed(const struct measure_state *m, const struct disturbance
     if (disturbance->recovered) {
         return false;
     }
-    if (measure_carried(m, disturbance->onset) != NULL) {
+    if (measure_carried(m, disturbance->onset) != nullptr) {
         return !m->past->last->was_active && m->past->met_callers;
     }
     if (from == NANOS_NEVER) {
@@ -253,7 +253,7 @@ static struct recovery judge_recovery(const struct measure_state *m,
     struct recovery recovery = {.recovered = false};
 
     if (disturbance->kind == DISTURBANCE_FAULT && signal >= 0 && signal < disturbance->onset &&
-        measure_carried(m, signal) == NULL &&
+        measure_carried(m, signal) == nullptr &&
         measure_may_drain(m->scenario->faults[fault->fault].kind) && !is_dark) {
         recovery = measure_quiet_judge(m, signal, disturbance->end, cut);
     }
@@ -392,11 +392,11 @@ void measure_disturbances_find(struct measure_state *m)
     measure_presence_of_faults(m);
     const struct opening_event *openings = find_openings(m, &count);
     ret->disturbances = ARENA_ARRAY(m->arena, struct disturbance, count + 1);
-    if (m->past != NULL && m->past->last != NULL) {
+    if (m->past != nullptr && m->past->last != nullptr) {
         resume_running(m, &running);
     }
     for (size_t i = 0; i < count; i++) {
-        if (m->past == NULL || openings[i].at >= m->past->until) {
+        if (m->past == nullptr || openings[i].at >= m->past->until) {
             take_opening(m, &running, openings[i]);
         }
     }

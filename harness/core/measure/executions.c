@@ -42,7 +42,7 @@ static bool was_emptied(const struct event_list *entries, const struct traffic_r
             return false;
         }
     }
-    return method_is_write(sent->method) && sent->body != NULL && sent->body[0] != '\0';
+    return method_is_write(sent->method) && sent->body != nullptr && sent->body[0] != '\0';
 }
 
 /* Can the body that the caller got be compared with that of the node? One that a proxy compressed

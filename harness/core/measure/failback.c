@@ -58,7 +58,7 @@ static bool keeps_order(const struct measure_state *m, nanos at)
     for (size_t i = 0; has_orders && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         const struct fault *order = &m->scenario->faults[fault->fault];
-        if (order->kind == FAULT_SWITCH_TO && fault->refusal == NULL && fault->planned <= at) {
+        if (order->kind == FAULT_SWITCH_TO && fault->refusal == nullptr && fault->planned <= at) {
             is_pinned = !scenario_fault_names(order, 0);
         }
     }
@@ -147,7 +147,7 @@ static bool was_told_to_leave(const struct measure_state *m, uint16_t node, stru
         bool names_it = measure_is_among(order->targets, order->target_count, node);
         if (m->scenario->faults[order->fault].kind ==
                 (names_it ? FAULT_ISOLATE : FAULT_SWITCH_TO) &&
-            order->refusal == NULL && order->planned > time.from && order->planned <= time.to) {
+            order->refusal == nullptr && order->planned > time.from && order->planned <= time.to) {
             return true;
         }
     }

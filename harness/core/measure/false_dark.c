@@ -25,7 +25,7 @@ struct served_in_dark {
 static nanos well_since(const struct measure_state *m, const struct served_in_dark *served,
                         bool *was_harmed)
 {
-    struct call_at_node *calls = NULL;
+    struct call_at_node *calls = nullptr;
     nanos since = measure_last_entered(m, served->node, NODE_STATE_READY, served->last_due);
     const size_t count = measure_calls_at(m, served->node, since, &calls);
 
@@ -65,13 +65,13 @@ static void count_excused(struct measure_state *m, const struct served_in_dark *
     }
 }
 
-/* Returns the dark time amid which the request was served, or NULL. A node that was told to end
+/* Returns the dark time amid which the request was served, or nullptr. A node that was told to end
    may serve those who are connected, and nobody else. */
 static const struct interval *dark_around(const struct measure_state *m,
                                           const struct request_record *record)
 {
     if (!record->success || record->place >= m->scenario->node_count) {
-        return NULL;
+        return nullptr;
     }
     const struct intervals *dark = measure_dark_of(m, record->mix);
     const size_t i = measure_dark_after(dark, record->due);
@@ -80,7 +80,7 @@ static const struct interval *dark_around(const struct measure_state *m,
                    record->ended + DARK_EDGE_NS < dark->items[i].to &&
                    !measure_shutdown_lingers(m, record->place, record->due, record->due)
                ? &dark->items[i]
-               : NULL;
+               : nullptr;
 }
 
 void measure_false_dark_find(struct measure_state *m)
@@ -95,7 +95,7 @@ void measure_false_dark_find(struct measure_state *m)
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         const struct interval *dark = dark_around(m, record);
-        if (dark == NULL || record->mix >= m->scenario->traffic.request_count) {
+        if (dark == nullptr || record->mix >= m->scenario->traffic.request_count) {
             continue;
         }
         struct served_in_dark *served = &all[record->mix * nodes + record->place];

@@ -65,7 +65,7 @@ static nanos onset_of(const struct measure_state *m, const struct fault *fault,
 static void add_failure(const struct measure_state *m, const struct application *application,
                         struct fault_record *record)
 {
-    if (application->failure == NULL) {
+    if (application->failure == nullptr) {
         return;
     }
     const char *text = arena_printf(m->arena, "%s", application->failure);
@@ -83,7 +83,7 @@ static nanos hold_of(const struct measure_state *m, const struct application *ap
 {
     nanos hold = m->scenario->faults[application->fault].hold;
 
-    while (application->before != NULL) {
+    while (application->before != nullptr) {
         application = application->before;
     }
     nanos over = nanos_add(application->planned, hold);
@@ -228,7 +228,7 @@ static void fill_hits(const struct measure_state *m, struct application *applica
    whether they make one disturbance or two, so none begins after one that was applied later. */
 static void keep_order_of_application(const struct measure_state *m)
 {
-    const struct fault_record *later = NULL;
+    const struct fault_record *later = nullptr;
 
     for (size_t i = m->ret->fault_count; i-- > 0;) {
         struct fault_record *record = &m->ret->faults[i];
@@ -237,7 +237,7 @@ static void keep_order_of_application(const struct measure_state *m)
         if (!record->opens || measure_ends_process(fault) || fault->kind == FAULT_RUN) {
             continue;
         }
-        if (later != NULL && later->planned == record->planned) {
+        if (later != nullptr && later->planned == record->planned) {
             record->onset = nanos_min(record->onset, later->onset);
         }
         later = record;

@@ -155,7 +155,7 @@ static struct figure_tally *sweep_requests(const struct measure_state *m)
         for (size_t node = 0; node < nodes; node++) {
             tallies[i].served[node] = NANOS_NEVER;
             ret->disturbances[i].takeovers[node] =
-                carried != NULL ? carried->takeovers[node] : NANOS_NEVER;
+                carried != nullptr ? carried->takeovers[node] : NANOS_NEVER;
         }
     }
     for (size_t i = 0; i < ret->request_count; i++) {

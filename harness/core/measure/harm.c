@@ -22,7 +22,7 @@ static bool only_fails(const struct fault *fault, const struct traffic_request *
 
 static bool respond_blocks(const struct fault *fault, const struct traffic_request *request)
 {
-    bool matches = fault->parameters.path == NULL
+    bool matches = fault->parameters.path == nullptr
                        ? !scenario_is_health(request->path)
                        : scenario_fault_covers_path(&fault->parameters, request->path);
 
@@ -103,7 +103,7 @@ bool measure_harm_blocks_path(const struct fault *fault, const char *path)
 {
     const struct traffic_request request = {.method = METHOD_GET, .path = path};
 
-    return fault->parameters.path != NULL && fault_blocks(fault, &request);
+    return fault->parameters.path != nullptr && fault_blocks(fault, &request);
 }
 
 bool measure_harm_disables(const struct fault *fault)
@@ -111,7 +111,7 @@ bool measure_harm_disables(const struct fault *fault)
     /* A GET of "/" is spared only by faults of one path, of writes, and of the health endpoint. */
     static const struct traffic_request any = {.method = METHOD_GET, .path = "/"};
 
-    return fault->parameters.path == NULL && fault_blocks(fault, &any);
+    return fault->parameters.path == nullptr && fault_blocks(fault, &any);
 }
 
 nanos measure_harm_least_wait(const struct fault *fault)

@@ -26,7 +26,7 @@ static void add_delay(struct measure_state *m, struct delay delay)
 static struct lateness summarise(int64_t *samples, size_t count)
 {
     if (count == 0) {
-        return (struct lateness){0};
+        return (struct lateness){};
     }
     stats_sort(samples, count);
     return (struct lateness){
@@ -70,14 +70,14 @@ static nanos planned_at(const struct measure_state *m, const struct event *appli
    fault does not touch it. */
 static void add_delay_of_fault(struct measure_state *m, const struct event *applied, nanos lateness)
 {
-    const struct fault_record *own = NULL;
+    const struct fault_record *own = nullptr;
 
     for (size_t i = 0; i < m->ret->fault_count && m->ret->faults[i].applied <= applied->at; i++) {
         if (m->ret->faults[i].fault == applied->fault.fault) {
             own = &m->ret->faults[i]; /* the latest: a flap has a record for each down phase */
         }
     }
-    if (own != NULL && own->disturbance != DISTURBANCE_NONE) {
+    if (own != nullptr && own->disturbance != DISTURBANCE_NONE) {
         struct disturbance *disturbance = &m->ret->disturbances[own->disturbance];
         if (own->effective != NANOS_NEVER &&
             measure_is_call(m, &m->scenario->faults[own->fault], applied->node)) {

@@ -65,7 +65,7 @@ static void read_journal(struct measure_state *m)
     find_ends(m);
     measure_requests_read(m);
     measure_faults_read(m);
-    if (m->later_fault != NULL) {
+    if (m->later_fault != nullptr) {
         m->ret->first_fault = *m->later_fault;
     } else if (m->scenario->fault_count == 0) { /* More load is then what the nodes are to bear. */
         m->ret->first_fault = rate_next_rise(&m->scenario->traffic, 0);
@@ -218,6 +218,6 @@ void measure_without_bystanders(struct arena *arena, const struct scenario *scen
 
 void measure_forget_requests(struct measurement *measurement)
 {
-    measurement->requests = NULL;
+    measurement->requests = nullptr;
     measurement->request_count = 0;
 }

@@ -12,7 +12,6 @@
 #include "core/measure/unrecovered.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -164,12 +163,12 @@ struct fault_record {
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     bool was_returned_to; /* Callers had left one of its targets, and came back. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
-    const char *twin;     /* a node that no fault hit got the same requests as its targets; NULL */
-    const char *survivor; /* a target that served on, though it was dead or frozen; NULL */
-    const char *failure;  /* why it failed; NULL: it did not */
-    const struct operation_record *operation; /* NULL: it is none */
-    const char *refusal;                      /* why a client refused the order; NULL: none did */
-    const char *leader_said; /* by which answer its target leads; NULL: nobody was asked */
+    const char *twin; /* a node that no fault hit got the same requests as its targets; nullptr */
+    const char *survivor; /* a target that served on, though it was dead or frozen; nullptr */
+    const char *failure;  /* why it failed; nullptr: it did not */
+    const struct operation_record *operation; /* nullptr: it is none */
+    const char *refusal;     /* why a client refused the order; nullptr: none did */
+    const char *leader_said; /* by which answer its target leads; nullptr: nobody was asked */
     nanos leader_asked;      /* when that answer came */
     uint32_t disturbance;    /* the one that it opened or joined */
 };
@@ -213,8 +212,8 @@ struct disturbance {
                        figures */
     bool untouched; /* no request came while it lasted: its figures tell only of the aftermath */
     bool recovered;
-    const char *unrecovered_why;  /* one of unrecovered.h; NULL if recovered */
-    const char *kept_target;      /* a node that `detection` leaves out, by name; NULL */
+    const char *unrecovered_why;  /* one of unrecovered.h; nullptr if recovered */
+    const char *kept_target;      /* a node that `detection` leaves out, by name; nullptr */
     struct hurt_callers unjudged; /* They were too few, or too late, to make its faults active. */
     /* Of the metrics of disturbances, and of failed_requests. */
     struct figure figures[METRICS];
@@ -315,13 +314,13 @@ struct answer_change {
     uint16_t status;       /* of the new answers, or of the most frequent of them */
     uint16_t usual_status; /* 0: the entry never got a 2xx */
     const char *found;     /* "404", "401, 403", "200 text/html" */
-    const char *usual;     /* what callers got before; NULL: the entry never got a 2xx */
+    const char *usual;     /* what callers got before; nullptr: the entry never got a 2xx */
     uint64_t count;        /* so many answers were so ... */
     uint64_t answers;      /* ... of all answers since the first fault, or of the run */
     size_t others;         /* so many other entries were looked at together with this one */
     bool lacks_own_past;   /* what is usual is known only of other entries */
     bool has_no_past;      /* all were hollow, and none came before the fault */
-    const char *only_node; /* this one alone answered so; NULL: any, since the first fault */
+    const char *only_node; /* this one alone answered so; nullptr: any, since the first fault */
 };
 
 /* Dark time in which a node served an entry of the mix. */
@@ -353,8 +352,9 @@ struct stream_oddities {
     uint64_t lost_to_errors; /* events whose number came only on an error */
     int64_t lost_to_other_kinds; /* ... or on a message of an unusual kind */
     int64_t outstanding;         /* events that heartbeats announced, and that never came */
-    const struct fault_record *unsurvived;          /* since then it has had no true event; NULL */
-    const struct traffic_stream *unlike_each_other; /* two of it shared no kind of message; NULL */
+    const struct fault_record *unsurvived; /* since then it has had no true event; nullptr */
+    const struct traffic_stream
+        *unlike_each_other; /* two of it shared no kind of message; nullptr */
     uint64_t out_of_order; /* events that came after later ones, as was neither usual nor allowed */
     nanos overtaken_for;   /* so long after a later one an event came, allowed or not */
     nanos strange;         /* for so long nearly all its events were of unusual kinds */
@@ -390,7 +390,8 @@ enum astray {
 };
 
 struct measurement {
-    const bool *ignored_faults; /* by fault of the scenario: measured as if it never came; NULL */
+    const bool
+        *ignored_faults; /* by fault of the scenario: measured as if it never came; nullptr */
     struct request_record *requests; /* by due time */
     size_t request_count;
     struct fault_record *faults; /* by application */
@@ -418,19 +419,19 @@ struct measurement {
     uint64_t unhashed;          /* successes since the first fault that newly lack a hash */
     uint64_t damaged_at_stubs;  /* writes lost or doubled there, where no figure tells */
     uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
-    /* Since the first fault its JSON or text is such as a strict reader refuses; NULL: none. */
+    /* Since the first fault its JSON or text is such as a strict reader refuses; nullptr: none. */
     const struct traffic_request *lax_entry;
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */
     uint64_t warmup_harmed;     /* requests of the warm-up that a fault failed or had repeated */
     uint64_t unproven_bodies;   /* were taken for good, and a fault may have changed them */
     uint64_t unjudged_answers;  /* nobody could tell whether so many answers were right */
-    /* An entry of the mix that reaches no node since the first fault, or NULL. */
+    /* An entry of the mix that reaches no node since the first fault, or nullptr. */
     const struct traffic_request *bypassed;
     /* Likewise one that is redirected to where nobody looks. */
     const struct traffic_request *led_astray;
-    const char *ailing_destination; /* of redirects, by name; NULL */
+    const char *ailing_destination; /* of redirects, by name; nullptr */
     const char *dead_end;           /* likewise the last that made a redirect fail */
-    bool *met_new_version;          /* by entry of the mix; NULL without an upgrade */
+    bool *met_new_version;          /* by entry of the mix; nullptr without an upgrade */
     enum astray led_where;
     bool new_version_fed_stream;
     bool is_lax_by_binary;  /* `lax_entry` has no JSON, but other text that has become binary */
@@ -449,12 +450,12 @@ struct measurement {
     struct false_dark false_dark;
     nanos *dark_starts; /* the moments at which it became dark for some entry */
     size_t dark_start_count;
-    const char *closed_entrance; /* it served callers, and not the last newcomer; NULL */
+    const char *closed_entrance; /* it served callers, and not the last newcomer; nullptr */
     const char *newcomer_outcome;
     nanos closed_to_newcomers;   /* for so long only kept connections were served */
     int64_t closed_out;          /* the requests of that time */
     nanos downtime_of_newcomers; /* of the worst address, with that time */
-    const struct traffic_stream *numberless_stream; /* none of its events had one; NULL */
+    const struct traffic_stream *numberless_stream; /* none of its events had one; nullptr */
     bool *was_stream_met;                           /* by a fault, for each entry of `streams` */
     uint64_t sourceless_events;                     /* that no log of a stub explains ... */
     nanos first_sourceless_event;                   /* ... from then on */
@@ -510,7 +511,7 @@ void measure_without_bystanders(struct arena *arena, const struct scenario *scen
                                 struct measurement *ret);
 
 /* Measures a run once more, with all before that time as what is usual, and without the ignored
-   faults, which may be NULL. */
+   faults, which may be nullptr. */
 void measure_with_longer_past(struct arena *arena, const struct scenario *scenario,
                               const struct journal *journal, nanos first_fault,
                               const bool *ignored_faults, struct measurement *ret);

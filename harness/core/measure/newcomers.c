@@ -18,7 +18,7 @@
 /* Where the requests have got to among the questions that one process was asked. */
 struct door {
     size_t next;
-    const struct event *before; /* the last question that began before the request; NULL */
+    const struct event *before; /* the last question that began before the request; nullptr */
     bool was_open;              /* some question got through, so they are the right ones */
     nanos shut_until; /* the last of a row of failed questions that chance does not explain */
 };
@@ -33,7 +33,7 @@ struct callers {
     int64_t closed_out;                /* the requests of that time, to any address */
     nanos closed_while_up;             /* the part of it that is not downtime already */
     bool is_closed;                    /* at their latest request */
-    const struct callers *of_question; /* those who ask what bascule asks; NULL: nobody does */
+    const struct callers *of_question; /* those who ask what bascule asks; nullptr: nobody does */
 };
 
 static enum mishap mishap_of(uint8_t outcome)
@@ -64,12 +64,12 @@ static const struct event *question_from(const struct measure_state *m, uint16_t
     while (*next < list->count && list->events[*next]->node != node) {
         (*next)++;
     }
-    return *next < list->count ? list->events[*next] : NULL;
+    return *next < list->count ? list->events[*next] : nullptr;
 }
 
 static bool has_refused(const struct door *door)
 {
-    return door->before != NULL && !door->before->asked.right;
+    return door->before != nullptr && !door->before->asked.right;
 }
 
 /* Returns the share of callers who failed between two questions as the last did. */
@@ -87,9 +87,9 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
         const struct request_record *record = &m->ret->requests[i];
         const char *server = traffic->requests[record->mix].node;
         bool is_other_server =
-            server != NULL && !text_equal(server, m->scenario->nodes[last->node].name);
+            server != nullptr && !text_equal(server, m->scenario->nodes[last->node].name);
         if (is_other_server ||
-            (is_answer && get != NULL && record->mix != get - traffic->requests)) {
+            (is_answer && get != nullptr && record->mix != get - traffic->requests)) {
             continue;
         }
         all++;
@@ -104,11 +104,12 @@ static nanos find_end_of_row(const struct measure_state *m, uint16_t node, size_
 {
     const struct event *first = m->events[EVENT_ASKED].events[next];
     const struct event *last = first;
-    const struct event *question = NULL;
+    const struct event *question = nullptr;
     size_t length = 0;
     double chance = 1;
 
-    for (; (question = question_from(m, node, &next)) != NULL && !question->asked.right; next++) {
+    for (; (question = question_from(m, node, &next)) != nullptr && !question->asked.right;
+         next++) {
         last = question;
         length++;
     }
@@ -120,9 +121,9 @@ static nanos find_end_of_row(const struct measure_state *m, uint16_t node, size_
 
 static void advance(const struct measure_state *m, uint16_t node, struct door *door, nanos to)
 {
-    const struct event *after = NULL;
+    const struct event *after = nullptr;
 
-    while ((after = question_from(m, node, &door->next)) != NULL && after->at <= to) {
+    while ((after = question_from(m, node, &door->next)) != nullptr && after->at <= to) {
         if (!after->asked.right && !has_refused(door)) {
             door->shut_until = find_end_of_row(m, node, door->next);
         }
@@ -147,7 +148,7 @@ static bool has_failed_alone(const struct event *question, const struct callers 
     enum mishap mishap = mishap_of(question->asked.outcome);
     nanos unserved_at = callers->unserved_at[mishap];
 
-    if (mishap == MISHAP_WRONG && callers->of_question != NULL) {
+    if (mishap == MISHAP_WRONG && callers->of_question != nullptr) {
         unserved_at = nanos_max(unserved_at, callers->of_question->unserved_at[mishap]);
     }
     return unserved_at < question->at - QUIET_NS;
@@ -296,7 +297,7 @@ static void fill_by_requests(struct measure_state *m)
             all[i].unserved_at[mishap] = INT64_MIN;
         }
         all[i].of_question =
-            get == NULL ? NULL : &all[(size_t)(get - traffic->requests) % addresses];
+            get == nullptr ? nullptr : &all[(size_t)(get - traffic->requests) % addresses];
     }
     for (size_t i = 0; m->events[EVENT_ASKED].count > 0 && i < ret->request_count; i++) {
         const struct request_record *record = &ret->requests[i];

@@ -190,7 +190,7 @@ static void add_start(const struct measure_state *m, struct arrivals **arrivals,
         return;
     }
     struct arrivals *of = &arrivals[node][index];
-    if (of->starts != NULL) {
+    if (of->starts != nullptr) {
         of->starts[of->count] = at;
     }
     of->count++;

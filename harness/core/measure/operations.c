@@ -60,7 +60,7 @@ static bool has_changed_a_kind(const struct measure_state *m, const struct fault
                                uint16_t mix)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const struct answer_facts *first = NULL;
+    const struct answer_facts *first = nullptr;
 
     for (size_t i = 0; i < ends->count && ends->events[i]->at < fault->cleared; i++) {
         const struct event *end = ends->events[i];
@@ -68,7 +68,7 @@ static bool has_changed_a_kind(const struct measure_state *m, const struct fault
         if (!measure_answers_served(m, end) || m->replies[end->request_end.request].mix != mix) {
             continue;
         }
-        first = first != NULL ? first : answer;
+        first = first != nullptr ? first : answer;
         if (((first->flags ^ answer->flags) & ANSWER_HOLLOW) != 0 ||
             !text_equal(first->media_type, answer->media_type)) {
             return end->at >= fault->onset;
@@ -107,13 +107,13 @@ static bool was_reached(const struct measure_state *m, const struct fault_record
         }
         const struct request_record *record = &m->ret->requests[m->record_of[request]];
         struct habit *habit = &habits[record->mix];
-        if (habit->last != NULL && end->at >= fault->onset &&
+        if (habit->last != nullptr && end->at >= fault->onset &&
             breaks_habit(habit, end,
                          habit->last->at <= record->started && !overlaps_previous(m, record))) {
             return true;
         }
-        habit->body_varies |=
-            habit->last != NULL && habit->last->attempt_end.body_hash != end->attempt_end.body_hash;
+        habit->body_varies |= habit->last != nullptr &&
+                              habit->last->attempt_end.body_hash != end->attempt_end.body_hash;
         habit->last = end;
     }
     return false;
@@ -166,7 +166,7 @@ void measure_operations_fill(struct measure_state *m)
             figures[METRIC_SWITCHOVER] = figures[METRIC_FIRST_SUCCESS] = figures[METRIC_RELAPSES] =
                 (struct figure){.state = FIGURE_ABSENT};
             disturbance->recovered = fault->cleared != NANOS_NEVER;
-            disturbance->unrecovered_why = disturbance->recovered ? NULL : unrecovered_operation;
+            disturbance->unrecovered_why = disturbance->recovered ? nullptr : unrecovered_operation;
         }
     }
 }

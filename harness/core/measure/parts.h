@@ -179,7 +179,7 @@ struct intervals {
 /* What is still known of the part of a run whose events were dropped (running/running.c). */
 struct measure_past {
     nanos until;
-    const struct disturbance *last; /* the last disturbance that began before that; NULL: none */
+    const struct disturbance *last; /* the last disturbance that began before that; nullptr: none */
     nanos disturbed_until;          /* when the last of its disturbed requests ended */
     size_t disturbed_count;         /* of its requests, while it lasted */
     bool any_success;
@@ -187,9 +187,9 @@ struct measure_past {
 };
 
 struct measure_state {
-    const struct measure_past *past; /* NULL: the journal is whole */
-    const struct measurement *whole; /* of the same run: its bystanders are left out; NULL */
-    const nanos *later_fault;        /* the time of one that counts as the first; NULL */
+    const struct measure_past *past; /* nullptr: the journal is whole */
+    const struct measurement *whole; /* of the same run: its bystanders are left out; nullptr */
+    const nanos *later_fault;        /* the time of one that counts as the first; nullptr */
     const bool *ignored_faults;      /* as in the measurement */
     struct arena *arena;
     struct arena *scratch;
@@ -275,10 +275,10 @@ static inline bool measure_is_call(const struct measure_state *m, const struct f
            node < m->scenario->process_count && m->scenario->nodes[node].kind == NODE_CONTAINER;
 }
 
-/* Returns the disturbance of that onset if it began in the past, else NULL. */
+/* Returns the disturbance of that onset if it began in the past, else nullptr. */
 static inline const struct disturbance *measure_carried(const struct measure_state *m, nanos onset)
 {
-    return m->past != NULL && onset < m->past->until ? m->past->last : NULL;
+    return m->past != nullptr && onset < m->past->until ? m->past->last : nullptr;
 }
 
 static inline bool measure_is_among(const uint16_t *nodes, size_t count, uint16_t node)
@@ -359,7 +359,7 @@ void measure_answers_judge_redirects(struct measure_state *m);
 void measure_answers_judge_unclosed(struct measure_state *m);
 void measure_answers_find_lax(struct measure_state *m);
 /* Returns the name of a node or service that right redirects led to while it answered badly, or
-   NULL. */
+   nullptr. */
 const char *measure_answers_find_ailing(const struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);

@@ -10,11 +10,11 @@ nanos measure_past_usual_until(const struct measure_state *m)
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     nanos rise = rate_next_rise(&m->scenario->traffic, 0);
 
-    if (m->later_fault != NULL && rise < *m->later_fault &&
+    if (m->later_fault != nullptr && rise < *m->later_fault &&
         (m->ret->fault_count == 0 || rise < m->ret->faults[0].applied)) {
         return *m->later_fault; /* The first measurement has judged that rise. */
     }
-    if (m->past == NULL && ends->count > USUAL_ANSWERS && ends->events[0]->at >= rise) {
+    if (m->past == nullptr && ends->count > USUAL_ANSWERS && ends->events[0]->at >= rise) {
         rise = ends->events[USUAL_ANSWERS]->at;
     }
     nanos until = nanos_min(m->ret->first_fault, rise);

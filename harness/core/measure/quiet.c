@@ -48,7 +48,7 @@ static size_t first_disturbed(const struct measure_state *m, nanos due)
     return COUNT_BEFORE(m->disturbed, m->disturbed_count, due, due);
 }
 
-/* Goes to the next one that was due before the end. NULL if there is none. */
+/* Goes to the next one that was due before the end. nullptr if there is none. */
 static const struct disturbed *find_next(struct walk *walk)
 {
     const struct measure_state *m = walk->m;
@@ -61,7 +61,7 @@ static const struct disturbed *find_next(struct walk *walk)
             return disturbed;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void pass_disturbed(struct walk *walk)
@@ -106,12 +106,12 @@ static void walk_stretch(struct walk *walk)
     }
     nanos dark_from =
         walk->next_dark < dark->count ? dark->items[walk->next_dark].from : NANOS_NEVER;
-    nanos due = disturbed == NULL ? NANOS_NEVER : disturbed->due;
+    nanos due = disturbed == nullptr ? NANOS_NEVER : disturbed->due;
     nanos to = nanos_min(walk->end, nanos_min(due, dark_from));
 
     end_stretch(walk, to);
     to = nanos_max(to, walk->from);
-    if (disturbed != NULL && due <= to) {
+    if (disturbed != nullptr && due <= to) {
         bool is_stream = disturbed->record == RECORD_NONE;
         pass_disturbed(walk);
         walk->from = nanos_max(walk->from, is_stream ? disturbed->ended : due + 1);
@@ -138,7 +138,7 @@ static void walk_through(struct walk *walk)
     while (walk->from < walk->end) {
         walk_stretch(walk);
     }
-    while (find_next(walk) != NULL) {
+    while (find_next(walk) != nullptr) {
         pass_disturbed(walk);
     }
 }
@@ -156,14 +156,14 @@ struct recovery measure_quiet_judge(const struct measure_state *m, nanos onset, 
     struct recovery *recovery = &walk.recovery;
     const struct disturbance *carried = measure_carried(m, onset);
 
-    if (carried != NULL && carried->quiet_from < m->past->until) {
+    if (carried != nullptr && carried->quiet_from < m->past->until) {
         recovery->quiet_from = carried->quiet_from;
         recovery->quiet_found = carried->quiet_from + QUIET_NS <= end;
         recovery->last_end = carried->hurt_until;
         recovery->recovered = recovery->quiet_found && recovery->last_end < end;
         return *recovery;
     }
-    if (carried != NULL) {
+    if (carried != nullptr) {
         walk.from = m->past->until;
         recovery->last_end = nanos_max(onset, m->past->disturbed_until);
     }

@@ -22,7 +22,7 @@ static bool is_plausible(const struct measure_state *m, uint32_t id)
 static struct request_record *record_by_id(const struct measure_state *m, uint32_t request)
 {
     if (request >= m->request_ids || m->record_of[request] == RECORD_NONE) {
-        return NULL;
+        return nullptr;
     }
     return &m->ret->requests[m->record_of[request]];
 }
@@ -111,7 +111,7 @@ static void read_ends(struct measure_state *m)
         struct request_record *record = record_by_id(m, event->request_end.request);
         enum outcome outcome = event->request_end.outcome;
 
-        if (record == NULL || record->outcome == OUTCOME_UNSENT || outcome == OUTCOME_UNSENT ||
+        if (record == nullptr || record->outcome == OUTCOME_UNSENT || outcome == OUTCOME_UNSENT ||
             outcome == OUTCOME_UNFINISHED) {
             continue;
         }
@@ -130,7 +130,7 @@ static void add_attempt(struct measure_state *m, const struct event *event)
 {
     uint32_t id = event->attempt.attempt;
     struct request_record *record = record_by_id(m, event->attempt.request);
-    uint32_t index = record == NULL ? RECORD_NONE : (uint32_t)(record - m->ret->requests);
+    uint32_t index = record == nullptr ? RECORD_NONE : (uint32_t)(record - m->ret->requests);
 
     m->attempts[id] = (struct attempt){
         .start = event->at,
@@ -144,7 +144,7 @@ static void add_attempt(struct measure_state *m, const struct event *event)
         .outcome = OUTCOME_UNFINISHED,
         .known = true,
     };
-    if (record != NULL && event->attempt.purpose != PURPOSE_PROBE) {
+    if (record != nullptr && event->attempt.purpose != PURPOSE_PROBE) {
         m->attempts[id].next = m->first_attempt[index];
         m->first_attempt[index] = id;
         record->attempts = (uint16_t)(record->attempts + (record->attempts < UINT16_MAX));

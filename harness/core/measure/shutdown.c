@@ -19,7 +19,7 @@ static const struct event *next_question(struct questions *questions)
             return event;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct questions questions_to(const struct measure_state *m, uint16_t node)
@@ -27,9 +27,9 @@ static struct questions questions_to(const struct measure_state *m, uint16_t nod
     static const struct event_list none; /* A service is asked for no more than a connection. */
     struct questions questions = {
         .list = node < m->scenario->node_count ? &m->events[EVENT_ASKED] : &none, .node = node};
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_question(&questions)) != NULL) {
+    while ((event = next_question(&questions)) != nullptr) {
         questions.ever_right = questions.ever_right || event->asked.right;
     }
     questions.next = 0;
@@ -46,9 +46,9 @@ static bool is_right(const struct questions *questions, const struct event *even
 bool measure_shutdown_since(const struct measure_state *m, uint16_t node, nanos from)
 {
     struct questions questions = questions_to(m, node);
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_question(&questions)) != NULL) {
+    while ((event = next_question(&questions)) != nullptr) {
         if (event->at >= from) {
             return true;
         }
@@ -64,9 +64,9 @@ static bool took_long(const struct measure_state *m, nanos start, nanos end)
 static nanos first_bad_question(const struct measure_state *m, uint16_t node, nanos signal)
 {
     struct questions questions = questions_to(m, node);
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_question(&questions)) != NULL) {
+    while ((event = next_question(&questions)) != nullptr) {
         if (event->at >= signal &&
             (!is_right(&questions, event) || took_long(m, event->at, event->asked.end))) {
             return event->at;
@@ -146,7 +146,7 @@ static nanos first_silent_stream(const struct measure_state *m, uint16_t node, n
         if (stream >= count) {
             continue;
         }
-        if (last[stream] != NULL && last[stream]->node == node && event->at > signal) {
+        if (last[stream] != nullptr && last[stream]->node == node && event->at > signal) {
             nanos due = nanos_add(last[stream]->at, scenario_stream(traffic, stream)->interval);
             first = took_long(m, due, event->at) ? nanos_min(first, due) : first;
         }
@@ -170,7 +170,7 @@ nanos measure_shutdown_onset(const struct measure_state *m, uint16_t node, nanos
    request came that it served in that time before it failed one, or else the beginning. */
 static nanos last_served(const struct measure_state *m, uint16_t node, struct interval time)
 {
-    struct call_at_node *calls = NULL;
+    struct call_at_node *calls = nullptr;
     const size_t count = measure_calls_at(m, node, time.from, &calls);
     nanos last = time.from;
 
@@ -189,12 +189,12 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
                               nanos exit)
 {
     struct questions questions = questions_to(m, node);
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
     nanos last_right = signal;
     nanos last_answer = signal;
     bool ceased = exit != NANOS_NEVER;
 
-    while ((event = next_question(&questions)) != NULL) {
+    while ((event = next_question(&questions)) != nullptr) {
         if (event->at < signal || event->at >= exit) {
             continue;
         }
@@ -217,7 +217,7 @@ nanos measure_shutdown_unable(const struct measure_state *m, uint16_t node, nano
 /* A node may answer nobody but its load balancer. Returns when it first served a caller. */
 static nanos first_served(const struct measure_state *m, uint16_t node, nanos down)
 {
-    struct call_at_node *calls = NULL;
+    struct call_at_node *calls = nullptr;
     const size_t count = measure_calls_at(m, node, down, &calls);
     nanos first = NANOS_NEVER;
 
@@ -230,12 +230,12 @@ static nanos first_served(const struct measure_state *m, uint16_t node, nanos do
 nanos measure_shutdown_able(const struct measure_state *m, uint16_t node, nanos down, nanos ready)
 {
     struct questions questions = questions_to(m, node);
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
     bool was_asked = false;
     bool any_right = false;
     nanos able = NANOS_NEVER;
 
-    while ((event = next_question(&questions)) != NULL) {
+    while ((event = next_question(&questions)) != nullptr) {
         any_right |= is_right(&questions, event);
         if (event->at >= down && is_right(&questions, event)) {
             able = nanos_min(able, event->asked.end);
@@ -258,22 +258,23 @@ static const struct fault_record *find_lingering(const struct measure_state *m, 
             return fault;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool measure_shutdown_lingers(const struct measure_state *m, uint16_t node, nanos from, nanos to)
 {
-    return find_lingering(m, node, from, to) != NULL;
+    return find_lingering(m, node, from, to) != nullptr;
 }
 
 bool measure_shutdown_has_closed(const struct measure_state *m, uint16_t node, nanos from, nanos to)
 {
     const struct fault_record *fault = find_lingering(m, node, from, to);
     struct questions questions = {.list = &m->events[EVENT_ASKED], .node = node};
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
     bool is_closed = false;
 
-    while (fault != NULL && (event = next_question(&questions)) != NULL && event->at <= from) {
+    while (fault != nullptr && (event = next_question(&questions)) != nullptr &&
+           event->at <= from) {
         is_closed =
             event->at >= fault->applied &&
             (event->asked.outcome == OUTCOME_REFUSED || event->asked.outcome == OUTCOME_TIMEOUT ||

@@ -38,16 +38,16 @@ static nanos surely_holds_until(const struct measure_state *m, const struct faul
 static bool answers_next_request(const struct measure_state *m, uint16_t node, nanos from,
                                  nanos until)
 {
-    const struct attempt *first = NULL;
+    const struct attempt *first = nullptr;
 
     for (size_t i = 0; i < m->attempt_count; i++) {
         const struct attempt *attempt = &m->attempts[i];
         if (attempt->known && attempt->node == node && attempt->purpose != PURPOSE_PROBE &&
-            attempt->start > from && (first == NULL || attempt->start < first->start)) {
+            attempt->start > from && (first == nullptr || attempt->start < first->start)) {
             first = attempt;
         }
     }
-    return first != NULL && first->outcome == OUTCOME_ANSWER && first->status < 500 &&
+    return first != nullptr && first->outcome == OUTCOME_ANSWER && first->status < 500 &&
            first->end < until;
 }
 

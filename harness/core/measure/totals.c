@@ -40,10 +40,10 @@ nanos measure_ranked_time(enum metric metric, const struct request_record *recor
 
 static void rank_times(struct measure_state *m, enum metric first)
 {
-    _Static_assert(METRIC_LATENCY_MAX - METRIC_LATENCY_P50 == 4 &&
-                       METRIC_LATENCY_OK_MAX - METRIC_LATENCY_OK_P50 == 4 &&
-                       METRIC_SERVICE_MAX - METRIC_SERVICE_P50 == 4,
-                   "five in a row: p50 p90 p99 p999 max");
+    static_assert(METRIC_LATENCY_MAX - METRIC_LATENCY_P50 == 4 &&
+                      METRIC_LATENCY_OK_MAX - METRIC_LATENCY_OK_P50 == 4 &&
+                      METRIC_SERVICE_MAX - METRIC_SERVICE_P50 == 4,
+                  "five in a row: p50 p90 p99 p999 max");
     struct figure *metrics = m->ret->metrics;
     int64_t *times = ARENA_ARRAY(m->scratch, int64_t, m->ret->request_count + 1);
     size_t count = 0;

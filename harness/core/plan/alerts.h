@@ -9,7 +9,6 @@
 #include "base/nanos.h"
 #include "core/journal/journal.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define ALERTS_CALM_NS NANOS_PER_S

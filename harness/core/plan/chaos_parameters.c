@@ -1,7 +1,7 @@
 /* How strong is a random fault? Each kind has its ranges, which docs/scenarios.md tells. */
 #include "core/plan/chaos_parameters.h"
 
-#define MILLISECONDS(count) ((count)*NANOS_PER_MS)
+#define MILLISECONDS(count) ((count) * NANOS_PER_MS)
 #define COUNT_OF(array)     (sizeof(array) / sizeof((array)[0]))
 
 #define HALF          500000 /* ppm */

@@ -6,7 +6,6 @@
 #include "base/prng.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct pacer {

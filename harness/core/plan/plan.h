@@ -8,7 +8,6 @@
 #include "base/prng.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Streams of the run's seed: one a component, so that a change in one shifts no other. */

@@ -258,7 +258,7 @@ enum sse_step sse_parser_step(struct sse_parser *parser, const char **at, const 
         parser->data_length = 0;
         parser->type_length = 0;
     }
-    while (parser->why == NULL && *at < end) {
+    while (parser->why == nullptr && *at < end) {
         char byte = *(*at)++;
 
         if (take(parser, byte)) {
@@ -266,5 +266,5 @@ enum sse_step sse_parser_step(struct sse_parser *parser, const char **at, const 
             return SSE_EVENT;
         }
     }
-    return parser->why == NULL ? SSE_MORE : SSE_BROKEN;
+    return parser->why == nullptr ? SSE_MORE : SSE_BROKEN;
 }

@@ -11,7 +11,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define SSE_DATA_MAX  ((size_t)1 << 20) /* Line ends within the data count too. */
@@ -51,7 +50,7 @@ enum sse_field {
 };
 
 struct sse_parser {
-    const char *why; /* This static text says why it is broken, or is NULL. */
+    const char *why; /* This static text says why it is broken, or is nullptr. */
     /* The stream asked for this reconnection time; NANOS_NEVER means that it did not. */
     nanos retry;
     char last_id[SSE_ID_MAX + 1]; /* Last-Event-ID must repeat this id. */

@@ -12,7 +12,7 @@ void websocket_request_write(struct text *text, const struct websocket_request *
     text_printf(text, "GET %s HTTP/1.1\r\nHost: %s\r\n", request->path, request->host);
     text_add(text, "Upgrade: websocket\r\nConnection: Upgrade\r\n");
     text_printf(text, "Sec-WebSocket-Key: %s\r\nSec-WebSocket-Version: 13\r\n", request->key);
-    if (request->id != NULL) {
+    if (request->id != nullptr) {
         text_printf(text, "X-Request-Id: %s\r\n", request->id);
     }
     for (size_t i = 0; i < request->header_count; i++) {
@@ -24,13 +24,13 @@ void websocket_request_write(struct text *text, const struct websocket_request *
 void websocket_answer_init(struct websocket_answer *answer, const char *accept)
 {
     CHECK(strlen(accept) < WEBSOCKET_PROOF_MAX);
-    *answer = (struct websocket_answer){0};
+    *answer = (struct websocket_answer){};
     memcpy(answer->accept, accept, strlen(accept) + 1);
 }
 
 static void broken(struct websocket_answer *answer, const char *why)
 {
-    if (answer->why == NULL) {
+    if (answer->why == nullptr) {
         answer->why = why;
     }
 }
@@ -91,7 +91,7 @@ static bool is_name(const char *text, size_t length)
     for (size_t i = 0; i < length; i++) {
         char byte = lower(text[i]);
 
-        if ((byte < 'a' || byte > 'z') && (byte == '\0' || strchr(others, byte) == NULL)) {
+        if ((byte < 'a' || byte > 'z') && (byte == '\0' || strchr(others, byte) == nullptr)) {
             return false;
         }
     }
@@ -177,10 +177,10 @@ static bool take_field(struct websocket_answer *answer, size_t name_length, cons
 static void take_header(struct websocket_answer *answer)
 {
     const char *colon = strchr(answer->line, ':');
-    char *value = NULL;
+    char *value = nullptr;
     size_t length = strlen(answer->line);
 
-    if (colon == NULL || !is_name(answer->line, (size_t)(colon - answer->line))) {
+    if (colon == nullptr || !is_name(answer->line, (size_t)(colon - answer->line))) {
         broken(answer, "a header without a name");
         return;
     }
@@ -209,7 +209,7 @@ static enum websocket_step judge(struct websocket_answer *answer)
     } else if (!answer->has_accept) {
         broken(answer, "no Sec-WebSocket-Accept");
     }
-    return answer->why == NULL ? WEBSOCKET_OPEN : WEBSOCKET_BROKEN;
+    return answer->why == nullptr ? WEBSOCKET_OPEN : WEBSOCKET_BROKEN;
 }
 
 static enum websocket_step end_head(struct websocket_answer *answer)
@@ -241,7 +241,7 @@ static enum websocket_step end_line(struct websocket_answer *answer)
         take_header(answer);
     }
     answer->line_length = 0;
-    return answer->why == NULL ? step : WEBSOCKET_BROKEN;
+    return answer->why == nullptr ? step : WEBSOCKET_BROKEN;
 }
 
 /* ---- bytes ---- */
@@ -265,13 +265,13 @@ static enum websocket_step take(struct websocket_answer *answer, char byte)
         }
         answer->line_length++;
     }
-    return answer->why == NULL ? WEBSOCKET_MORE : WEBSOCKET_BROKEN;
+    return answer->why == nullptr ? WEBSOCKET_MORE : WEBSOCKET_BROKEN;
 }
 
 enum websocket_step websocket_answer_step(struct websocket_answer *answer, const char **at,
                                           const char *end)
 {
-    enum websocket_step step = answer->why == NULL ? WEBSOCKET_MORE : WEBSOCKET_BROKEN;
+    enum websocket_step step = answer->why == nullptr ? WEBSOCKET_MORE : WEBSOCKET_BROKEN;
 
     while (step == WEBSOCKET_MORE && *at < end) {
         step = take(answer, *(*at)++);

@@ -11,7 +11,6 @@
 #include "base/text.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -25,7 +24,7 @@ struct websocket_request {
     const char *key;
     const struct http_header *headers;
     size_t header_count;
-    const char *id; /* It is sent as X-Request-Id, unless it is NULL. */
+    const char *id; /* It is sent as X-Request-Id, unless it is nullptr. */
 };
 
 /* Adds the whole request; the text overflows where it is too small. */
@@ -39,7 +38,7 @@ enum websocket_step {
 };
 
 struct websocket_answer {
-    const char *why;   /* This static text says why it is broken, or is NULL. */
+    const char *why;   /* This static text says why it is broken, or is nullptr. */
     uint16_t status;   /* It is 0 until the status line is read. */
     nanos retry_after; /* It is 0 if the header is missing or gives a date. */
 

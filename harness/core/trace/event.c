@@ -15,17 +15,17 @@ static void tell_fault(struct trace_story *story, const struct event *event)
 {
     const struct fault *fault = event->fault.fault < story->scenario->fault_count
                                     ? &story->scenario->faults[event->fault.fault]
-                                    : NULL;
+                                    : nullptr;
     const char *node = trace_node(story, event->node);
     struct text *text = &story->text;
 
     text_printf(text, "fault %s ", trace_fault(story, event->fault.fault));
     if (event->kind == EVENT_FAULT_PLANNED) {
         text_printf(text, "planned on %s: ", node);
-        if (fault != NULL) {
+        if (fault != nullptr) {
             trace_add_fault(story, fault);
         }
-    } else if (event->kind == EVENT_FAULT_APPLIED && fault != NULL &&
+    } else if (event->kind == EVENT_FAULT_APPLIED && fault != nullptr &&
                fault_kind_class(fault->kind) == FAULT_CLASS_CLIENT) {
         text_printf(text, "applied to %s", node); /* An order does not look at the process. */
     } else if (event->kind == EVENT_FAULT_APPLIED) {
@@ -37,7 +37,7 @@ static void tell_fault(struct trace_story *story, const struct event *event)
         text_printf(text, "%s on %s, confirmed by %s",
                     event->kind == EVENT_FAULT_EFFECTIVE ? "effective" : "cleared", node,
                     confirmed_by_word((enum confirmed_by)event->fault.confirmed_by));
-        if (event->kind == EVENT_FAULT_CLEARED && fault != NULL &&
+        if (event->kind == EVENT_FAULT_CLEARED && fault != nullptr &&
             fault_kind_counts_hits(fault->kind)) {
             text_printf(text, ", %" PRIu64 " hits", event->fault.hits);
         }

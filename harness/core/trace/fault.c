@@ -74,7 +74,7 @@ static void add_parameter(struct text *text, const struct setting *setting, cons
         }
         return;
     case SETTING_PATH:
-        if (*(const char *const *)value != NULL) {
+        if (*(const char *const *)value != nullptr) {
             text_printf(text, ", %s %s", key, *(const char *const *)value);
         }
         return;

@@ -59,13 +59,13 @@ static uint64_t words_of_probe(const struct event *event, uint16_t node)
     return mix(words, event->attempt_end.status);
 }
 
-/* Executions are told only if they are odd. Returns why, or NULL. */
+/* Executions are told only if they are odd. Returns why, or nullptr. */
 static const char *execution_words(const struct trace_story *story, const struct event *event)
 {
     uint32_t id = event->executed.request;
 
     if (!is_known(story, id) || !event->executed.executed) {
-        return NULL;
+        return nullptr;
     }
     const struct told_request *request = &story->requests[id];
     if (event->at >= request->ended) {
@@ -74,7 +74,7 @@ static const char *execution_words(const struct trace_story *story, const struct
     if (request->executions > 1) {
         return "once more";
     }
-    return request->outcome == OUTCOME_ANSWER ? NULL : "though no answer came";
+    return request->outcome == OUTCOME_ANSWER ? nullptr : "though no answer came";
 }
 
 static struct fold *fold_of(struct trace_story *story, uint64_t words)
@@ -84,7 +84,7 @@ static struct fold *fold_of(struct trace_story *story, uint64_t words)
             return &story->folds[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct fold *add_to_fold(struct trace_story *story, const struct event *event,
@@ -92,7 +92,7 @@ static struct fold *add_to_fold(struct trace_story *story, const struct event *e
 {
     struct fold *fold = fold_of(story, words);
 
-    if (fold == NULL) {
+    if (fold == nullptr) {
         if (story->fold_count == TRACE_FOLDS_MAX) {
             trace_unfold(story);
         }
@@ -135,7 +135,7 @@ static void fold_execution(struct trace_story *story, const struct event *event)
         story->requests[event->executed.request].executions += event->executed.executed;
     }
     const char *told = execution_words(story, event);
-    if (told != NULL) {
+    if (told != nullptr) {
         uint64_t words = mix(mix(WORDS_BASIS, FOLD_EXECUTION), event->node);
         words = mix(mix(words, event->executed.method), (uint64_t)told[0]);
         add_to_fold(story, event, FOLD_EXECUTION, words)->told = told;

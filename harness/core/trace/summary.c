@@ -128,7 +128,7 @@ static void tell_expectation(struct trace_story *story, const struct expectation
     text_add(&story->text, ": ");
     add_figure(story, metric_unit(expectation->metric), judged->actual);
     text_printf(&story->text, ", %s", verdict_word(judged->verdict));
-    if (judged->why != NULL) {
+    if (judged->why != nullptr) {
         text_printf(&story->text, "; %s", judged->why);
     }
     trace_end(story);

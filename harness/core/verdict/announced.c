@@ -91,15 +91,15 @@ static bool has_client_failure(const struct scenario_result *result)
 /* A growing list of words in an arena: "a, b, c". */
 static void append_word(struct arena *arena, const char **list, const char *word)
 {
-    *list = *list == NULL ? word : arena_printf(arena, "%s, %s", *list, word);
+    *list = *list == nullptr ? word : arena_printf(arena, "%s, %s", *list, word);
 }
 
-/* Tells what differs from the announcement; NULL if nothing does. */
+/* Tells what differs from the announcement; nullptr if nothing does. */
 static const char *known_difference(struct arena *arena, const struct scenario_result *result)
 {
     const struct scenario *scenario = result->scenario;
-    const char *unannounced = NULL;
-    const char *missing = NULL;
+    const char *unannounced = nullptr;
+    const char *missing = nullptr;
 
     for (size_t i = 0; i < result->result_count; i++) {
         const struct expectation_result *own = &result->results[i];
@@ -116,13 +116,13 @@ static const char *known_difference(struct arena *arena, const struct scenario_r
     if (has_client_failure(result)) {
         append_word(arena, &unannounced, "the client itself");
     }
-    if (unannounced == NULL && missing == NULL) {
-        return NULL;
+    if (unannounced == nullptr && missing == nullptr) {
+        return nullptr;
     }
-    if (unannounced == NULL) {
+    if (unannounced == nullptr) {
         return arena_printf(arena, "announced as failing but did not fail: %s", missing);
     }
-    if (missing == NULL) {
+    if (missing == nullptr) {
         return arena_printf(arena, "failed without being announced: %s", unannounced);
     }
     return arena_printf(arena, "failed without being announced: %s; announced but did not fail: %s",
@@ -135,7 +135,7 @@ void verdict_apply_known_issue(struct arena *arena, struct scenario_result *resu
         return;
     }
     const char *difference = known_difference(arena, result);
-    if (result->verdict == VERDICT_FAIL && difference == NULL) {
+    if (result->verdict == VERDICT_FAIL && difference == nullptr) {
         result->verdict = is_in_doubt(result) ? VERDICT_INCONCLUSIVE : VERDICT_KNOWN;
         return;
     }
@@ -166,7 +166,7 @@ static bool all_inconclusive(const struct scenario_result *result, const char *c
     for (size_t i = 0; i < result->run_count; i++) {
         const struct run_result *run = &result->runs[i];
         if (verdict_run_counts(run) && (run->verdict != VERDICT_INCONCLUSIVE ||
-                                        (code != NULL && !list_has_code(&run->reasons, code)))) {
+                                        (code != nullptr && !list_has_code(&run->reasons, code)))) {
             return false;
         }
     }
@@ -174,16 +174,16 @@ static bool all_inconclusive(const struct scenario_result *result, const char *c
 }
 
 /* A canary that sees its bug only now and then cannot be relied on. Returns "run 2 passed, run 5
-   was inconclusive"; NULL if all runs that count failed, each by itself or in a pooled
+   was inconclusive"; nullptr if all runs that count failed, each by itself or in a pooled
    expectation. */
 static const char *not_failed_text(struct arena *arena, const struct scenario_result *result)
 {
-    const char *list = NULL;
+    const char *list = nullptr;
 
     for (size_t i = 0; i < result->result_count; i++) {
         if (result->results[i].expectation->pooled != POOLED_NONE &&
             result->results[i].verdict == VERDICT_FAIL) {
-            return NULL;
+            return nullptr;
         }
     }
     for (size_t i = 0; i < result->run_count; i++) {
@@ -200,7 +200,7 @@ static const char *not_failed_text(struct arena *arena, const struct scenario_re
 /* "switchover was unrecovered (limit < 5s), ..." */
 static const char *failures_text(struct arena *arena, const struct scenario_result *result)
 {
-    const char *list = NULL;
+    const char *list = nullptr;
 
     for (size_t i = 0; i < result->result_count; i++) {
         const struct expectation_result *own = &result->results[i];
@@ -209,14 +209,14 @@ static const char *failures_text(struct arena *arena, const struct scenario_resu
             append_word(arena, &list,
                         arena_printf(arena, "%s was %s (limit %s%s%s)", expectation->name,
                                      verdict_figure_text(arena, expectation->metric, own->actual),
-                                     expectation->limit_text, own->why != NULL ? "; " : "",
-                                     own->why != NULL ? own->why : ""));
+                                     expectation->limit_text, own->why != nullptr ? "; " : "",
+                                     own->why != nullptr ? own->why : ""));
         }
     }
     if (has_client_failure(result)) {
         append_word(arena, &list, "the client broke");
     }
-    return list != NULL ? list : "a run failed";
+    return list != nullptr ? list : "a run failed";
 }
 
 static const char *outcome_text(struct arena *arena, const struct scenario_result *result)
@@ -227,23 +227,23 @@ static const char *outcome_text(struct arena *arena, const struct scenario_resul
     if (result->verdict == VERDICT_FAIL) {
         return arena_printf(arena, "it failed: %s", failures_text(arena, result));
     }
-    const char *codes = NULL;
+    const char *codes = nullptr;
     for (size_t i = 0; i < result->reasons.count; i++) {
         append_word(arena, &codes, result->reasons.items[i].code);
     }
-    return arena_printf(arena, "it was inconclusive: %s", codes != NULL ? codes : "no reason");
+    return arena_printf(arena, "it was inconclusive: %s", codes != nullptr ? codes : "no reason");
 }
 
 void verdict_apply_must(struct arena *arena, struct scenario_result *result)
 {
     const struct scenario *scenario = result->scenario;
     const char *code = scenario->must_reason;
-    const char *text = NULL;
+    const char *text = nullptr;
     bool met = false;
 
     if (scenario->must == MUST_FAIL) {
         const char *exceptions = not_failed_text(arena, result);
-        met = result->verdict == VERDICT_FAIL && exceptions == NULL;
+        met = result->verdict == VERDICT_FAIL && exceptions == nullptr;
         if (met) {
             text = arena_printf(arena, "failed, as it must: %s", failures_text(arena, result));
         } else if (result->verdict == VERDICT_FAIL) {
@@ -253,7 +253,7 @@ void verdict_apply_must(struct arena *arena, struct scenario_result *result)
         }
     } else {
         met = result->verdict == VERDICT_INCONCLUSIVE && all_inconclusive(result, code);
-        const char *tail = code == NULL ? "" : arena_printf(arena, " for '%s'", code);
+        const char *tail = code == nullptr ? "" : arena_printf(arena, " for '%s'", code);
         text = met ? arena_printf(arena, "inconclusive%s, as it must", tail)
                    : arena_printf(arena, "it had to be inconclusive%s, but %s", tail,
                                   outcome_text(arena, result));

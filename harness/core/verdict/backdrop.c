@@ -37,7 +37,7 @@ static bool has_gone_unnoticed(const struct scenario *scenario,
 /* A perfect deploy looks so, too. It may pass by itself, but vouches for no other fault. */
 static bool has_left_no_trace(const struct fault_record *record)
 {
-    return record->operation != NULL && !record->operation->reached;
+    return record->operation != nullptr && !record->operation->reached;
 }
 
 static bool is_any_harmed(const struct measurement *measurement, nanos from, nanos to)
@@ -131,7 +131,7 @@ const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *sc
     }
     any |= add_stutters(scenario, measurement, is_backdrop);
     any_other |= rate_next_rise(&scenario->traffic, 0) < measurement->traffic_end;
-    return any && any_other ? is_backdrop : NULL;
+    return any && any_other ? is_backdrop : nullptr;
 }
 
 nanos verdict_first_besides_backdrop(const struct review *review, const bool *backdrop)

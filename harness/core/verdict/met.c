@@ -39,7 +39,7 @@ nanos verdict_held_until(const struct scenario *scenario, const struct measureme
     }
     for (const struct fault_record *later = record + 1;
          later < measurement->faults + measurement->fault_count; later++) {
-        if (scenario->faults[later->fault].kind == FAULT_SWITCH_TO && later->refusal == NULL) {
+        if (scenario->faults[later->fault].kind == FAULT_SWITCH_TO && later->refusal == nullptr) {
             until = nanos_min(until, later->applied);
         }
     }
@@ -147,7 +147,7 @@ bool verdict_is_path_unasked(const struct scenario *scenario, const struct journ
 {
     const struct traffic *traffic = &scenario->traffic;
     const struct fault_parameters *how = &scenario->faults[record->fault].parameters;
-    bool is_asked = how->path == NULL || record->hits == 0 || scenario->client.page.given;
+    bool is_asked = how->path == nullptr || record->hits == 0 || scenario->client.page.given;
 
     for (size_t i = 0; !is_asked && i < traffic->request_count; i++) {
         is_asked = scenario_fault_covers_path(how, traffic->requests[i].path);

@@ -110,7 +110,7 @@ const char *verdict_why_not_measured(const struct review *review,
     const struct expectation *expectation = result->expectation;
     const char *doubt = verdict_why_finds_prove_nothing(review);
 
-    if (expectation->metric == METRIC_LOST && doubt != NULL) {
+    if (expectation->metric == METRIC_LOST && doubt != nullptr) {
         return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name, doubt);
     }
     if (expectation->metric == METRIC_LOST && review->measurement->verify_is_unanswered) {
@@ -175,11 +175,11 @@ const char *verdict_partial_count(const struct review *review)
             const char *why = verdict_register_why_unseen(review, bound->metric);
             return arena_printf(review->arena,
                                 "'%s' is %lld or more, as not all could be counted%s%s",
-                                bound->name, (long long)seen, why != NULL ? ": " : "",
-                                why != NULL ? why : need_text(bound->metric));
+                                bound->name, (long long)seen, why != nullptr ? ": " : "",
+                                why != nullptr ? why : need_text(bound->metric));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void verdict_doubt_unlogged_attempts(const struct review *review, struct expectation_result *result)

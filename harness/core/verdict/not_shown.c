@@ -17,7 +17,7 @@ static bool asks_by_name(const struct scenario *scenario, const char *name)
     return false;
 }
 
-/* What the client would have to tell for that figure. NULL if it tells enough, and only had no
+/* What the client would have to tell for that figure. nullptr if it tells enough, and only had no
    occasion to. */
 static const char *missing_word(enum metric metric)
 {
@@ -42,7 +42,7 @@ static const char *missing_word(enum metric metric)
             return words[i].text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool verdict_is_visitor(const struct scenario *scenario)
@@ -68,10 +68,10 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
     if (!verdict_is_visitor(scenario) || result->verdict != VERDICT_INCONCLUSIVE ||
         result->reason != REASON_NOT_MEASURED || result->is_unearned ||
         may_be_missed(downtime, scenario->traffic.slow, result->expectation)) {
-        return NULL;
+        return nullptr;
     }
     if (result->expectation->metric == METRIC_LOST && scenario->verify.enabled) {
-        return NULL; /* The nodes are asked for that, not the client. */
+        return nullptr; /* The nodes are asked for that, not the client. */
     }
     const struct expectation *expectation = result->expectation;
     const char *word = missing_word(expectation->metric);
@@ -83,9 +83,9 @@ const char *verdict_set_aside(struct arena *arena, const struct scenario *scenar
         scenario->registers.enabled &&
         (expectation->metric == METRIC_LOST || metric_is_of_register(expectation->metric));
     if (!is_of_register && scenario->ask_count > 0 && !asks_by_name(scenario, expectation->name)) {
-        return NULL;
+        return nullptr;
     }
-    return word == NULL
+    return word == nullptr
                ? arena_printf(arena, "it asks for '%s': %s", expectation->name, result->why)
                : arena_printf(arena, "it asks for '%s', for which the client would have to tell %s",
                               expectation->name, word);
@@ -128,14 +128,14 @@ static const char *why_too_patient(const struct review *review)
         bool is_wait = fault->kind == FAULT_PAUSE || fault->kind == FAULT_SLOW;
         if (is_wait && record->met_request) {
             return lost_patience(review->measurement, record)
-                       ? NULL
+                       ? nullptr
                        : arena_printf(review->arena,
                                       "the client sat out '%s': it would have to give up or hedge "
                                       "as soon as its options say",
                                       fault->id);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_why_visitor_is_untried(const struct review *review)
@@ -143,7 +143,7 @@ const char *verdict_why_visitor_is_untried(const struct review *review)
     const struct scenario *scenario = review->scenario;
 
     if (!verdict_is_visitor(scenario)) {
-        return NULL;
+        return nullptr;
     }
     if (scenario->traffic.cancel_ppm > 0 && scenario->fault_count == 0 &&
         !hears_of_cancels(review->journal)) {
@@ -164,7 +164,7 @@ void verdict_set_all_aside(struct run_result *run)
     for (size_t i = 0; i < run->result_count; i++) {
         run->results[i].verdict = VERDICT_SKIPPED;
         run->results[i].reason = REASONS;
-        run->results[i].why = NULL;
+        run->results[i].why = nullptr;
     }
     run->verdict = VERDICT_SKIPPED;
 }

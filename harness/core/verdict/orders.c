@@ -5,7 +5,7 @@ bool verdict_is_move_by_order(const struct scenario *scenario, const struct faul
 {
     enum fault_kind kind = scenario->faults[record->fault].kind;
 
-    return (kind == FAULT_SWITCH_TO || kind == FAULT_ISOLATE) && record->refusal == NULL &&
+    return (kind == FAULT_SWITCH_TO || kind == FAULT_ISOLATE) && record->refusal == nullptr &&
            record->applied != NANOS_NEVER;
 }
 
@@ -33,7 +33,7 @@ bool verdict_is_order_void(const struct scenario *scenario, const struct measure
     const struct fault *order = &scenario->faults[last->fault];
     size_t elsewhere = 0;
 
-    if (order->kind != FAULT_SWITCH_TO || order->by_chance || last->refusal != NULL ||
+    if (order->kind != FAULT_SWITCH_TO || order->by_chance || last->refusal != nullptr ||
         !measurement->servers_known || order->node_count == 0 ||
         measure_well_until(measurement, order->nodes[0]) <
             nanos_add(nanos_max(since, last->applied), QUIET_NS)) {

@@ -21,7 +21,7 @@ static bool is_starved(const struct review *review, size_t index)
 
 void verdict_page_add_once(const struct review *review, enum reason reason, const char *text)
 {
-    if (text != NULL && !reason_list_has(review->reasons, reason)) {
+    if (text != nullptr && !reason_list_has(review->reasons, reason)) {
         VERDICT_ADD_REASON(review, reason, "%s", text);
     }
 }
@@ -46,11 +46,11 @@ void verdict_page_doubt(const struct review *review)
                              verdict_nanos_text(arena, record->ended - record->due)));
         } else if (repetition->unwell_from < measurement->first_fault &&
                    measurement->first_fault != NANOS_NEVER) {
-            verdict_page_add_once(review, REASON_BASELINE_UNHEALTHY,
-                                  arena_printf(arena,
-                                               "the page was not well before the first fault: %s",
-                                               repetition->flaw_text != NULL ? repetition->flaw_text
-                                                                             : "it was slow"));
+            verdict_page_add_once(
+                review, REASON_BASELINE_UNHEALTHY,
+                arena_printf(arena, "the page was not well before the first fault: %s",
+                             repetition->flaw_text != nullptr ? repetition->flaw_text
+                                                              : "it was slow"));
         }
     }
 }
@@ -81,7 +81,7 @@ static bool add_if_unbounded(const struct review *review, enum metric metric, en
 {
     const char *text = review->measurement->page.first_told[reason];
 
-    if (text == NULL || review->scenario->expectation_count == 0 ||
+    if (text == nullptr || review->scenario->expectation_count == 0 ||
         verdict_is_bounded(review, metric, DISTURBANCE_NONE)) {
         return false;
     }

@@ -24,11 +24,11 @@ void verdict_page_doubt_spared(const struct review *review);
 void verdict_page_doubt_answers(const struct review *review);
 /* Adds why people were disturbed. */
 void verdict_page_explain(const struct review *review);
-/* Adds the reason, unless the text is NULL or the run has one of that code. */
+/* Adds the reason, unless the text is nullptr or the run has one of that code. */
 void verdict_page_add_once(const struct review *review, enum reason reason, const char *text);
 /* Returns a bound on `page_well` that the run would keep if its share were less by so much. */
 const char *verdict_page_well_floor(const struct review *review, int64_t less);
-/* Says which bound on that disturbance was missed after its end, or returns NULL. */
+/* Says which bound on that disturbance was missed after its end, or returns nullptr. */
 const char *verdict_page_aftermath(const struct review *review, uint32_t index);
 
 #endif

@@ -170,7 +170,7 @@ struct expectation_result verdict_judge_disturbances(const struct review *review
 
 /* ---- not_measured.c ---- */
 
-/* A count of only a part can miss a budget, and never keep one. NULL: none is bounded. */
+/* A count of only a part can miss a budget, and never keep one. nullptr: none is bounded. */
 const char *verdict_partial_count(const struct review *review);
 
 const char *verdict_why_not_measured(const struct review *review,
@@ -218,7 +218,7 @@ bool verdict_doubt_answers(const struct review *review);
 
 /* ---- too_short.c ---- */
 
-/* Says why that disturbance could not show the `switchover` that it missed, or returns NULL. */
+/* Says why that disturbance could not show the `switchover` that it missed, or returns nullptr. */
 const char *verdict_why_too_short(const struct review *review,
                                   const struct expectation *expectation, uint32_t index);
 
@@ -230,7 +230,7 @@ void verdict_keep_damage(const struct review *review, struct run_result *run);
 /* ---- backdrop.c ---- */
 
 bool verdict_only_slows(enum fault_kind kind);
-/* Tells by fault of the scenario whether it is backdrop. Returns NULL if none is, or all would
+/* Tells by fault of the scenario whether it is backdrop. Returns nullptr if none is, or all would
    be. */
 const bool *verdict_find_backdrop(struct arena *arena, const struct scenario *scenario,
                                   const struct measurement *measurement);
@@ -243,7 +243,8 @@ nanos verdict_first_besides_backdrop(const struct review *review, const bool *ba
 void verdict_note_entries(const struct review *review, struct run_result *run);
 void verdict_note_restarts(struct arena *arena, const struct journal *journal,
                            struct run_result *run);
-/* Of a fault of the proxy: names another node that is told the port of a target, or returns NULL.
+/* Of a fault of the proxy: names another node that is told the port of a target, or returns
+ * nullptr.
  */
 const char *verdict_node_behind_proxy(const struct scenario *scenario, struct arena *arena,
                                       const struct fault_record *record);
@@ -253,7 +254,7 @@ void verdict_note_services(struct arena *arena, struct run_result *run);
     "the client counts events itself; in 'event' it has to tell the number that the node gave"
 void verdict_note_streams(struct arena *arena, const struct journal *journal,
                           struct run_result *run);
-/* Returns how a note on that fault goes on behind its name, or NULL if streams felt it. */
+/* Returns how a note on that fault goes on behind its name, or nullptr if streams felt it. */
 const char *verdict_how_streams_were_spared(const struct run_result *run,
                                             const struct fault_record *record);
 void verdict_note_untried_mix(struct arena *arena, struct run_result *run);
@@ -294,7 +295,7 @@ const char *verdict_group_name(const struct review *review, size_t group);
 /* An operation acts until its programs are done, and is cleared only when callers have settled. */
 static inline nanos verdict_acted_until(const struct fault_record *record)
 {
-    return record->operation == NULL
+    return record->operation == nullptr
                ? record->cleared
                : nanos_min(record->cleared, record->operation->at[OPERATION_DONE]);
 }
@@ -341,10 +342,10 @@ bool verdict_never_returned(const struct measurement *measurement, const struct 
 /* Did the client come from the command line? Then the scenario was not written for it. */
 bool verdict_is_visitor(const struct scenario *scenario);
 /* Sets a result aside if such a client gave no figure for it. If that was what the scenario asks
-   for, the scenario has shown nothing: returns why, else NULL. */
+   for, the scenario has shown nothing: returns why, else nullptr. */
 const char *verdict_set_aside(struct arena *arena, const struct scenario *scenario, nanos downtime,
                               struct expectation_result *result);
-/* Returns why a run that kept its bounds has not tried such a client, or NULL. */
+/* Returns why a run that kept its bounds has not tried such a client, or nullptr. */
 const char *verdict_why_visitor_is_untried(const struct review *review);
 /* The client lacks what the scenario needs, so that there was no run to judge. */
 void verdict_set_all_aside(struct run_result *run);
@@ -357,7 +358,7 @@ static inline bool verdict_run_counts(const struct run_result *run)
     return !run->superseded && !run->idle;
 }
 
-/* Returns why what the run gives to the pool of that bound proves nothing, or NULL. */
+/* Returns why what the run gives to the pool of that bound proves nothing, or nullptr. */
 const char *verdict_why_unearned(const struct scenario_result *result, const struct run_result *run,
                                  const struct expectation *bound);
 
@@ -386,7 +387,7 @@ void verdict_apply_must(struct arena *arena, struct scenario_result *result);
 
 /* doubt/operations.c: adds what went wrong with operations, and returns whether anything did. */
 bool verdict_doubt_operations(const struct review *review);
-/* Says which process failed that an operation had left behind, or returns NULL. */
+/* Says which process failed that an operation had left behind, or returns nullptr. */
 const char *verdict_failed_leftover(const struct review *review, const struct fault_record *record);
 
 /* doubt/cues.c: returns whether a fault waited in vain. */

@@ -16,8 +16,8 @@ struct pool_filter {
     bool is_judged;         /* only runs by which the scenario is judged */
     bool is_met;            /* only runs in which a fault that chance aimed met callers */
     bool lacks_backdrop;    /* no disturbances of a backdrop alone */
-    const uint32_t *met_by; /* only runs in which that written fault met callers; NULL */
-    const struct expectation *earning; /* figures that do not prove it are the worst; NULL */
+    const uint32_t *met_by; /* only runs in which that written fault met callers; nullptr */
+    const struct expectation *earning; /* figures that do not prove it are the worst; nullptr */
 };
 
 struct pool {
@@ -51,12 +51,12 @@ static const bool *backdrop_to_leave_out(struct arena *scratch, const struct run
 {
     const bool *backdrop = verdict_find_backdrop(scratch, run->scenario, &run->measurement);
 
-    for (size_t i = 0; backdrop != NULL && i < run->measurement.fault_count; i++) {
+    for (size_t i = 0; backdrop != nullptr && i < run->measurement.fault_count; i++) {
         if (run->measurement.faults[i].opens && !backdrop[run->measurement.faults[i].fault]) {
             return backdrop;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_of_backdrop(const struct measurement *measurement,
@@ -66,7 +66,7 @@ static bool is_of_backdrop(const struct measurement *measurement,
 
     for (size_t i = 0; is_alone && i < disturbance->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
-        is_alone = (backdrop != NULL && backdrop[record->fault]) || !record->was_active;
+        is_alone = (backdrop != nullptr && backdrop[record->fault]) || !record->was_active;
     }
     return is_alone;
 }
@@ -98,7 +98,8 @@ static bool pool_disturbances(struct pool *pool, const struct measurement *measu
 const char *verdict_why_unearned(const struct scenario_result *result, const struct run_result *run,
                                  const struct expectation *bound)
 {
-    return run->unearned == NULL ? NULL : run->unearned[bound - result->scenario->expectations];
+    return run->unearned == nullptr ? nullptr
+                                    : run->unearned[bound - result->scenario->expectations];
 }
 
 /* Is the bound missed by more? */
@@ -113,7 +114,7 @@ static bool has_met_callers(const struct measurement *measurement, uint32_t faul
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         if (record->fault == fault &&
-            (record->operation != NULL
+            (record->operation != nullptr
                  ? record->operation->reached
                  : record->was_met || (record->was_active && !record->was_idle))) {
             return true;
@@ -127,7 +128,7 @@ static bool is_pooled(const struct scenario *scenario, const struct run_result *
 {
     return !run->superseded && !(filter->is_judged && run->idle) &&
            (!filter->is_met || verdict_has_chance_met(scenario, run)) &&
-           (filter->met_by == NULL || has_met_callers(&run->measurement, *filter->met_by));
+           (filter->met_by == nullptr || has_met_callers(&run->measurement, *filter->met_by));
 }
 
 static struct pool pool_collect(struct arena *scratch, const struct scenario_result *result,
@@ -148,15 +149,15 @@ static struct pool pool_collect(struct arena *scratch, const struct scenario_res
         size_t first = pool.count;
         if (by_disturbance) {
             const bool *backdrop =
-                filter->lacks_backdrop ? backdrop_to_leave_out(scratch, &result->runs[i]) : NULL;
+                filter->lacks_backdrop ? backdrop_to_leave_out(scratch, &result->runs[i]) : nullptr;
             pool.runs += pool_disturbances(&pool, measurement, filter, backdrop);
         } else {
             struct figure figure = verdict_run_figure(measurement, filter->metric, filter->node);
             pool_add(&pool, figure, verdict_run_error(measurement));
             pool.runs += figure.state != FIGURE_ABSENT;
         }
-        if (filter->earning != NULL &&
-            verdict_why_unearned(result, &result->runs[i], filter->earning) != NULL) {
+        if (filter->earning != nullptr &&
+            verdict_why_unearned(result, &result->runs[i], filter->earning) != nullptr) {
             for (size_t k = first; k < pool.count; k++) {
                 pool.samples[k] = is_ceiling(filter->earning) ? infinite : 0;
             }
@@ -178,7 +179,7 @@ static struct figure pool_rank(const struct pool *pool, unsigned per_mille)
 static struct pooled_figure pool_summary(const struct pool *pool)
 {
     if (pool->count == 0) {
-        return (struct pooled_figure){0};
+        return (struct pooled_figure){};
     }
     stats_sort(pool->samples, pool->count);
     return (struct pooled_figure){
@@ -276,11 +277,11 @@ struct pooled_actual verdict_pooled_figure(struct arena *scratch,
 
     filter.earning = expectation;
     struct pooled_figure earned = summarize(scratch, result, expectation, filter);
-    filter.earning = NULL;
+    filter.earning = nullptr;
     filter.lacks_backdrop = expectation->fault == FAULT_NONE;
     struct pool bare = pool_collect(scratch, result, &filter);
     struct pooled_figure of_bare =
-        bare.runs > 0 ? summary_for(&bare, expectation) : (struct pooled_figure){0};
+        bare.runs > 0 ? summary_for(&bare, expectation) : (struct pooled_figure){};
     return (struct pooled_actual){
         .without_backdrop =
             pick(bare.count < pool.count ? &of_bare : &summary, expectation->pooled),

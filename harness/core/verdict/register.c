@@ -75,7 +75,7 @@ static const char *why_no_copies(const struct review *review)
 {
     const struct register_survey *copies = &review->measurement->registers.copies;
 
-    if (review->scenario->registers.local.path == NULL) {
+    if (review->scenario->registers.local.path == nullptr) {
         return "'register' has no 'local', which tells how a node is asked for its own copy";
     }
     for (uint16_t node = 0; node < review->scenario->node_count; node++) {
@@ -105,7 +105,7 @@ const char *verdict_register_why_unseen(const struct review *review, enum metric
     const struct register_measurement *seen = &review->measurement->registers;
 
     if (!is_asked(review, metric)) {
-        return NULL;
+        return nullptr;
     }
     if (seen->acknowledged == 0) {
         return "no write of 'register' got a 2xx; check its path, body and 'headers'";
@@ -120,7 +120,8 @@ const char *verdict_register_why_unseen(const struct review *review, enum metric
         return arena_printf(
             review->arena,
             "'read' never found a value that was written; check its path and 'field'%s",
-            review->scenario->registers.create.field != NULL ? ", and the 'id' of 'create'" : "");
+            review->scenario->registers.create.field != nullptr ? ", and the 'id' of 'create'"
+                                                                : "");
     }
     if (metric != METRIC_LOST) {
         return "no read was answered since the first fault";
@@ -135,7 +136,7 @@ const char *verdict_register_why_unseen(const struct review *review, enum metric
                               "node that answered for others%s",
                               (unsigned long long)seen->kept.unknown,
                               (unsigned long long)seen->kept.keys,
-                              review->scenario->registers.create.field != NULL
+                              review->scenario->registers.create.field != nullptr
                                   ? "; their reads failed, or the answer to 'create' had no 'id'"
                                   : "")
                : "no node answered at the end";
@@ -146,19 +147,19 @@ const char *verdict_register_text(const struct review *review, enum metric metri
     const struct register_measurement *seen = &review->measurement->registers;
 
     if (!is_asked(review, metric)) {
-        return NULL;
+        return nullptr;
     }
     if (review->measurement->metrics[metric].state == FIGURE_ABSENT) {
         return arena_printf(review->arena, "'%s' was not measured: %s", metric_word(metric),
                             verdict_register_why_unseen(review, metric));
     }
     if (metric == METRIC_LOST) {
-        return seen->any_value && seen->kept.amiss > 0 ? lost_text(review) : NULL;
+        return seen->any_value && seen->kept.amiss > 0 ? lost_text(review) : nullptr;
     }
     if (metric == METRIC_DIVERGED) {
-        return seen->copies.amiss > 0 ? diverged_text(review) : NULL;
+        return seen->copies.amiss > 0 ? diverged_text(review) : nullptr;
     }
-    return seen->around_count > 0 ? stale_text(review) : NULL;
+    return seen->around_count > 0 ? stale_text(review) : nullptr;
 }
 
 static bool is_unbounded(const struct review *review, enum metric metric)
@@ -179,7 +180,7 @@ const char *verdict_register_unmeasured(const struct review *review)
             return verdict_register_text(review, asked[i]);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_register_harm(const struct review *review)
@@ -188,14 +189,14 @@ const char *verdict_register_harm(const struct review *review)
 
     for (size_t i = 0; i < sizeof harms / sizeof harms[0]; i++) {
         const char *text = verdict_register_text(review, harms[i]);
-        if (text != NULL && review->measurement->metrics[harms[i]].value > 0 &&
+        if (text != nullptr && review->measurement->metrics[harms[i]].value > 0 &&
             is_unbounded(review, harms[i])) {
             return arena_printf(review->arena, "%s; add to expect: '%s: 0'%s", text,
                                 metric_word(harms[i]),
                                 harms[i] == METRIC_STALE_READS ? ", or bound 'staleness'" : "");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A node may keep such a key all the same, and nobody can ask for it. */

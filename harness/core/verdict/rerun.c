@@ -14,7 +14,7 @@ static bool follows_from_lateness(const struct run_result *run, const struct rea
         return false;
     }
     for (size_t i = 0; doubt->reason == REASON_NOT_MEASURED && i < run->result_count; i++) {
-        if (run->results[i].why != NULL && text_equal(run->results[i].why, doubt->text)) {
+        if (run->results[i].why != nullptr && text_equal(run->results[i].why, doubt->text)) {
             return reason_list_has(&run->reasons, REASON_FAULT_UNCONFIRMED);
         }
     }
@@ -57,10 +57,10 @@ void verdict_recall_doubt(struct arena *arena, struct run_result *run,
                           const struct run_result *replaced)
 {
     const char *harm = replaced->seen_by_relays;
-    const char *text = harm != NULL ? harm : replaced->unfelt_at_relays;
-    const enum reason reason = harm != NULL ? REASON_UNBOUNDED_HARM : REASON_FAULT_UNCONFIRMED;
+    const char *text = harm != nullptr ? harm : replaced->unfelt_at_relays;
+    const enum reason reason = harm != nullptr ? REASON_UNBOUNDED_HARM : REASON_FAULT_UNCONFIRMED;
 
-    if (text == NULL || run->scenario->expectation_count == 0) {
+    if (text == nullptr || run->scenario->expectation_count == 0) {
         return;
     }
     reason_list_add(&run->reasons, arena, reason, reason_code(reason),
@@ -82,7 +82,7 @@ static bool has_spoiled_a_pool(const struct review *review)
     return false;
 }
 
-/* Returns the harm that would have kept the run from passing without the noise, or NULL. */
+/* Returns the harm that would have kept the run from passing without the noise, or nullptr. */
 static const char *unbounded_harm_of(const struct review *review, const struct run_result *run)
 {
     struct run_result quiet = *run;
@@ -93,7 +93,7 @@ static const char *unbounded_harm_of(const struct review *review, const struct r
     return !review->scenario->client.page.given && verdict_find_hollow(&aside, &quiet) &&
                    quiet.reasons.items[0].reason == REASON_UNBOUNDED_HARM
                ? quiet.reasons.items[0].text
-               : NULL;
+               : nullptr;
 }
 
 void verdict_keep_damage(const struct review *review, struct run_result *run)
@@ -106,10 +106,10 @@ void verdict_keep_damage(const struct review *review, struct run_result *run)
         return;
     }
     const char *hidden = verdict_hidden_damage(review);
-    if (hidden != NULL) {
+    if (hidden != nullptr) {
         VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM, "%s", hidden);
     }
-    run->has_damage = hidden != NULL || has_spoiled_a_pool(review);
+    run->has_damage = hidden != nullptr || has_spoiled_a_pool(review);
     run->harm_beside_noise = unbounded_harm_of(review, run);
 }
 
@@ -135,8 +135,8 @@ void verdict_replace_run(struct arena *arena, struct run_result *run)
                          (unsigned)run->index));
     }
     const char *harm =
-        run->harm_beside_noise != NULL ? run->harm_beside_noise : run->false_successes;
-    if (harm != NULL) {
+        run->harm_beside_noise != nullptr ? run->harm_beside_noise : run->false_successes;
+    if (harm != nullptr) {
         note_finding(arena, run, harm);
     }
     for (size_t i = 0; i < run->reasons.count; i++) {

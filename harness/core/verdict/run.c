@@ -27,7 +27,7 @@ struct figure verdict_run_figure(const struct measurement *measurement, enum met
     if (metric != METRIC_SHARE) {
         return measurement->metrics[metric];
     }
-    if (measurement->share == NULL || node == NODE_NONE) {
+    if (measurement->share == nullptr || node == NODE_NONE) {
         return (struct figure){.state = FIGURE_ABSENT};
     }
     return measurement->share[node];
@@ -68,7 +68,8 @@ bool verdict_forbids_relapses(const struct review *review, const struct expectat
 /* ---- One expectation ---- */
 
 /* Faults that come before callers have recovered join the disturbance, and its clock runs on from
-   the first of them. Whoever asked about a later one is told so; NULL: there is nothing to tell. */
+   the first of them. Whoever asked about a later one is told so; nullptr: there is nothing to tell.
+ */
 static const char *joined_text(const struct review *review, const struct expectation *expectation,
                                const struct disturbance *disturbance)
 {
@@ -76,7 +77,7 @@ static const char *joined_text(const struct review *review, const struct expecta
 
     if (expectation->metric != METRIC_SWITCHOVER || expectation->fault == FAULT_NONE ||
         first->fault == expectation->fault) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "counted from the onset of '%s', since '%s' came before callers had "
@@ -116,9 +117,10 @@ static struct expectation_result judge_disturbance(const struct review *review,
         verdict_judge(expectation, actual, disturbance->lateness_max);
 
     result.disturbance = index;
-    const char *too_short =
-        result.verdict == VERDICT_FAIL ? verdict_why_too_short(review, expectation, index) : NULL;
-    if (too_short != NULL) {
+    const char *too_short = result.verdict == VERDICT_FAIL
+                                ? verdict_why_too_short(review, expectation, index)
+                                : nullptr;
+    if (too_short != nullptr) {
         result.verdict = VERDICT_INCONCLUSIVE;
         result.reason = REASON_NOT_MEASURED;
         result.why = too_short;
@@ -190,7 +192,7 @@ static struct expectation_result add_up_phases(const struct review *review,
     }
     struct expectation_result all = verdict_judge(expectation, figure_of(sum), worst.error);
     all.disturbance = worst.disturbance;
-    all.why = all.verdict == VERDICT_FAIL ? "counted over all phases of the fault" : NULL;
+    all.why = all.verdict == VERDICT_FAIL ? "counted over all phases of the fault" : nullptr;
     return sum > worst.actual.value ? all : worst;
 }
 
@@ -249,10 +251,10 @@ static struct expectation_result judge_expectation(const struct review *review,
 
     result.run = run->index;
     verdict_doubt_unlogged_attempts(review, &result);
-    if (result.verdict != VERDICT_PASS && result.why == NULL) {
+    if (result.verdict != VERDICT_PASS && result.why == nullptr) {
         result.why = verdict_register_text(review, expectation->metric);
     }
-    if (result.reason == REASON_NOT_MEASURED && result.why == NULL) {
+    if (result.reason == REASON_NOT_MEASURED && result.why == nullptr) {
         result.why = verdict_why_not_measured(review, &result);
     } else if (result.reason == REASON_WITHIN_ERROR) {
         int64_t shortfall =
@@ -345,13 +347,13 @@ static struct reason_list set_aside(const struct review *review, struct run_resu
         const char *why =
             verdict_set_aside(review->arena, review->scenario,
                               run->measurement.metrics[METRIC_DOWNTIME].value, &run->results[i]);
-        if (why != NULL) {
+        if (why != nullptr) {
             reason_list_add(&not_shown, review->arena, REASON_NOT_SHOWN,
                             reason_code(REASON_NOT_SHOWN), why);
         }
     }
-    const char *untried = not_shown.count == 0 ? verdict_why_visitor_is_untried(review) : NULL;
-    if (untried != NULL) {
+    const char *untried = not_shown.count == 0 ? verdict_why_visitor_is_untried(review) : nullptr;
+    if (untried != nullptr) {
         reason_list_add(&not_shown, review->arena, REASON_NOT_SHOWN, reason_code(REASON_NOT_SHOWN),
                         untried);
     }
@@ -362,14 +364,14 @@ static struct reason_list set_aside(const struct review *review, struct run_resu
    that passes. */
 static bool is_excused(const struct scenario *scenario, const struct run_result *run)
 {
-    return run->verdict == VERDICT_FAIL && scenario->known_why != NULL;
+    return run->verdict == VERDICT_FAIL && scenario->known_why != nullptr;
 }
 
 static void conclude_page(const struct review *review, struct run_result *run, bool is_in_doubt)
 {
     if (verdict_page_misbehaved(review, is_in_doubt)) {
         run->verdict = VERDICT_FAIL;
-        run->hollow = review->scenario->known_why != NULL; /* it names other harm than this */
+        run->hollow = review->scenario->known_why != nullptr; /* it names other harm than this */
     } else if (run->verdict == VERDICT_PASS && verdict_page_find_hollow(review, false)) {
         run->hollow = true;
         run->verdict = VERDICT_INCONCLUSIVE;
@@ -424,7 +426,7 @@ static const char *false_successes_of(const struct review *review, const struct 
     bool is_proved = run->verdict == VERDICT_PASS && review->scenario->expectation_count > 0;
 
     if (is_proved || review->scenario->client.page.given) {
-        return NULL;
+        return nullptr;
     }
     aside.reasons = &found;
     verdict_find_what_figures_hide(&aside);
@@ -442,6 +444,16 @@ static bool has_unannounced_failure(const struct review *review, const struct ru
         }
     }
     return false;
+}
+
+static void add_reasons_of_results(const struct review *review, const struct run_result *run)
+{
+    for (size_t i = 0; i < run->result_count; i++) {
+        const struct expectation_result *result = &run->results[i];
+        if (result->verdict == VERDICT_INCONCLUSIVE && !verdict_reason_is_global(result->reason)) {
+            VERDICT_ADD_REASON(review, result->reason, "%s", result->why);
+        }
+    }
 }
 
 void verdict_run(struct arena *arena, const struct scenario *scenario,
@@ -486,17 +498,13 @@ void verdict_run(struct arena *arena, const struct scenario *scenario,
         run->reasons = not_shown;
     }
     /* Where a run in doubt had no request, it is plain why nothing was measured. */
-    for (size_t i = 0;
-         (doubt == REASONS || run->measurement.request_count > 0) && i < run->result_count; i++) {
-        const struct expectation_result *result = &run->results[i];
-        if (result->verdict == VERDICT_INCONCLUSIVE && !verdict_reason_is_global(result->reason)) {
-            VERDICT_ADD_REASON(&review, result->reason, "%s", result->why);
-        }
+    if (doubt == REASONS || run->measurement.request_count > 0) {
+        add_reasons_of_results(&review, run);
     }
-    run->false_successes = doubt == REASONS ? false_successes_of(&review, run) : NULL;
+    run->false_successes = doubt == REASONS ? false_successes_of(&review, run) : nullptr;
     bool may_pass =
-        run->reasons.count == 0 && (run->verdict == VERDICT_PASS || scenario->known_why != NULL);
-    run->unearned = may_pass ? verdict_find_unearned_in_pools(&review, run) : NULL;
+        run->reasons.count == 0 && (run->verdict == VERDICT_PASS || scenario->known_why != nullptr);
+    run->unearned = may_pass ? verdict_find_unearned_in_pools(&review, run) : nullptr;
     run->commits = verdict_find_commits(&review);
     verdict_keep_damage(&review, run);
 }

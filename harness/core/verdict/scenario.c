@@ -38,24 +38,24 @@ static const struct expectation_result *result_in_run(const struct run_result *r
             return &run->results[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct expectation_result worst_of_runs(const struct scenario_result *result,
                                                const struct expectation *expectation)
 {
-    const struct expectation_result *worst = NULL;
+    const struct expectation_result *worst = nullptr;
 
     for (size_t i = 0; i < result->run_count; i++) {
         const struct expectation_result *own = result_in_run(&result->runs[i], expectation);
-        if (own == NULL || !verdict_run_counts(&result->runs[i])) {
+        if (own == nullptr || !verdict_run_counts(&result->runs[i])) {
             continue;
         }
-        if (worst == NULL || verdict_is_worse(own, worst)) {
+        if (worst == nullptr || verdict_is_worse(own, worst)) {
             worst = own;
         }
     }
-    if (worst == NULL) {
+    if (worst == nullptr) {
         struct figure absent = {.state = FIGURE_ABSENT};
         struct expectation_result none = verdict_judge(expectation, absent, 0);
         none.run = UINT32_MAX;
@@ -195,7 +195,7 @@ static void doubt_unearned(struct arena *arena, const struct scenario_result *re
     for (size_t i = 0; pooled->verdict == VERDICT_PASS && i < result->run_count; i++) {
         const struct run_result *run = &result->runs[i];
         const char *why = verdict_why_unearned(result, run, bound);
-        if (why != NULL && verdict_run_counts(run)) {
+        if (why != nullptr && verdict_run_counts(run)) {
             pooled->is_unearned = true;
             pooled->verdict = VERDICT_INCONCLUSIVE;
             pooled->reason = REASON_NOT_MEASURED;
@@ -226,7 +226,7 @@ static struct expectation_result judge_pooled(struct arena *arena,
         pooled.verdict = VERDICT_INCONCLUSIVE;
         pooled.reason = doubt;
     }
-    if (pooled.reason == REASON_NOT_MEASURED && pooled.why == NULL) {
+    if (pooled.reason == REASON_NOT_MEASURED && pooled.why == nullptr) {
         pooled.why =
             arena_printf(arena, "'%s' could not be measured in any run", expectation->name);
     } else if (pooled.reason == REASON_WITHIN_ERROR) {
@@ -236,7 +236,7 @@ static struct expectation_result judge_pooled(struct arena *arena,
                                   expectation->name,
                                   verdict_figure_text(arena, expectation->metric, actual.figure),
                                   expectation->limit_text, verdict_nanos_text(arena, actual.error));
-    } else if (pooled.verdict == VERDICT_FAIL && pooled.why == NULL) {
+    } else if (pooled.verdict == VERDICT_FAIL && pooled.why == nullptr) {
         pooled.why = arena_printf(arena, "pooled from %zu", actual.n);
     }
     return pooled;
@@ -269,7 +269,7 @@ static void judge_expectations(struct arena *arena, struct scenario_result *resu
         result->results[i] = judge_pooled(arena, result, expectation);
         const char *not_shown =
             verdict_set_aside(arena, scenario, worst_downtime(result), &result->results[i]);
-        if (not_shown != NULL) {
+        if (not_shown != nullptr) {
             reason_list_add(&result->reasons, arena, REASON_NOT_SHOWN,
                             reason_code(REASON_NOT_SHOWN), not_shown);
             result->verdict = worse_verdict(result->verdict, VERDICT_SKIPPED);
@@ -278,7 +278,7 @@ static void judge_expectations(struct arena *arena, struct scenario_result *resu
             continue;
         }
         result->verdict = worse_verdict(result->verdict, result->results[i].verdict);
-        if (result->results[i].why != NULL && result->results[i].reason != REASONS) {
+        if (result->results[i].why != nullptr && result->results[i].reason != REASONS) {
             reason_list_add(&result->reasons, arena, result->results[i].reason,
                             reason_code(result->results[i].reason), result->results[i].why);
         }
@@ -433,7 +433,7 @@ static void doubt_commits(struct arena *arena, struct scenario_result *result)
 {
     const char *text = verdict_untried_commit(arena, result);
 
-    if (text != NULL && (result->verdict == VERDICT_PASS || result->verdict == VERDICT_KNOWN)) {
+    if (text != nullptr && (result->verdict == VERDICT_PASS || result->verdict == VERDICT_KNOWN)) {
         reason_list_add(&result->reasons, arena, REASON_FAULT_UNCONFIRMED,
                         reason_code(REASON_FAULT_UNCONFIRMED), text);
         result->verdict = VERDICT_INCONCLUSIVE;
@@ -465,7 +465,7 @@ void verdict_scenario(struct arena *arena, struct scenario_result *result)
     judge_expectations(arena, result);
     doubt_chance(arena, result);
     if (is_interrupted(result)) { /* then it could not show what it announces */
-        bool announces = scenario->must != MUST_NOTHING || scenario->known_why != NULL;
+        bool announces = scenario->must != MUST_NOTHING || scenario->known_why != nullptr;
         result->verdict = announces ? VERDICT_INCONCLUSIVE : result->verdict;
         return;
     }
@@ -476,7 +476,7 @@ void verdict_scenario(struct arena *arena, struct scenario_result *result)
         verdict_apply_must(arena, result);
         return;
     }
-    if (scenario->known_why != NULL) {
+    if (scenario->known_why != nullptr) {
         verdict_apply_known_issue(arena, result);
         doubt_chance(arena, result);
     }

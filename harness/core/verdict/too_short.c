@@ -6,14 +6,14 @@
 
 /* A program of the user's that is told to end may be back before anybody could have shown to have
    recovered within the bound: that takes the time of the bound and a quiet second behind it. So may
-   one that seldom syncs, and a name may move on as soon. Returns what to do about it, or NULL if
+   one that seldom syncs, and a name may move on as soon. Returns what to do about it, or nullptr if
    that was not so. */
 static const char *early_return_advice(const struct review *review,
                                        const struct expectation *expectation,
                                        const struct disturbance *disturbance)
 {
     if (disturbance->end - disturbance->onset >= nanos_add(expectation->limit, QUIET_NS)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[disturbance->faults[i]];
@@ -31,7 +31,7 @@ static const char *early_return_advice(const struct review *review,
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Where callers are rare, the ten of a quiet stretch take longer than a second. Returns how long
@@ -64,10 +64,10 @@ const char *verdict_why_too_short(const struct review *review,
 
     if (expectation->metric != METRIC_SWITCHOVER ||
         disturbance->figures[METRIC_SWITCHOVER].state != FIGURE_UNRECOVERED) {
-        return NULL;
+        return nullptr;
     }
     const char *advice = early_return_advice(review, expectation, disturbance);
-    if (advice != NULL) {
+    if (advice != nullptr) {
         uint32_t first = review->measurement->faults[disturbance->faults[0]].fault;
         bool is_cut = disturbance->end == review->measurement->traffic_end;
         const char *over = review->scenario->faults[first].kind == FAULT_NAME ? "the move was over"
@@ -80,7 +80,7 @@ const char *verdict_why_too_short(const struct review *review,
     }
     nanos needed = time_for_rare_callers(review, expectation->limit, index);
     return needed == 0
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena,
                               "too few requests or events came to show that callers had recovered; "
                               "let fault and traffic last for %s, or let them come more often",

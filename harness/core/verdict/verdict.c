@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 const char *verdict_word(enum verdict verdict)
@@ -57,7 +58,7 @@ static int64_t subtract_saturated(int64_t a, int64_t b)
 {
     int64_t difference = 0;
 
-    if (__builtin_sub_overflow(a, b, &difference)) {
+    if (ckd_sub(&difference, a, b)) {
         return a < b ? INT64_MIN : INT64_MAX;
     }
     return difference;

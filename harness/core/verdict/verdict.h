@@ -9,7 +9,6 @@
 #include "core/measure/measure.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -49,7 +48,7 @@ struct expectation_result {
     enum reason reason;   /* of INCONCLUSIVE, else REASONS */
     uint32_t run;         /* index of the run; UINT32_MAX: pooled over all */
     uint32_t disturbance; /* index, DISTURBANCE_NONE */
-    const char *why;      /* a sentence; NULL where figure and limit say it all */
+    const char *why;      /* a sentence; nullptr where figure and limit say it all */
     bool is_unearned;     /* a pool keeps the bound only by figures that prove nothing */
 };
 
@@ -74,13 +73,13 @@ struct run_result {
     struct expectation_result
         *results; /* one a (not pooled) expectation of the scenario, in its order */
     size_t result_count;
-    const struct spoiled_commits *commits; /* by fault; NULL: no bound depends on them */
-    const char *const *unearned;           /* by pooled bound: why it is not proved here; NULL */
-    const char *harm_beside_noise;         /* that no expectation bounds; NULL */
-    const char *seen_by_relays;            /* such harm in a run that they changed; NULL */
-    const char *unfelt_at_relays;          /* why a fault of that run showed nothing; NULL */
-    const char *false_successes;           /* what its figures hide, whatever the verdict; NULL */
-    struct reason_list notes;              /* they change no verdict */
+    const struct spoiled_commits *commits; /* by fault; nullptr: no bound depends on them */
+    const char *const *unearned;           /* by pooled bound: why it is not proved here; nullptr */
+    const char *harm_beside_noise;         /* that no expectation bounds; nullptr */
+    const char *seen_by_relays;            /* such harm in a run that they changed; nullptr */
+    const char *unfelt_at_relays;          /* why a fault of that run showed nothing; nullptr */
+    const char *false_successes; /* what its figures hide, whatever the verdict; nullptr */
+    struct reason_list notes;    /* they change no verdict */
     struct measurement measurement;
     nanos wall_ns;            /* of the run, preparation and clean-up included; 0 in simulation */
     int64_t started_realtime; /* 0 in simulation */
@@ -111,17 +110,18 @@ struct scenario_result {
     size_t result_count;
     bool must_unmet; /* `must` not met, or a known_issue passed or failed otherwise */
     bool interrupted;
-    const struct cause_list *causes; /* core/cause/cause.h; NULL: nobody looked */
+    const struct cause_list *causes; /* core/cause/cause.h; nullptr: nobody looked */
     bool simulated;                  /* in virtual time */
     int64_t started_realtime;        /* nanoseconds; 0 in simulation */
     nanos wall_ns;                   /* 0 in simulation */
+    const char *options; /* of the command line, that another run like this needs too; nullptr or
+                            "": none */
     const char
-        *options; /* of the command line, that another run like this needs too; NULL or "": none */
-    const char *again; /* the whole command that does this again; NULL: as options and file tell */
+        *again; /* the whole command that does this again; nullptr: as options and file tell */
     const char *const *settings; /* KEY=VALUE of --set */
     size_t setting_count;
     uint16_t port_base; /* of --port-base; 0: none */
-    const char *client; /* of --client; NULL: none */
+    const char *client; /* of --client; nullptr: none */
 };
 
 /* By how much a figure misses the limit, in the metric's unit: 0 or less if it keeps it, at least 1

@@ -7,7 +7,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct bucket {

@@ -14,7 +14,7 @@ struct wire_fault *relay_faults_add(struct relay_faults *faults, const struct pr
 {
     if (!shaper_knows(order) || faults->count == RELAY_FAULTS_MAX ||
         find(faults, order->fault) < faults->count) {
-        return NULL;
+        return nullptr;
     }
     struct wire_fault *fault = ARENA_NEW(faults->arena, struct wire_fault);
     fault->order = *order;
@@ -26,7 +26,7 @@ struct wire_fault *relay_faults_remove(struct relay_faults *faults, uint32_t num
 {
     size_t place = find(faults, number);
     if (place == faults->count) {
-        return NULL;
+        return nullptr;
     }
     struct wire_fault *removed = faults->items[place];
     faults->count--;
@@ -43,13 +43,13 @@ bool relay_faults_grip(struct relay_faults *faults, struct wire_fault *fault, ui
         return false;
     }
     struct grip *grip = faults->free_grips;
-    if (grip == NULL) {
+    if (grip == nullptr) {
         grip = ARENA_NEW(faults->arena, struct grip);
     } else {
         faults->free_grips = grip->next;
     }
     *grip = (struct grip){.fault = fault, .from_bytes = from_bytes};
-    while (*grips != NULL) {
+    while (*grips != nullptr) {
         grips = &(*grips)->next;
     }
     *grips = grip;
@@ -59,11 +59,11 @@ bool relay_faults_grip(struct relay_faults *faults, struct wire_fault *fault, ui
 bool relay_faults_release(struct relay_faults *faults, const struct wire_fault *fault,
                           struct grip **grips)
 {
-    while (*grips != NULL && (*grips)->fault != fault) {
+    while (*grips != nullptr && (*grips)->fault != fault) {
         grips = &(*grips)->next;
     }
     struct grip *grip = *grips;
-    if (grip == NULL) {
+    if (grip == nullptr) {
         return false;
     }
     *grips = grip->next;
@@ -74,7 +74,7 @@ bool relay_faults_release(struct relay_faults *faults, const struct wire_fault *
 
 void relay_faults_release_all(struct relay_faults *faults, struct grip **grips)
 {
-    while (*grips != NULL) {
+    while (*grips != nullptr) {
         (void)relay_faults_release(faults, (*grips)->fault, grips);
     }
 }

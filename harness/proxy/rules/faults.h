@@ -16,10 +16,10 @@ struct relay_faults {
     struct grip *free_grips;
 };
 
-/* Returns NULL for an order that makes no sense: wrong numbers, a fault that is there, or too
+/* Returns nullptr for an order that makes no sense: wrong numbers, a fault that is there, or too
    many. */
 struct wire_fault *relay_faults_add(struct relay_faults *faults, const struct proxy_fault *order);
-/* Returns the fault, which stays in memory, or NULL if there is none of that number. */
+/* Returns the fault, which stays in memory, or nullptr if there is none of that number. */
 struct wire_fault *relay_faults_remove(struct relay_faults *faults, uint32_t number);
 
 /* Gives the fault a grip on a connection, if it hits that one. Returns whether it does. from_bytes:

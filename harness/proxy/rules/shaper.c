@@ -27,8 +27,8 @@ void shaper_init(struct shaper *shaper, enum proxy_direction direction, uint64_t
     prng_init(&shaper->prng, seed, direction);
 }
 
-/* The place of a grip of that kind; NULL if it has no effect in this direction: all but throttle,
-   slow_close and cut_off are about what the node sends. */
+/* The place of a grip of that kind; nullptr if it has no effect in this direction: all but
+   throttle, slow_close and cut_off are about what the node sends. */
 static struct grip **place_of(struct shaper *shaper, enum proxy_fault_kind kind)
 {
     struct shape *shape = &shaper->shape;
@@ -42,15 +42,15 @@ static struct grip **place_of(struct shaper *shaper, enum proxy_fault_kind kind)
     case PROXY_FAULT_CUT_OFF:
         return &shape->cut_off;
     case PROXY_FAULT_DELAY:
-        return outward ? &shape->delay : NULL;
+        return outward ? &shape->delay : nullptr;
     case PROXY_FAULT_CORRUPT:
-        return outward ? &shape->corrupt : NULL;
+        return outward ? &shape->corrupt : nullptr;
     case PROXY_FAULT_RESET:
-        return outward ? &shape->reset : NULL;
+        return outward ? &shape->reset : nullptr;
     case PROXY_FAULT_KINDS:
         break;
     }
-    return NULL;
+    return nullptr;
 }
 
 void shaper_follow(struct shaper *shaper, struct grip *grips, nanos now)
@@ -58,15 +58,15 @@ void shaper_follow(struct shaper *shaper, struct grip *grips, nanos now)
     const struct grip *throttle = shaper->shape.throttle;
 
     shaper->shape = (struct shape){.plain = true};
-    for (struct grip *grip = grips; grip != NULL; grip = grip->next) {
+    for (struct grip *grip = grips; grip != nullptr; grip = grip->next) {
         struct grip **place = place_of(shaper, grip->fault->order.kind);
 
-        if (place != NULL) {
+        if (place != nullptr) {
             *place = grip;
             shaper->shape.plain = shaper->shape.plain && place == &shaper->shape.slow_close;
         }
     }
-    if (shaper->shape.throttle != NULL && shaper->shape.throttle != throttle) {
+    if (shaper->shape.throttle != nullptr && shaper->shape.throttle != throttle) {
         shaper->bucket = bucket_of(shaper->shape.throttle->fault->order.rate_bytes, now);
     }
 }
@@ -83,7 +83,7 @@ static void touch(struct grip *grip)
 static uint64_t left_before_reset(const struct shaper *shaper)
 {
     const struct grip *reset = shaper->shape.reset;
-    if (reset == NULL) {
+    if (reset == nullptr) {
         return UINT64_MAX;
     }
     uint64_t passed = shaper->passed - reset->from_bytes;
@@ -108,11 +108,11 @@ struct shaper_answer shaper_ask(struct shaper *shaper, nanos now)
     if (shaper_resets(shaper)) {
         return (struct shaper_answer){.way = SHAPER_RESET};
     }
-    if (shaper->shape.cut_off != NULL) { /* Any long time will do: its end wakes the flow. */
+    if (shaper->shape.cut_off != nullptr) { /* Any long time will do: its end wakes the flow. */
         touch(shaper->shape.cut_off);
         return (struct shaper_answer){.way = SHAPER_WAIT, .again_at = now + NANOS_PER_HOUR};
     }
-    if (throttle != NULL) {
+    if (throttle != nullptr) {
         uint64_t tokens = bucket_tokens(&shaper->bucket, now);
         if (bucket_is_low(&shaper->bucket)) {
             touch(throttle);
@@ -149,19 +149,19 @@ nanos shaper_hold(struct shaper *shaper, nanos due)
 {
     struct grip *slow_close = shaper->shape.slow_close;
 
-    return slow_close == NULL ? 0 : later(shaper, slow_close, due);
+    return slow_close == nullptr ? 0 : later(shaper, slow_close, due);
 }
 
 nanos shaper_take(struct shaper *shaper, nanos now, unsigned char *data, size_t size)
 {
     shaper->passed += size;
-    if (shaper->shape.throttle != NULL) {
+    if (shaper->shape.throttle != nullptr) {
         bucket_take(&shaper->bucket, size);
     }
-    if (shaper->shape.corrupt != NULL) {
+    if (shaper->shape.corrupt != nullptr) {
         corrupt(shaper, data, size);
     }
-    nanos due = shaper->shape.delay == NULL ? now : later(shaper, shaper->shape.delay, now);
+    nanos due = shaper->shape.delay == nullptr ? now : later(shaper, shaper->shape.delay, now);
     shaper->last_due = nanos_max(shaper->last_due, due);
     return shaper->last_due;
 }

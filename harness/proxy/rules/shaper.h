@@ -12,7 +12,6 @@
 #include "ipc/proxy_control.h"
 #include "proxy/rules/bucket.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A fault in force at a relay. */
@@ -29,7 +28,7 @@ struct grip {
     bool touched;
 };
 
-/* The grips that count in one direction; NULL: none of that kind. */
+/* The grips that count in one direction; nullptr: none of that kind. */
 struct shape {
     struct grip *delay;
     struct grip *throttle;

@@ -122,7 +122,7 @@ static const char *find_new_damage(struct changes_span base, struct changes_span
             return archive_metric_word(metric);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool has_met_callers(struct changes_span span)
@@ -190,7 +190,7 @@ static struct changes_row row_of(struct arena *arena, struct changes_span base,
 
     row.base = side_of(arena, base, metric, values);
     row.head = side_of(arena, head, metric, values + row.base.sample.count);
-    row.by_run = row.base.missing + row.head.missing == 0 ? values : NULL;
+    row.by_run = row.base.missing + row.head.missing == 0 ? values : nullptr;
     return row;
 }
 
@@ -254,19 +254,19 @@ static bool has_runs_or_doubts(struct changes_span span)
 
 static int check_worlds(struct changes_span base, struct changes_span head, struct error *reterr)
 {
-    const struct archive_report *real = NULL;
-    const struct archive_report *simulated = NULL;
+    const struct archive_report *real = nullptr;
+    const struct archive_report *simulated = nullptr;
 
     for (size_t i = 0; i < base.count + head.count; i++) {
         const struct archive_report *report =
             i < base.count ? &base.items[i] : &head.items[i - base.count];
-        if (report->started_at == NULL) {
+        if (report->started_at == nullptr) {
             simulated = report;
         } else {
             real = report;
         }
     }
-    if (real == NULL || simulated == NULL) {
+    if (real == nullptr || simulated == nullptr) {
         return 0;
     }
     return error_plain(reterr,
@@ -300,7 +300,7 @@ static int add_scenario(struct changes *changes, struct arena *arena, struct cha
             changes->lacks_worst_runs |= share_of_stuck(head, i) > 2 * share_of_stuck(base, i);
         }
         changes->is_unproved |= has_grown_flaw(base, head);
-        if (changes->new_damage == NULL) {
+        if (changes->new_damage == nullptr) {
             changes->new_damage = find_new_damage(base, head);
         }
         changes->is_untried |= !one_empty && has_met_callers(base) &&
@@ -408,5 +408,5 @@ bool changes_is_open(const struct changes *changes)
     return changes->total.worse == 0 &&
            (changes->total.too_few > 0 || changes->unusable > 0 || changes->compared == 0 ||
             changes->has_death || changes->lacks_worst_runs || changes->is_unproved ||
-            changes->new_damage != NULL || changes->is_untried);
+            changes->new_damage != nullptr || changes->is_untried);
 }

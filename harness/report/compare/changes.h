@@ -14,7 +14,7 @@ struct changes_side {
 struct changes_row {
     enum archive_metric metric;
     struct changes_side base, head;
-    const double *by_run;         /* of both, in their order; NULL: some run has no such figure */
+    const double *by_run; /* of both, in their order; nullptr: some run has no such figure */
     struct compare_answer answer; /* ABSENT: one side has no figure */
 };
 
@@ -34,7 +34,7 @@ struct changes {
     size_t count;
     struct compare_total total;
     double threshold;
-    const char *new_damage; /* a metric of harm to data whose bound only HEAD misses; NULL */
+    const char *new_damage; /* a metric of harm to data whose bound only HEAD misses; nullptr */
     size_t compared;        /* scenarios that have a row with figures of both sides */
     size_t unusable;        /* scenarios of both sides, one of which has no run that counts */
     bool has_death; /* of a node, in a run of HEAD that is left out, or of HEAD's client alone */

@@ -37,7 +37,7 @@ static const char *version_of(const struct archive_report *report)
     return report->version;
 }
 
-/* The first text of either side that the first report of BASE does not have; NULL: all agree. */
+/* The first text of either side that the first report of BASE does not have; nullptr: all agree. */
 static const char *other_text(struct changes_span base, struct changes_span head,
                               const char *(*text_of)(const struct archive_report *))
 {
@@ -48,7 +48,7 @@ static const char *other_text(struct changes_span base, struct changes_span head
             return text_of(report);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *settings_text(const char *settings)
@@ -59,22 +59,22 @@ static const char *settings_text(const char *settings)
 static void note_differences(struct notes *notes, struct changes_span base,
                              struct changes_span head)
 {
-    if (other_text(base, head, sha256_of) != NULL) {
+    if (other_text(base, head, sha256_of) != nullptr) {
         add_note(notes, TEXT_SCENARIO_CHANGED);
     }
     const char *other = other_text(base, head, settings_of);
-    if (other != NULL) {
+    if (other != nullptr) {
         add_note(notes,
                  arena_printf(notes->arena, TEXT_SETTINGS_DIFFER,
                               settings_text(settings_of(&base.items[0])), settings_text(other)));
     }
     other = other_text(base, head, machine_of);
-    if (other != NULL) {
+    if (other != nullptr) {
         add_note(notes, arena_printf(notes->arena, TEXT_MACHINES_DIFFER, machine_of(&base.items[0]),
                                      other));
     }
     other = other_text(base, head, version_of);
-    if (other != NULL) {
+    if (other != nullptr) {
         add_note(notes, arena_printf(notes->arena, TEXT_VERSIONS_DIFFER, version_of(&base.items[0]),
                                      other));
     }

@@ -180,7 +180,7 @@ const char *changes_words_verdict(struct arena *arena, const struct changes *cha
     if (changes->is_unproved) {
         return arena_printf(arena, TEXT_UNPROVED_IN_HEAD, better);
     }
-    if (changes->new_damage != NULL) {
+    if (changes->new_damage != nullptr) {
         return arena_printf(arena, TEXT_DAMAGE_IN_HEAD, changes->new_damage, better);
     }
     if (changes->is_untried) {
@@ -194,7 +194,7 @@ const char *changes_words_method(struct arena *arena, const struct changes *chan
     size_t family = changes->total.family;
 
     if (family == 0) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(arena, TEXT_FIGURES_TESTED, family, TEXT_PLURAL(family),
                         family == 1 ? "" : TEXT_TOGETHER);
@@ -210,7 +210,7 @@ const char *changes_words_needed(struct arena *arena, const struct changes *chan
     size_t runs = changes->total.runs_needed;
 
     if (runs == 0) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(arena, TEXT_RUNS_NEEDED, runs, runs);
 }
@@ -225,5 +225,5 @@ const char *changes_words_scatter(const struct changes *changes)
             }
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -24,12 +24,12 @@ const char *changes_words_outcome(struct arena *arena, const struct compare_answ
 
 /* "WORSE: 2 figures", "nothing is worse", "too few runs to say"; one line. */
 const char *changes_words_verdict(struct arena *arena, const struct changes *changes);
-/* How it was decided; NULL: nothing was to be tested. */
+/* How it was decided; nullptr: nothing was to be tested. */
 const char *changes_words_method(struct arena *arena, const struct changes *changes);
 const char *changes_words_limits(struct arena *arena, const struct changes *changes);
-/* How many runs would do; NULL: there are enough. */
+/* How many runs would do; nullptr: there are enough. */
 const char *changes_words_needed(struct arena *arena, const struct changes *changes);
-/* What "finds from" says; NULL: no figure scatters so widely. */
+/* What "finds from" says; nullptr: no figure scatters so widely. */
 const char *changes_words_scatter(const struct changes *changes);
 
 #endif

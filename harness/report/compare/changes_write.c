@@ -21,13 +21,13 @@ static struct closing closing_of(struct arena *arena, const struct changes *chan
     const char *method = changes_words_method(arena, changes);
     struct closing closing = {.lines = {changes_words_verdict(arena, changes)}, .count = 1};
 
-    if (needed != NULL) {
+    if (needed != nullptr) {
         closing.lines[closing.count++] = needed;
     }
-    if (scatter != NULL) {
+    if (scatter != nullptr) {
         closing.lines[closing.count++] = scatter;
     }
-    if (method != NULL) {
+    if (method != nullptr) {
         closing.lines[closing.count++] = method;
         closing.lines[closing.count++] = changes_words_limits(arena, changes);
     }

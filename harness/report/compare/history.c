@@ -18,14 +18,14 @@
 
 static bool is_of(const struct archive_report *a, const struct archive_report *b)
 {
-    return text_equal(a->name, b->name) && (a->started_at == NULL) == (b->started_at == NULL);
+    return text_equal(a->name, b->name) && (a->started_at == nullptr) == (b->started_at == nullptr);
 }
 
 bool history_next(const struct archive *archive, struct history_series *series)
 {
     const struct archive_report *end = archive->items + archive->count;
     const struct archive_report *begin =
-        series->reports == NULL ? archive->items : series->reports + series->count;
+        series->reports == nullptr ? archive->items : series->reports + series->count;
 
     *series = (struct history_series){.reports = begin};
     while (begin + series->count < end && is_of(begin, begin + series->count)) {
@@ -139,7 +139,7 @@ static void put_title(const struct history_drawing *drawing)
 
     (void)fprintf(drawing->out, TEXT_REPORTS_OF, utf8_printable(drawing->arena, first->name),
                   series->count, TEXT_PLURAL(series->count));
-    if (first->started_at == NULL) {
+    if (first->started_at == nullptr) {
         (void)fputs(TEXT_IN_FILE_ORDER, drawing->out);
     } else if (series->count == 1) {
         (void)fprintf(drawing->out, ", %.10s", utf8_printable(drawing->arena, first->started_at));
@@ -173,7 +173,7 @@ static void put_series(const struct history_drawing *drawing)
 void history_write_text(FILE *out, struct arena *arena, const struct archive *archive,
                         struct history_look look)
 {
-    struct history_series series = {.reports = NULL};
+    struct history_series series = {.reports = nullptr};
     struct history_drawing drawing = {
         .out = out, .arena = arena, .series = &series, .plain = look.plain};
 
@@ -229,7 +229,7 @@ static json_t *json_of_series(const struct history_series *series)
         value_push(reports, json_of_report(&series->reports[i]));
     }
     value_put(object, "name", value_text(series->reports[0].name));
-    value_put(object, "simulated", json_boolean(series->reports[0].started_at == NULL));
+    value_put(object, "simulated", json_boolean(series->reports[0].started_at == nullptr));
     value_put(object, "switchover_ms", json_of_summary(series, HISTORY_SWITCHOVER));
     value_put(object, "outage_ms", json_of_summary(series, HISTORY_OUTAGE));
     value_put(object, "reports", reports);
@@ -238,7 +238,7 @@ static json_t *json_of_series(const struct history_series *series)
 
 void history_write_json(FILE *out, const struct archive *archive)
 {
-    struct history_series series = {.reports = NULL};
+    struct history_series series = {.reports = nullptr};
     json_t *object = json_object();
     json_t *scenarios = json_array();
 

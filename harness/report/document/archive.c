@@ -40,7 +40,7 @@ static bool has_fault_met_callers(const struct document_run *run, const char *id
 /* What chaos draws is another fault in each run. */
 static bool is_written(const char *fault)
 {
-    return fault != NULL && !text_has_prefix(fault, "chaos-");
+    return fault != nullptr && !text_has_prefix(fault, "chaos-");
 }
 
 static struct archive_run run_of(const struct document_run *run)
@@ -121,7 +121,7 @@ static bool is_compared(const struct document_expectation *bound, const struct d
     bool is_figure_kept = bound->actual.state == DOCUMENT_VALUE && bound->op[0] == '<' &&
                           bound->actual.value < bound->limit;
     const char *rank = strchr(bound->metric, '.');
-    bool is_of_worst = bound->fault == NULL && (rank == NULL || text_equal(rank, ".max"));
+    bool is_of_worst = bound->fault == nullptr && (rank == nullptr || text_equal(rank, ".max"));
 
     return index_of(bound->metric) < ARCHIVE_METRICS && !is_figure_kept &&
            (is_of_worst || run->disturbance_count <= 1);
@@ -152,7 +152,7 @@ static void take_flaws(struct arena *arena, const struct document *document, siz
             count_flaw(arena, reasons[i], run, ret);
         }
     }
-    if (document->runs[run].false_successes != NULL) {
+    if (document->runs[run].false_successes != nullptr) {
         count_flaw(arena, "false_successes", run, ret);
     }
     for (size_t i = 0; i < document->expectation_count; i++) {
@@ -205,7 +205,7 @@ static void take_runs(struct arena *arena, const struct document *document,
 
 static const char *copy_text(struct arena *arena, const char *text)
 {
-    return text == NULL ? NULL : arena_copy(arena, text, strlen(text));
+    return text == nullptr ? nullptr : arena_copy(arena, text, strlen(text));
 }
 
 static const char *join_texts(struct arena *arena, const struct document_texts *texts)
@@ -357,9 +357,9 @@ static int by_name_and_start(const void *left, const void *right)
     int order = strcmp(a->name, b->name);
 
     if (order == 0) {
-        order = (a->started_at == NULL) - (b->started_at == NULL);
+        order = (a->started_at == nullptr) - (b->started_at == nullptr);
     }
-    if (order == 0 && a->started_at != NULL) {
+    if (order == 0 && a->started_at != nullptr) {
         order = strcmp(a->started_at, b->started_at);
     }
     return order != 0 ? order : strcmp(a->path, b->path);

@@ -9,7 +9,6 @@
 #include "report/document/document.h"
 #include "report/words/told.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* The first three are those of a run's worst active disturbance, the others the run's own. */
@@ -72,13 +71,13 @@ enum { ARCHIVE_STUCK_REASONS = 6 };
 
 struct archive_report {
     const char *path;
-    const char *page; /* its page, by a path from where the archive is shown; NULL: not known */
+    const char *page; /* its page, by a path from where the archive is shown; nullptr: not known */
     const char *name; /* of the scenario */
     const char *sha256, *seed;
     const char *settings;   /* of --set, in one line; "" */
     const char *machine;    /* "4 processors, Linux 6.1" */
     const char *version;    /* of the bascule that wrote it */
-    const char *started_at; /* NULL: simulated */
+    const char *started_at; /* nullptr: simulated */
     const char *verdict;
     enum told_verdict told;
     double target_ms; /* what a switchover should stay below */

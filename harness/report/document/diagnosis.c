@@ -7,7 +7,7 @@ struct diagnosis diagnosis_read(const struct place *top)
 {
     struct diagnosis diagnosis = {.cause_count = 0};
 
-    if (json_object_get(top->value, "causes") == NULL) {
+    if (json_object_get(top->value, "causes") == nullptr) {
         return diagnosis;
     }
     struct place list = take_list(top, "causes", &diagnosis.cause_count);
@@ -25,7 +25,7 @@ struct diagnosis diagnosis_read(const struct place *top)
         };
     }
     diagnosis.causes = causes;
-    if (json_object_get(top->value, "cure") != NULL) {
+    if (json_object_get(top->value, "cure") != nullptr) {
         struct place place = take_object(top, "cure");
         diagnosis.cure = (struct document_cure){
             .settings = take_texts(&place, "settings"),
@@ -40,7 +40,7 @@ struct diagnosis diagnosis_of_text(struct arena *arena, const char *text)
 {
     struct error error = {.text = ""};
     struct taking taking = {.arena = arena, .path = "", .reterr = &error};
-    json_t *json = json_loads(text, 0, NULL);
+    json_t *json = json_loads(text, 0, nullptr);
     struct diagnosis diagnosis = diagnosis_read(&(struct place){.taking = &taking, .value = json});
 
     json_decref(json);

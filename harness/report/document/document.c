@@ -10,7 +10,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-const char *const document_verdicts[] = {"pass", "fail", "known", "inconclusive", "skipped", NULL};
+const char *const document_verdicts[] = {"pass",         "fail",    "known",
+                                         "inconclusive", "skipped", nullptr};
 
 /* ---- Small things of report and run ---- */
 
@@ -41,10 +42,10 @@ static void read_scenario(const struct place *top, struct document *ret)
 {
     struct place place = take_object(top, "scenario");
     const char *description = take_text_if_there(&place, "description");
-    bool has_instances = take_member(&place, "instances").value != NULL;
+    bool has_instances = take_member(&place, "instances").value != nullptr;
 
     ret->name = take_text(&place, "name");
-    ret->description = description == NULL ? "" : description;
+    ret->description = description == nullptr ? "" : description;
     ret->profile = take_text_if_there(&place, "profile");
     ret->instances = has_instances ? take_count(&place, "instances") : 0;
     ret->file = take_text(&place, "file");
@@ -70,8 +71,8 @@ static struct document_texts read_containers(const struct place *environment)
         struct place item = take_item(&list, i);
         const char *version = take_text_or_null(&item, "version");
         lines[i] = arena_printf(arena, "%s: %s%s%s, %.19s", take_text(&item, "name"),
-                                take_text(&item, "image"), version != NULL ? ", version " : "",
-                                version != NULL ? version : "", take_text(&item, "id"));
+                                take_text(&item, "image"), version != nullptr ? ", version " : "",
+                                version != nullptr ? version : "", take_text(&item, "id"));
     }
     return (struct document_texts){.items = lines, .count = count};
 }
@@ -87,13 +88,13 @@ static void read_surroundings(const struct place *top, struct document *ret)
     ret->kernel = take_text(&environment, "kernel");
     ret->cpus = take_count(&environment, "cpus");
     ret->isolation = take_text(&environment, "isolation");
-    if (json_object_get(environment.value, "containers") != NULL) {
+    if (json_object_get(environment.value, "containers") != nullptr) {
         ret->containers = read_containers(&environment);
     }
     ret->started_at = take_text_or_null(top, "started_at");
     ret->wall_ms = take_figure(top, "wall_ms");
     ret->logs = take_text_or_null(top, "logs");
-    if (json_object_get(top->value, "notes") != NULL) {
+    if (json_object_get(top->value, "notes") != nullptr) {
         ret->notes = take_texts(top, "notes");
     }
 }
@@ -102,7 +103,7 @@ static void read_known_issue(const struct place *top, struct document *ret)
 {
     struct place place = take_member(top, "known_issue");
 
-    if (place.value == NULL) {
+    if (place.value == nullptr) {
         take_complain(&place, "is missing");
     } else if (!json_is_null(place.value)) {
         ret->known_why = take_text(&place, "why");
@@ -112,8 +113,8 @@ static void read_known_issue(const struct place *top, struct document *ret)
 
 static void read_expectations(const struct place *top, struct document *ret)
 {
-    static const char *const verdicts[] = {"pass", "fail", "inconclusive", "skipped", NULL};
-    static const char *const ops[] = {"<", "<=", "==", ">=", ">", NULL};
+    static const char *const verdicts[] = {"pass", "fail", "inconclusive", "skipped", nullptr};
+    static const char *const ops[] = {"<", "<=", "==", ">=", ">", nullptr};
     struct place list = take_list(top, "expectations", &ret->expectation_count);
     struct document_expectation *expectations =
         ARENA_ARRAY(top->taking->arena, struct document_expectation, ret->expectation_count + 1);
@@ -201,14 +202,14 @@ int document_read(struct document *ret, struct arena *arena, const char *path, s
 {
     json_t *json = report_file_read(arena, path, reterr);
 
-    return json == NULL ? -1 : read_report(ret, arena, path, json, reterr);
+    return json == nullptr ? -1 : read_report(ret, arena, path, json, reterr);
 }
 
 void document_of_result(struct document *ret, struct arena *arena,
                         const struct scenario_result *result, const char *path)
 {
     const struct environment environment = {.isolation = result->simulated ? "simulation" : "none"};
-    json_t *json = report_json_value(result, &environment, NULL, true);
+    json_t *json = report_json_value(result, &environment, nullptr, true);
     struct error error = {.text = ""};
 
     CHECK(read_report(ret, arena, path, json, &error) == 0);

@@ -8,7 +8,6 @@
 #include "base/arena.h"
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -46,17 +45,17 @@ struct document_expectation {
     const char *op;
     const char *expected; /* op and limit as the scenario writes them: "at least 99.9%" */
     const char *verdict;  /* pass, fail, inconclusive */
-    const char *fault;    /* id; NULL: of the run */
+    const char *fault;    /* id; nullptr: of the run */
     double limit;
     double error;                  /* how far noise may have moved the actual value */
     struct document_figure actual; /* in the metric's unit as the report has it */
     int64_t run;                   /* index; -1: over all runs */
-    const char *why;               /* a sentence, where figure and limit do not say it all; NULL */
+    const char *why; /* a sentence, where figure and limit do not say it all; nullptr */
 };
 
 struct document_cause {
     const char *code, *title, *evidence, *change;
-    const char *way;                /* of one request; NULL */
+    const char *way;                /* of one request; nullptr */
     struct document_texts explains; /* names of expectations */
 };
 
@@ -80,9 +79,9 @@ struct document_fault {
     const char *params; /* one line for people: "status 503, path /a"; "" if none */
     double planned_ms;
     struct document_figure applied_ms, effective_ms, cleared_ms;
-    const char *confirmed_by; /* NULL: nothing did */
-    const char *refused;      /* why a client would not do it; NULL: none refused */
-    const char *caveat;       /* what the figures of an operation do not show; NULL: it is none */
+    const char *confirmed_by; /* nullptr: nothing did */
+    const char *refused;      /* why a client would not do it; nullptr: none refused */
+    const char *caveat; /* what the figures of an operation do not show; nullptr: it is none */
     struct document_figure hits; /* ABSENT where they are not counted */
 };
 
@@ -91,7 +90,7 @@ struct document_disturbance {
     struct document_texts targets;
     struct document_texts served_by;
     const char *kind;
-    const char *unrecovered_why; /* NULL if recovered */
+    const char *unrecovered_why; /* nullptr if recovered */
     bool was_active;
     bool recovered;
     double onset_ms, end_ms;
@@ -169,7 +168,7 @@ struct document_access {
     int64_t value; /* the request that wrote it; -1: there is a word instead */
     const char *word;
     const char *kind;
-    const char *node; /* NULL: not known */
+    const char *node; /* nullptr: not known */
     double start_ms, end_ms;
 };
 
@@ -178,7 +177,7 @@ struct document_run {
     const char *seed; /* digits */
     const char *verdict;
     struct document_reasons reasons;
-    const char *false_successes; /* NULL: none are known */
+    const char *false_successes; /* nullptr: none are known */
     int64_t rerun_of;            /* -1: none */
     bool superseded;             /* another run took its place */
     const struct document_fault *faults;
@@ -217,11 +216,11 @@ struct document {
     const char *tool_version, *tool_commit;
     const char *name, *file, *sha256, *text; /* of the scenario */
     const char *description;                 /* "" if it has none */
-    const char *profile;                     /* of the client under test; NULL: not told */
+    const char *profile;                     /* of the client under test; nullptr: not told */
     int64_t instances;                       /* of it; 0: not told */
     struct document_texts settings;
     int64_t port_base;    /* -1: none was given */
-    const char *client;   /* of --client; NULL: none */
+    const char *client;   /* of --client; nullptr: none */
     bool starts_programs; /* of the user's, which whoever replays it has to agree to */
     const char *seed;
     double target_ms;
@@ -229,15 +228,15 @@ struct document {
     const char *os, *kernel, *isolation;
     struct document_texts containers; /* "api-1: api:2, version 2.0, sha256:6846c8a8a9b0" */
     int64_t cpus;
-    const char *started_at; /* NULL in simulation */
+    const char *started_at; /* nullptr in simulation */
     struct document_figure wall_ms;
     const char *verdict;
     struct document_reasons reasons;
-    const char *known_why; /* NULL: nothing is announced */
+    const char *known_why; /* nullptr: nothing is announced */
     struct document_texts known_fails;
     struct document_texts notes;
     struct diagnosis diagnosis;
-    const char *logs; /* a folder; NULL: none */
+    const char *logs; /* a folder; nullptr: none */
     const struct document_expectation *expectations;
     size_t expectation_count;
     const struct document_run *runs;

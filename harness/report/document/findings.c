@@ -28,7 +28,7 @@ static const char *listed(struct arena *arena, const char *const *names, size_t 
 static void add_line(struct finding *finding, const char *label, const char *text,
                      const char *options)
 {
-    if (text != NULL) {
+    if (text != nullptr) {
         finding->lines[finding->line_count++] = (struct finding_line){label, text, options};
     }
 }
@@ -44,12 +44,12 @@ static void add_cure(struct arena *arena, struct finding *finding, const struct 
                                shell_word(arena, cure->settings.items[i]));
     }
     if (cure->settings.count == 0) {
-        add_line(finding, "change (not tried)", group->cause->change, NULL);
+        add_line(finding, "change (not tried)", group->cause->change, nullptr);
     } else if (cure->holds) {
-        add_line(finding, "change", group->cause->change, NULL);
-        add_line(finding, "cure", was_told ? "as above" : cure->text, was_told ? NULL : options);
+        add_line(finding, "change", group->cause->change, nullptr);
+        add_line(finding, "cure", was_told ? "as above" : cure->text, was_told ? nullptr : options);
     } else {
-        add_line(finding, "no cure found", was_told ? "as above" : cure->text, NULL);
+        add_line(finding, "no cure found", was_told ? "as above" : cure->text, nullptr);
     }
 }
 
@@ -114,8 +114,8 @@ static struct finding finding_of(struct arena *arena, const struct group *group,
              group->count == 1
                  ? cause->evidence
                  : arena_printf(arena, "in %s, %s", group->example->name, cause->evidence),
-             NULL);
-    add_line(&finding, "one request", cause->way, NULL);
+             nullptr);
+    add_line(&finding, "one request", cause->way, nullptr);
     add_cure(arena, &finding, group, cure_was_told);
     return finding;
 }
@@ -150,7 +150,7 @@ struct findings findings_of(struct arena *arena, const struct finding_row *rows,
                                        all_known ? "known issues" : "failures");
     return (struct findings){.items = items,
                              .count = groups.count,
-                             .summary = told > 1 && groups.count > 0 ? summary : NULL};
+                             .summary = told > 1 && groups.count > 0 ? summary : nullptr};
 }
 
 struct findings findings_of_documents(struct arena *arena, const struct document *documents,

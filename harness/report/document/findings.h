@@ -18,7 +18,7 @@ struct finding {
     const char *where; /* the scenarios, or of a single one what it missed */
     struct finding_line {
         const char *label, *text;
-        const char *options; /* to be typed; NULL: none */
+        const char *options; /* to be typed; nullptr: none */
     } lines[FINDING_LINES_MAX];
     size_t line_count;
 };
@@ -26,7 +26,7 @@ struct finding {
 struct findings {
     const struct finding *items; /* that of most rows first, else in the order of the rows */
     size_t count;
-    const char *summary; /* "2 causes behind 34 of 35 failures"; NULL for one row */
+    const char *summary; /* "2 causes behind 34 of 35 failures"; nullptr for one row */
 };
 
 /* rows: those that missed something. */

@@ -119,7 +119,7 @@ static const char *version_of(struct arena *arena, const json_t *report)
     const char *version =
         json_string_value(json_object_get(json_object_get(report, "tool"), "version"));
 
-    return version == NULL ? "unknown" : utf8_printable(arena, version);
+    return version == nullptr ? "unknown" : utf8_printable(arena, version);
 }
 
 static bool was_interrupted(const struct place *top)
@@ -143,7 +143,7 @@ int report_read(struct recorded_report *ret, struct arena *arena, const char *pa
     struct taking taking = {.arena = arena, .path = path, .reterr = reterr};
     struct place top = {.taking = &taking, .value = json};
 
-    if (json == NULL) {
+    if (json == nullptr) {
         return -1;
     }
     *ret = (struct recorded_report){.version = version_of(arena, json)};

@@ -8,7 +8,6 @@
 #include "base/error.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -43,7 +42,7 @@ struct recorded_report {
     const char *const *settings;
     size_t setting_count;
     uint16_t port_base; /* 0: none */
-    const char *client; /* in the place of the scenario's own; NULL: none */
+    const char *client; /* in the place of the scenario's own; nullptr: none */
     const char *verdict;
     bool was_interrupted;
     const struct recorded_run *runs; /* the run of index i is runs[i] */

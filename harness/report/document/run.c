@@ -83,7 +83,8 @@ static bool says_nothing(const char *key, const json_t *value)
     return json_is_false(value) || json_is_null(value) || strcmp(key, "for_ms") == 0 ||
            (whole && json_number_value(value) == 1) ||
            (json_is_number(value) && json_number_value(value) == 0) ||
-           (strcmp(key, "direction") == 0 && direction != NULL && strcmp(direction, "both") == 0);
+           (strcmp(key, "direction") == 0 && direction != nullptr &&
+            strcmp(direction, "both") == 0);
 }
 
 /* The parameters in one line for people. */
@@ -115,8 +116,8 @@ static const char *parameters_text(const struct place *fault)
 
 static const char *caveat_of(const struct place *fault)
 {
-    if (take_member(fault, "operation").value == NULL) {
-        return NULL;
+    if (take_member(fault, "operation").value == nullptr) {
+        return nullptr;
     }
     struct place operation = take_object(fault, "operation");
     struct place params = take_object(fault, "params");
@@ -147,7 +148,7 @@ static void read_fault(const struct place *place, struct document_fault *ret)
 
 static void read_disturbance(const struct place *place, struct document_disturbance *ret)
 {
-    static const char *const kinds[] = {"fault", "recovery", NULL};
+    static const char *const kinds[] = {"fault", "recovery", nullptr};
 
     *ret = (struct document_disturbance){
         .faults = take_texts(place, "faults"),
@@ -295,12 +296,12 @@ static uint32_t node_of_mark(const struct place *mark, const struct document_run
 {
     const char *name = take_text_or_null(mark, "node");
 
-    for (uint32_t i = 0; name != NULL && i < run->node_count; i++) {
+    for (uint32_t i = 0; name != nullptr && i < run->node_count; i++) {
         if (strcmp(run->nodes[i].name, name) == 0) {
             return i;
         }
     }
-    if (name != NULL) {
+    if (name != nullptr) {
         struct place place = take_member(mark, "node");
         take_complain(&place, "is '%.60s', which is none of the run's nodes", name);
     }
@@ -310,7 +311,7 @@ static uint32_t node_of_mark(const struct place *mark, const struct document_run
 static void read_marks(const struct place *run, struct document_run *ret)
 {
     static const char *const outcomes[] = {"ok",          "failed",    "slow", "answered_4xx",
-                                           "unavoidable", "cancelled", NULL};
+                                           "unavoidable", "cancelled", nullptr};
     struct place list = take_list(run, "marks", &ret->mark_count);
     struct document_mark *marks =
         ARENA_ARRAY(run->taking->arena, struct document_mark, ret->mark_count + 1);
@@ -371,7 +372,7 @@ static void read_access(const struct place *place, struct document_access *ret)
     *ret = (struct document_access){
         .request = take_count(place, "request"),
         .value = is_word ? -1 : take_count(place, "value"),
-        .word = is_word ? take_text(place, "value") : NULL,
+        .word = is_word ? take_text(place, "value") : nullptr,
         .kind = take_text(place, "kind"),
         .node = take_text_or_null(place, "node"),
         .start_ms = take_number(place, "start_ms"),
@@ -420,7 +421,7 @@ void document_run_read(const struct place *place, struct document_run *ret)
         .false_successes = take_text_if_there(place, "false_successes"),
         .rerun_of = take_count_or_null(place, "rerun_of", (int64_t)place->index - 1),
         .resolution_ms = take_figure(&harness, "resolution_ms"),
-        .rate_changes = take_member(&harness, "rate_changes").value != NULL,
+        .rate_changes = take_member(&harness, "rate_changes").value != nullptr,
         .start_lateness = lateness_of(&harness, "start_lateness_ms"),
         .fault_lateness = lateness_of(&harness, "fault_lateness_ms"),
         .turn_lateness = lateness_of(&harness, "turn_lateness_ms"),
@@ -433,14 +434,14 @@ void document_run_read(const struct place *place, struct document_run *ret)
                ret->disturbance_count);
     READ_ITEMS(place, "nodes", document_node, read_node, ret->nodes, ret->node_count);
     READ_ITEMS(place, "alerts", document_alert, read_alert, ret->alerts, ret->alert_count);
-    if (take_member(place, "around_stale_read").value != NULL) {
+    if (take_member(place, "around_stale_read").value != nullptr) {
         READ_ITEMS(place, "around_stale_read", document_access, read_access, ret->accesses,
                    ret->access_count);
     }
     read_metrics(place, ret);
     read_timeline(place, ret);
     read_marks(place, ret);
-    if (take_member(place, "page").value != NULL) {
+    if (take_member(place, "page").value != nullptr) {
         read_page(place, &ret->page);
     }
 }

@@ -26,10 +26,10 @@ static const char *name_of(const struct place *place)
     struct arena *arena = place->taking->arena;
     const char *name = "";
 
-    for (; place->up != NULL; place = place->up) {
+    for (; place->up != nullptr; place = place->up) {
         const char *dot = name[0] != '\0' && name[0] != '[' ? "." : "";
-        name = place->key == NULL ? arena_printf(arena, "[%zu]%s%s", place->index, dot, name)
-                                  : arena_printf(arena, "%s%s%s", place->key, dot, name);
+        name = place->key == nullptr ? arena_printf(arena, "[%zu]%s%s", place->index, dot, name)
+                                     : arena_printf(arena, "%s%s%s", place->key, dot, name);
     }
     return name;
 }
@@ -56,7 +56,7 @@ void take_complain(const struct place *place, const char *format, ...)
 
 void take_wrong(const struct place *place, const char *wanted)
 {
-    if (place->value == NULL) {
+    if (place->value == nullptr) {
         take_complain(place, "is missing");
     } else {
         take_complain(place, "is no %s", wanted);
@@ -131,14 +131,14 @@ const char *take_text_or_null(const struct place *object, const char *key)
 {
     struct place place = take_member(object, key);
 
-    return json_is_null(place.value) ? NULL : text_at(&place);
+    return json_is_null(place.value) ? nullptr : text_at(&place);
 }
 
 const char *take_text_if_there(const struct place *object, const char *key)
 {
     struct place place = take_member(object, key);
 
-    return place.value == NULL ? NULL : take_text_or_null(object, key);
+    return place.value == nullptr ? nullptr : take_text_or_null(object, key);
 }
 
 const char *take_word(const struct place *object, const char *key, const char *const *words)
@@ -146,7 +146,7 @@ const char *take_word(const struct place *object, const char *key, const char *c
     struct place place = take_member(object, key);
     const char *text = text_at(&place);
 
-    for (size_t i = 0; words[i] != NULL; i++) {
+    for (size_t i = 0; words[i] != nullptr; i++) {
         if (strcmp(text, words[i]) == 0) {
             return words[i];
         }
@@ -235,9 +235,9 @@ uint64_t take_seed(const struct place *object)
     if (foreign_json_count(place.value, &number)) {
         return number;
     }
-    if (digits != NULL && digits[0] != '\0' && digits[strspn(digits, "0123456789")] == '\0') {
+    if (digits != nullptr && digits[0] != '\0' && digits[strspn(digits, "0123456789")] == '\0') {
         errno = 0;
-        uint64_t seed = strtoull(digits, NULL, 10);
+        uint64_t seed = strtoull(digits, nullptr, 10);
         if (errno == 0) {
             return seed;
         }
@@ -253,7 +253,7 @@ struct document_figure take_figure_at(const struct place *place)
     if (json_is_null(place->value)) {
         return (struct document_figure){.state = DOCUMENT_ABSENT};
     }
-    if (text != NULL && strcmp(text, "unrecovered") == 0) {
+    if (text != nullptr && strcmp(text, "unrecovered") == 0) {
         return (struct document_figure){.state = DOCUMENT_NEVER};
     }
     return (struct document_figure){.value = number_at(place), .state = DOCUMENT_VALUE};

@@ -18,15 +18,15 @@ struct taking {
 /* A value and where it stands. The places above it live on the callers' stacks. */
 struct place {
     struct taking *taking;
-    const struct place *up; /* NULL: the whole report */
-    const json_t *value;    /* NULL: it is not there */
-    const char *key;        /* NULL: an item of a list */
+    const struct place *up; /* nullptr: the whole report */
+    const json_t *value;    /* nullptr: it is not there */
+    const char *key;        /* nullptr: an item of a list */
     size_t index;
 };
 
 /* "FILE: error: runs[0].faults TEXT", fit for a terminal. */
-void take_complain(const struct place *place, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void take_complain(const struct place *place, const char *format, ...);
 /* "is missing", or "is no WANTED". */
 void take_wrong(const struct place *place, const char *wanted);
 
@@ -36,9 +36,9 @@ struct place take_item(const struct place *list, size_t index);
 /* Of a member of an object. Absent or of another type: a complaint. */
 const char *take_text(const struct place *object, const char *key);
 const char *take_text_or_null(const struct place *object, const char *key);
-/* NULL also where it is missing: earlier versions did not write it. */
+/* nullptr also where it is missing: earlier versions did not write it. */
 const char *take_text_if_there(const struct place *object, const char *key);
-/* One of the words, which end with NULL. */
+/* One of the words, which end with nullptr. */
 const char *take_word(const struct place *object, const char *key, const char *const *words);
 bool take_flag(const struct place *object, const char *key);
 /* At most 2^53 on either side of 0, as are figures. */

@@ -100,8 +100,9 @@ const char *document_words_where(struct arena *arena, const struct document *doc
     if (expectation->run >= 0 && document->run_count > 1) {
         run = arena_printf(arena, TEXT_IN_RUN, expectation->run);
     }
-    return expectation->fault == NULL ? run
-                                      : arena_printf(arena, TEXT_OF_FAULT, run, expectation->fault);
+    return expectation->fault == nullptr
+               ? run
+               : arena_printf(arena, TEXT_OF_FAULT, run, expectation->fault);
 }
 
 const char *document_words_expectation(struct arena *arena, const struct document *document,
@@ -111,8 +112,8 @@ const char *document_words_expectation(struct arena *arena, const struct documen
 
     return arena_printf(arena, TEXT_MISSED, expectation->metric,
                         document_words_actual(arena, expectation), expectation->expected,
-                        document_words_where(arena, document, expectation), why != NULL ? "; " : "",
-                        why != NULL ? why : "");
+                        document_words_where(arena, document, expectation),
+                        why != nullptr ? "; " : "", why != nullptr ? why : "");
 }
 
 /* Reports have no member for `must`, but the reason that says how it ended tells what was
@@ -139,7 +140,7 @@ bool document_words_simulated(const struct document *document)
    command line are in no file, so they need the option. */
 static const char *consent_option(struct arena *arena, const struct document *document)
 {
-    bool is_in_no_file = document->client != NULL || document->settings.count > 0 ||
+    bool is_in_no_file = document->client != nullptr || document->settings.count > 0 ||
                          text_equal(document->file, SCENARIO_FILE_OF_WATCH);
 
     if (document_words_simulated(document) || !document->starts_programs) {

@@ -2,25 +2,28 @@
 #include "report/html/assets.h"
 
 #include "base/check.h"
-#include "base/embed.h"
 
 #include <openssl/evp.h>
 
 #define BASE64_MAX 64 /* 32 bytes are 44 characters */
 
-EMBED(html_asset_style, "harness/report/html/html.css");
-EMBED(html_asset_script, "harness/report/html/html.js");
+static const unsigned char embedded_style[] = {
+#embed "html.css" suffix(, 0)
+};
+static const unsigned char embedded_script[] = {
+#embed "html.js" suffix(, 0)
+};
 
 const char *html_style(size_t *ret_length)
 {
-    *ret_length = EMBED_LENGTH(html_asset_style);
-    return html_asset_style_start;
+    *ret_length = sizeof embedded_style - 1;
+    return (const char *)embedded_style;
 }
 
 const char *html_script(size_t *ret_length)
 {
-    *ret_length = EMBED_LENGTH(html_asset_script);
-    return html_asset_script_start;
+    *ret_length = sizeof embedded_script - 1;
+    return (const char *)embedded_script;
 }
 
 const char *html_script_hash(struct arena *arena)
@@ -31,7 +34,7 @@ const char *html_script_hash(struct arena *arena)
     size_t length;
     const char *script = html_script(&length);
 
-    CHECK(EVP_Digest(script, length, digest, &count, EVP_sha256(), NULL) == 1);
+    CHECK(EVP_Digest(script, length, digest, &count, EVP_sha256(), nullptr) == 1);
     CHECK(count == 32);
     (void)EVP_EncodeBlock(base64, digest, (int)count);
     return arena_printf(arena, "sha256-%s", (const char *)base64);

@@ -45,7 +45,8 @@ static double rate_of(double resolution_ms)
 static void put_setup(const struct page *page, const struct document_run *run)
 {
     const struct document *document = page->document;
-    const char *profile = document->profile == NULL ? NULL : glossary_profile(document->profile);
+    const char *profile =
+        document->profile == nullptr ? nullptr : glossary_profile(document->profile);
     size_t counted = runs_counted(document);
 
     html_put(page, "<p class=\"setup\">");
@@ -62,7 +63,7 @@ static void put_setup(const struct page *page, const struct document_run *run)
     if (document->instances > 1) {
         html_put(page, TEXT_INSTANCES_OF, document->instances);
     }
-    html_put(page, TEXT_TO_NODES, profile == NULL ? TEXT_CLIENT_UNDER_TEST : profile,
+    html_put(page, TEXT_TO_NODES, profile == nullptr ? TEXT_CLIENT_UNDER_TEST : profile,
              run->node_count, run->node_count == 1 ? "" : "s", node_names(page, run));
     if (document->run_count > 1) {
         html_put(page, TEXT_IN_RUNS, counted, counted == 1 ? "" : "s");
@@ -197,7 +198,7 @@ static void put_answer(const struct page *page)
     const struct document_expectation *decisive = html_decisive(page->document);
 
     html_put(page, "<div><dt>" TEXT_GOOD_ENOUGH "</dt><dd>%s", answer_words(page));
-    if (decisive != NULL && text_equal(page->document->verdict, "pass") &&
+    if (decisive != nullptr && text_equal(page->document->verdict, "pass") &&
         isfinite(html_margin(decisive))) {
         html_put(page, TEXT_HOW_CLOSE, html_text(page, decisive->metric),
                  document_words_actual(page->arena, decisive), html_limit_text(page, decisive),
@@ -218,7 +219,7 @@ void html_brief(const struct page *page, const struct document_run *run)
     html_put(page, "<dl class=\"brief\" id=\"brief\">\n<div><dt>" TEXT_WHAT_WAS_HIT "</dt><dd>");
     html_story_faults(page, run);
     html_put(page, "</dd></div>\n");
-    if (worst != NULL) {
+    if (worst != nullptr) {
         html_put(page, "<div><dt>" TEXT_WHO_NOTICED "</dt><dd>");
         put_choice(page, run, worst);
         html_story_notice(page, run, worst);
@@ -235,7 +236,7 @@ void html_brief(const struct page *page, const struct document_run *run)
     put_unavoidable(page, run);
     if (run->page.tabs > 0) {
         html_browser_harm(page, run);
-    } else if (worst != NULL) {
+    } else if (worst != nullptr) {
         html_story_harm(page, worst);
         put_all_failures(page, run, worst);
     } else {

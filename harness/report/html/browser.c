@@ -128,7 +128,7 @@ void html_browser_notes(const struct page *page, const struct document_run *run)
     for (size_t i = 0; i < shown; i++) {
         const struct document_sighting *note = &seen->notes[i];
         html_put(page, "<tr>");
-        html_cells(page, html_time(page, note->at_ms), html_count(page, note->tab + 1), NULL);
+        html_cells(page, html_time(page, note->at_ms), html_count(page, note->tab + 1), nullptr);
         html_put(page, "<td>%s</td><td><bdi>%s</bdi></td></tr>\n", html_text(page, note->kind),
                  html_text(page, note->text));
     }

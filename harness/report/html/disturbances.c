@@ -71,14 +71,14 @@ static void put_row(const struct page *page, const struct document_run *run,
 {
     const struct document_fault *fault = html_fault_of(run, disturbance);
     const char *what = disturbance->kind[0] == 'r' ? "recovery of"
-                       : fault == NULL
+                       : fault == nullptr
                            ? ""
                            : arena_printf(page->arena, "%s of", html_text(page, fault->kind));
 
     html_put(page, "<tr><th scope=\"row\">%s %s</th>", what,
              html_names(page, &disturbance->targets));
     html_cells(page, html_time(page, disturbance->onset_ms), html_time(page, disturbance->end_ms),
-               NULL);
+               nullptr);
     html_put(page, "<td>%s</td>", disturbance->was_active ? "yes" : "no");
     html_cells(page, html_ms(page, disturbance->detection_ms),
                html_ms(page, disturbance->first_success_ms),
@@ -87,7 +87,7 @@ static void put_row(const struct page *page, const struct document_run *run,
                html_figure(page, "failed_requests", disturbance->failed_requests),
                html_figure(page, "slow_requests", disturbance->slow_requests),
                html_figure(page, "relapses", disturbance->relapses),
-               html_ms(page, disturbance->failback_ms), NULL);
+               html_ms(page, disturbance->failback_ms), nullptr);
     html_put(page, "<td>%s</td></tr>\n", html_names(page, &disturbance->served_by));
 }
 
@@ -125,8 +125,8 @@ static void put_card(const struct page *page, const struct document_run *run,
 void html_disturbances(const struct page *page, const struct document_run *run)
 {
     const struct document_disturbance *worst = html_worst_disturbance(run);
-    size_t worst_place = worst == NULL ? SIZE_MAX : (size_t)(worst - run->disturbances);
-    bool is_told = run->disturbance_count == 1 && worst != NULL &&
+    size_t worst_place = worst == nullptr ? SIZE_MAX : (size_t)(worst - run->disturbances);
+    bool is_told = run->disturbance_count == 1 && worst != nullptr &&
                    run == &page->document->runs[page->order[0]];
 
     if (run->disturbance_count == 0) {
@@ -134,7 +134,7 @@ void html_disturbances(const struct page *page, const struct document_run *run)
     }
     html_put(page, "<div class=\"cards\">\n");
     for (size_t i = 0, shown = 0; i < run->disturbance_count; i++) {
-        bool worst_to_come = worst != NULL && i < worst_place;
+        bool worst_to_come = worst != nullptr && i < worst_place;
         if (i == worst_place || shown + (worst_to_come ? 1 : 0) < page->cards) {
             put_card(page, run, &run->disturbances[i], is_told);
             shown++;

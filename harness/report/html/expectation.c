@@ -128,14 +128,14 @@ static bool explains(const struct document_expectation *expectation,
 
 const struct document_expectation *html_decisive(const struct document *document)
 {
-    const struct document_expectation *decisive = NULL;
+    const struct document_expectation *decisive = nullptr;
 
     for (size_t i = 0; i < document->expectation_count; i++) {
         const struct document_expectation *next = &document->expectations[i];
-        if (decisive == NULL || urgency(next) > urgency(decisive) ||
+        if (decisive == nullptr || urgency(next) > urgency(decisive) ||
             (urgency(next) == urgency(decisive) && html_margin(next) < html_margin(decisive))) {
             decisive = next;
         }
     }
-    return decisive != NULL && explains(decisive, document) ? decisive : NULL;
+    return decisive != nullptr && explains(decisive, document) ? decisive : nullptr;
 }

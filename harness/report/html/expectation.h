@@ -22,7 +22,7 @@ const char *html_gauge(const struct page *page, const struct document_expectatio
 
 /* The expectation that decides the verdict: a missed one before one in doubt, and that before one
    that holds; among these a switchover's, then others that callers feel, then the one nearest to
-   its limit. NULL if nothing is expected, or if a reason decided. */
+   its limit. nullptr if nothing is expected, or if a reason decided. */
 const struct document_expectation *html_decisive(const struct document *document);
 
 #endif

@@ -315,7 +315,7 @@ static size_t place_all(const struct timeline *timeline, const struct document_d
     const struct document_run *run = timeline->run;
     size_t count = 0;
 
-    if (worst != NULL && worst->switchover_ms.state != DOCUMENT_ABSENT) {
+    if (worst != nullptr && worst->switchover_ms.state != DOCUMENT_ABSENT) {
         count += place_bracket(timeline, worst, placed, count) ? 1 : 0;
     }
     for (size_t i = 0; i < run->disturbance_count; i++) {

@@ -33,7 +33,7 @@ void html_frame_end(const struct page *page, const struct html_frame *frame)
              "</main>\n<footer><p>Written by bascule%s%s from the report alone. Times count "
              "from the first due time after the warm-up; CLOCK_MONOTONIC.</p></footer>\n"
              "<script>",
-             frame->version == NULL ? "" : " ", html_text(page, frame->version));
+             frame->version == nullptr ? "" : " ", html_text(page, frame->version));
     (void)fwrite(script, 1, length, page->out);
     html_put(page, "</script>\n</body>\n</html>\n");
 }

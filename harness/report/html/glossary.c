@@ -84,7 +84,7 @@ static void put_metrics(const struct page *page)
     for (size_t i = 0; i < document->summary_count; i++) {
         const char *name = document->summary[i].metric;
         const char *meaning = glossary_metric(name);
-        if (meaning != NULL && !was_before(document, i)) {
+        if (meaning != nullptr && !was_before(document, i)) {
             size_t length = strcspn(name, ".");
             const char *word = arena_printf(page->arena, "<code>%.*s%s</code>", (int)length, name,
                                             name[length] == '.' ? ".…" : "");
@@ -107,7 +107,7 @@ static void put_kinds(const struct page *page, const struct document_run *run)
 {
     for (size_t i = 0; i < run->fault_count; i++) {
         const char *meaning = glossary_fault(run->faults[i].kind);
-        if (meaning != NULL && !kind_was_before(run, i)) {
+        if (meaning != nullptr && !kind_was_before(run, i)) {
             put_word(page, arena_printf(page->arena, "<b>%s</b>", run->faults[i].kind), meaning);
         }
     }

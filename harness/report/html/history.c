@@ -58,12 +58,12 @@ static bool is_bad(const struct archive_report *report)
 
 static const char *start_text(const struct archive_report *report)
 {
-    return report->started_at == NULL ? "simulated" : report->started_at;
+    return report->started_at == nullptr ? "simulated" : report->started_at;
 }
 
 static const char *world_of(const struct history_series *series)
 {
-    return series->reports[0].started_at == NULL ? " (simulated)" : "";
+    return series->reports[0].started_at == nullptr ? " (simulated)" : "";
 }
 
 static void put_line(const struct chart *chart)
@@ -165,7 +165,7 @@ static void put_day(const struct chart *chart, size_t index, int x, const char *
 {
     const char *started_at = chart->series->reports[index].started_at;
 
-    if (started_at != NULL) {
+    if (started_at != nullptr) {
         html_put(chart->page,
                  "<text x=\"%d\" y=\"%d\" text-anchor=\"%s\" "
                  "style=\"font-size:10px;fill:var(--soft)\">%s</text>",
@@ -255,7 +255,7 @@ static const char *file_of(const struct page *page, const struct archive_report 
 {
     const char *path = html_text(page, report->path);
 
-    if (report->page == NULL) {
+    if (report->page == nullptr) {
         return arena_printf(page->arena, "<bdi>%s</bdi>", path);
     }
     return arena_printf(page->arena, "<a href=\"%s\"><bdi>%s</bdi></a>",
@@ -267,7 +267,7 @@ static const char *start_minute(const struct page *page, const struct archive_re
 {
     const char *started_at = report->started_at;
 
-    if (started_at == NULL || strlen(started_at) < 16) {
+    if (started_at == nullptr || strlen(started_at) < 16) {
         return html_text(page, start_text(report));
     }
     return html_text(page, arena_printf(page->arena, "%.10s %.5s", started_at, started_at + 11));
@@ -316,7 +316,7 @@ int history_write_html(FILE *out, struct arena *arena, const struct archive *arc
 {
     struct page page = {.out = out, .arena = arena};
     const struct html_frame frame = {.title = "history"};
-    struct history_series series = {.reports = NULL};
+    struct history_series series = {.reports = nullptr};
 
     html_frame_begin(&page, &frame);
     html_put(&page,

@@ -20,7 +20,7 @@ static const enum told_verdict order[TOLDS] = {TOLD_FAILED,    TOLD_INCONCLUSIVE
 static const char *link_of(const struct page *page, const struct document *document)
 {
     const char *slash = strrchr(document->path, '/');
-    const char *file = slash == NULL ? document->path : slash + 1;
+    const char *file = slash == nullptr ? document->path : slash + 1;
     size_t length = strlen(file);
 
     length -= length > 5 && text_equal(file + length - 5, ".json") ? 5 : 0;
@@ -41,7 +41,7 @@ static void put_decided_by(const struct page *page, const struct document *docum
     const struct document_expectation *decisive = html_decisive(document);
     const struct story story = story_of(page->arena, document);
 
-    if (decisive != NULL) {
+    if (decisive != nullptr) {
         html_put(page, "<code>%s</code> %s, expected %s%s", html_text(page, decisive->metric),
                  document_words_actual(page->arena, decisive), html_limit_text(page, decisive),
                  html_gauge(page, decisive));
@@ -49,7 +49,7 @@ static void put_decided_by(const struct page *page, const struct document *docum
         html_put(page, "<code>%s</code>: ", html_text(page, story.reasons[0].code));
         html_put_prose(page, story.reasons[0].text);
     }
-    if (story.remark != NULL) {
+    if (story.remark != nullptr) {
         html_put(page, "<br><small>%s</small>", html_text(page, story.remark));
     }
 }
@@ -78,7 +78,7 @@ static void put_row(const struct page *page, const struct document *document)
 
 static void put_totals(const struct page *page, const enum told_verdict *tolds, size_t count)
 {
-    size_t counts[TOLDS] = {0};
+    size_t counts[TOLDS] = {};
 
     for (size_t i = 0; i < count; i++) {
         counts[tolds[i]]++;

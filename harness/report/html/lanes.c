@@ -36,7 +36,7 @@ static const char *changes_text(const struct timeline *timeline,
 static void put_changes(const struct page *page, const char *name,
                         const struct document_state_change *changes, size_t count)
 {
-    if (changes == NULL || count > page->rows) {
+    if (changes == nullptr || count > page->rows) {
         html_put(page, ",\"%s\":null", name);
         return;
     }
@@ -175,7 +175,8 @@ static void put_lane(const struct lane *lane, const struct document_node *node)
     html_put(page, "<script type=\"application/json\">{\"node\":%s,\"clients\":%" PRId64,
              markup_json(page->arena, node->name), lane->clients);
     put_changes(page, "states", node->states, node->state_count);
-    put_changes(page, "believed", lane->clients > 0 ? node->believed : NULL, node->believed_count);
+    put_changes(page, "believed", lane->clients > 0 ? node->believed : nullptr,
+                node->believed_count);
     html_put(page, "}</script>");
     html_row_end(timeline);
 }

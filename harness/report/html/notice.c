@@ -42,9 +42,9 @@ static bool add_node(struct notice *notice, const struct document_node *node,
             continue;
         }
         out = true;
-        notice->clients += *own == NULL ? 1 : 0;
-        *own = *own == NULL || change->at_ms < (*own)->at_ms ? change : *own;
-        if (notice->first == NULL || change->at_ms < notice->first->at_ms) {
+        notice->clients += *own == nullptr ? 1 : 0;
+        *own = *own == nullptr || change->at_ms < (*own)->at_ms ? change : *own;
+        if (notice->first == nullptr || change->at_ms < notice->first->at_ms) {
             notice->first = change;
             notice->first_node = node;
         }
@@ -67,7 +67,8 @@ static struct notice notice_of(const struct page *page, const struct document_ru
         }
     }
     for (int64_t i = 0; i < clients; i++) {
-        if (firsts[i] != NULL && (notice.last == NULL || firsts[i]->at_ms > notice.last->at_ms)) {
+        if (firsts[i] != nullptr &&
+            (notice.last == nullptr || firsts[i]->at_ms > notice.last->at_ms)) {
             notice.last = firsts[i];
         }
     }
@@ -78,7 +79,7 @@ static const char *by_what(const struct page *page, const struct document_state_
 {
     const char *suspicion = glossary_suspicion(change->why);
 
-    return suspicion != NULL
+    return suspicion != nullptr
                ? suspicion
                : arena_printf(page->arena, "<code>%s</code>", html_text(page, change->why));
 }
@@ -90,7 +91,7 @@ static void put_detection(const struct page *page, const struct document_run *ru
     int64_t clients = html_run_clients(page, run);
     const char *after = html_ms(page, disturbance->detection_ms);
 
-    if (notice.first == NULL || notice.last == NULL) {
+    if (notice.first == nullptr || notice.last == nullptr) {
         html_put(page, TEXT_TAKEN_OUT_AFTER, after);
         return;
     }
@@ -122,7 +123,7 @@ static void put_no_detection(const struct page *page, const struct document_run 
 
     if (html_run_is_told(run)) {
         html_put(page, TEXT_NO_CLIENT_NOTICED);
-    } else if (profile != NULL && text_equal(profile, "none")) {
+    } else if (profile != nullptr && text_equal(profile, "none")) {
         html_put(page, TEXT_NO_FAILOVER);
     } else {
         html_put(page, TEXT_BELIEFS_NOT_TOLD);

@@ -6,7 +6,6 @@
 #include "report/document/document.h"
 #include "report/document/findings.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -30,8 +29,8 @@ struct page {
 
 /* ---- Words ---- */
 
-void html_put(const struct page *page, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void html_put(const struct page *page, const char *format, ...);
 /* Escaped, in the arena. */
 const char *html_text(const struct page *page, const char *string);
 /* Prints sentences, in which what is quoted can be picked with one click. */
@@ -58,7 +57,7 @@ const char *html_ending(const struct page *page, const struct document *document
 
 /* ---- Runs ---- */
 
-/* The worst disturbance of a run that expectations hold for; NULL if there is none. */
+/* The worst disturbance of a run that expectations hold for; nullptr if there is none. */
 const struct document_disturbance *html_worst_disturbance(const struct document_run *run);
 /* The same as document_headline, of one run. */
 struct document_headline html_run_headline(const struct document *document,
@@ -81,8 +80,9 @@ void html_run_end(const struct page *page);
    it, escaped. columns: their names with '|' between them; one of figures ends with '#'. */
 void html_table_begin(const struct page *page, const char *id, const char *label,
                       const char *columns);
-/* Cells with a figure each, up to NULL. */
-void html_cells(const struct page *page, ...) __attribute__((sentinel));
+/* Cells with a figure each, up to nullptr. */
+[[gnu::sentinel]]
+void html_cells(const struct page *page, ...);
 /* Ends it, and says so if not all of `count` rows were shown. */
 void html_table_end(const struct page *page, size_t shown, size_t count, const char *what);
 void html_rows_left_out(const struct page *page, size_t shown, size_t count, const char *what);
@@ -91,7 +91,7 @@ void html_rows_left_out(const struct page *page, size_t shown, size_t count, con
 
 struct html_frame {
     const char *title;
-    const char *version; /* of what wrote the report; NULL: of many */
+    const char *version; /* of what wrote the report; nullptr: of many */
 };
 void html_frame_begin(const struct page *page, const struct html_frame *frame);
 void html_frame_end(const struct page *page, const struct html_frame *frame);
@@ -136,7 +136,7 @@ void html_story(const struct page *page, const struct document_run *run,
                 const struct document_disturbance *disturbance);
 /* An order to clients, which is over once it is given. */
 bool html_is_order(const struct document_fault *fault);
-/* The fault that opened the disturbance, NULL if it is none of the run's. */
+/* The fault that opened the disturbance, nullptr if it is none of the run's. */
 const struct document_fault *html_fault_of(const struct document_run *run,
                                            const struct document_disturbance *disturbance);
 

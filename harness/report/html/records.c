@@ -30,19 +30,19 @@ static void end_fold(const struct page *page, size_t shown, size_t count)
 static void put_fault(const struct page *page, const struct document_fault *fault)
 {
     const char *held =
-        fault->confirmed_by == NULL ? NULL : glossary_confirmation(fault->confirmed_by);
+        fault->confirmed_by == nullptr ? nullptr : glossary_confirmation(fault->confirmed_by);
 
     html_put(page, "<tr><th scope=\"row\"><bdi>%s</bdi></th><td>%s</td><td>%s</td>",
              html_text(page, fault->id), html_text(page, fault->kind),
              html_names_up_to(page, &fault->targets, NAMES_MAX));
     html_cells(page, html_time(page, fault->planned_ms), html_ms(page, fault->applied_ms),
-               html_ms(page, fault->effective_ms), html_ms(page, fault->cleared_ms), NULL);
+               html_ms(page, fault->effective_ms), html_ms(page, fault->cleared_ms), nullptr);
     html_put(page, "<td>%s%s%s</td><td class=\"n\">%s</td><td>%s%s%s</td></tr>\n",
-             fault->confirmed_by == NULL ? "nothing" : html_text(page, fault->confirmed_by),
-             held == NULL ? "" : ": ", held == NULL ? "" : held,
+             fault->confirmed_by == nullptr ? "nothing" : html_text(page, fault->confirmed_by),
+             held == nullptr ? "" : ": ", held == nullptr ? "" : held,
              html_figure(page, "requests", fault->hits), html_text(page, fault->params),
-             fault->refused == NULL ? "" : " refused: ",
-             fault->refused == NULL ? "" : html_text(page, fault->refused));
+             fault->refused == nullptr ? "" : " refused: ",
+             fault->refused == nullptr ? "" : html_text(page, fault->refused));
 }
 
 static void put_faults(const struct page *page, const struct document_run *run)
@@ -103,7 +103,7 @@ static int compare_changes(const void *left, const void *right)
 static void put_change(const struct page *page, const struct change *change, bool many)
 {
     const struct document_state_change *new = change->change;
-    const char *suspicion = new->client < 0 ? NULL : glossary_suspicion(new->why);
+    const char *suspicion = new->client < 0 ? nullptr : glossary_suspicion(new->why);
     const char *who = new->client < 0 ? "harness"
                       : !many         ? "client"
                                       : arena_printf(page->arena, "client %" PRId64, new->client);
@@ -113,7 +113,7 @@ static void put_change(const struct page *page, const struct change *change, boo
              "<td>%s</td><td>%s</td></tr>\n",
              html_time(page, new->at_ms), html_text(page, change->node->name), who,
              html_text(page, new->state),
-             suspicion != NULL ? suspicion : html_text(page, new->why));
+             suspicion != nullptr ? suspicion : html_text(page, new->why));
 }
 
 /* That a node is able at first goes without saying. */

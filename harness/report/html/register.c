@@ -15,7 +15,7 @@ static const char *deed_text(const struct page *page, const struct document_acce
     if (text_equal(access->kind, "open_write")) {
         return "may have written";
     }
-    if (access->word != NULL) {
+    if (access->word != nullptr) {
         return text_equal(access->word, "nothing") ? "read nothing" : "read a foreign value";
     }
     return arena_printf(page->arena, "read the value of %" PRId64, access->value);
@@ -50,7 +50,7 @@ void html_register(const struct page *page, const struct document_run *run)
                  at == stalest ? " class=\"row-fail\"" : "", at->request, deed_text(page, at),
                  at == stalest ? ": the stalest" : "", html_text(page, at->node));
         html_cells(page, html_time(page, at->start_ms), html_time(page, at->end_ms - at->start_ms),
-                   NULL);
+                   nullptr);
         html_put(page,
                  "<td class=\"bar\"><svg aria-hidden=\"true\"><rect class=\"access%s%s\" "
                  "x=\"%.2f%%\" y=\"1\" "

@@ -44,7 +44,7 @@ static const struct document_pool *pool_of(const struct document *document, cons
             return &document->summary[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void find_target(const struct document *document, struct strip *strip)
@@ -97,7 +97,7 @@ static struct axis axis_of(const struct document *document, const struct strip *
 
 static void put_points(const struct page *page, const struct axis *axis, const struct strip *strip)
 {
-    int stacked[COLUMNS + 1] = {0};
+    int stacked[COLUMNS + 1] = {};
 
     for (size_t i = 0; i < page->document->run_count; i++) {
         const struct document_run *run = &page->document->runs[i];
@@ -201,7 +201,7 @@ static void put_strips(const struct page *page)
 
     for (size_t i = 0; i < 3; i++) {
         struct strip strip = {.metric = metrics[i], .pool = pool_of(page->document, metrics[i])};
-        if (strip.pool != NULL) {
+        if (strip.pool != nullptr) {
             find_target(page->document, &strip);
             strips[count++] = strip;
         }
@@ -262,7 +262,7 @@ static void put_run_row(const struct page *page, const struct document_run *run)
                html_ms(page, headline.worst_latency_ms),
                html_figure(page, "failed_requests", headline.failed_requests),
                html_figure(page, "requests", document_metric(run, "requests")),
-               html_time(page, run->start_lateness.max_ms), NULL);
+               html_time(page, run->start_lateness.max_ms), nullptr);
     html_put(page, "<td>");
     for (size_t i = 0; i < run->reasons.count; i++) {
         html_put(page, "%s<code>%s</code>", i == 0 ? "" : ", ",
@@ -287,7 +287,7 @@ static void put_pools(const struct page *page)
         html_cells(page, html_figure(page, pool->metric, pool->min),
                    html_figure(page, pool->metric, pool->p50),
                    html_figure(page, pool->metric, pool->p95),
-                   html_figure(page, pool->metric, pool->max), NULL);
+                   html_figure(page, pool->metric, pool->max), nullptr);
         html_put(page, "</tr>\n");
     }
     html_table_end(page, shown, document->summary_count, "metrics");

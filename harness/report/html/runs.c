@@ -31,12 +31,12 @@ static int compare_disturbances(const struct document_disturbance *a,
 
 const struct document_disturbance *html_worst_disturbance(const struct document_run *run)
 {
-    const struct document_disturbance *worst = NULL;
+    const struct document_disturbance *worst = nullptr;
 
     for (size_t i = 0; i < run->disturbance_count; i++) {
         const struct document_disturbance *disturbance = &run->disturbances[i];
         if (disturbance->was_active &&
-            (worst == NULL || compare_disturbances(disturbance, worst) > 0)) {
+            (worst == nullptr || compare_disturbances(disturbance, worst) > 0)) {
             worst = disturbance;
         }
     }

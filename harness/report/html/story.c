@@ -50,23 +50,24 @@ static void put_fault(const struct page *page, const struct document_fault *firs
 {
     const char *meaning = glossary_fault(first->kind);
     const char *held =
-        first->confirmed_by == NULL ? NULL : glossary_confirmation(first->confirmed_by);
+        first->confirmed_by == nullptr ? nullptr : glossary_confirmation(first->confirmed_by);
 
     html_put(page, "<li><b>%s %s</b>", html_text(page, first->kind),
              html_names(page, &first->targets));
     put_when(page, first, last, phases);
-    html_put(page, "%s%s", meaning == NULL ? "" : ": ", meaning == NULL ? "" : meaning);
+    html_put(page, "%s%s", meaning == nullptr ? "" : ": ", meaning == nullptr ? "" : meaning);
     if (first->params[0] != '\0') {
         html_put(page, " (%s)", html_text(page, first->params));
     }
-    if (first->refused != NULL) {
+    if (first->refused != nullptr) {
         html_put(page, TEXT_REFUSED, html_text(page, first->refused));
-    } else if (first->confirmed_by == NULL) {
+    } else if (first->confirmed_by == nullptr) {
         html_put(page, TEXT_UNCONFIRMED);
     } else {
-        html_put(page, TEXT_CONFIRMED, held == NULL ? html_text(page, first->confirmed_by) : held);
+        html_put(page, TEXT_CONFIRMED,
+                 held == nullptr ? html_text(page, first->confirmed_by) : held);
     }
-    if (first->caveat != NULL) {
+    if (first->caveat != nullptr) {
         html_put(page, ". %s", html_text(page, first->caveat));
     }
     html_put(page, "</li>\n");
@@ -103,7 +104,7 @@ void html_story_faults(const struct page *page, const struct document_run *run)
 const struct document_fault *html_fault_of(const struct document_run *run,
                                            const struct document_disturbance *disturbance)
 {
-    const struct document_fault *nearest = NULL;
+    const struct document_fault *nearest = nullptr;
     double best = INFINITY;
 
     for (size_t i = 0; i < run->fault_count && disturbance->faults.count > 0; i++) {
@@ -127,17 +128,17 @@ static void put_cause(const struct page *page, const struct document_run *run,
                  html_names(page, &disturbance->targets));
         return;
     }
-    if (fault != NULL && fault->caveat != NULL) {
+    if (fault != nullptr && fault->caveat != nullptr) {
         html_put(page, TEXT_OPERATION_BEGAN " ", html_time(page, disturbance->onset_ms));
         return;
     }
     html_put(page, TEXT_FAULT_HIT, html_time(page, disturbance->onset_ms),
-             fault == NULL ? TEXT_A_FAULT : html_text(page, fault->kind),
+             fault == nullptr ? TEXT_A_FAULT : html_text(page, fault->kind),
              html_names(page, &disturbance->targets));
     if (disturbance->faults.count > 1) {
         html_put(page, TEXT_WITH_FAULTS, html_names(page, &disturbance->faults));
     }
-    if (fault == NULL || fault->confirmed_by == NULL) {
+    if (fault == nullptr || fault->confirmed_by == nullptr) {
         html_put(page, TEXT_NOTHING_CONFIRMED);
     } else {
         html_put(page, TEXT_CONFIRMED_BY, html_text(page, fault->confirmed_by));
@@ -173,11 +174,11 @@ static void put_length(const struct page *page, const struct document_disturbanc
 
     if (disturbance->switchover_ms.state == DOCUMENT_NEVER && unharmed && disturbance->was_active) {
         html_put(page, TEXT_NOT_SEEN_TO_RECOVER,
-                 disturbance->unrecovered_why == NULL
+                 disturbance->unrecovered_why == nullptr
                      ? TEXT_NOTHING_SAYS_WHY
                      : html_text(page, disturbance->unrecovered_why));
     } else if (disturbance->switchover_ms.state == DOCUMENT_NEVER) {
-        html_put(page, TEXT_NEVER_RECOVERED, disturbance->unrecovered_why == NULL ? "" : ": ",
+        html_put(page, TEXT_NEVER_RECOVERED, disturbance->unrecovered_why == nullptr ? "" : ": ",
                  html_text(page, disturbance->unrecovered_why));
     } else if (disturbance->switchover_ms.state == DOCUMENT_VALUE) {
         html_put(page,
@@ -222,7 +223,7 @@ void html_story_harm(const struct page *page, const struct document_disturbance 
         html_put(page, TEXT_RETURNED_AFTER, html_ms(page, disturbance->failback_ms));
     }
     if (!disturbance->was_active) {
-        html_put(page, disturbance->unrecovered_why != NULL &&
+        html_put(page, disturbance->unrecovered_why != nullptr &&
                                text_equal(disturbance->unrecovered_why, unrecovered_dark)
                            ? TEXT_NOBODY_LEFT
                            : TEXT_SERVED_NOBODY);

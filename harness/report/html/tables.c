@@ -27,7 +27,7 @@ static void put_node(const struct page *page, const struct document_run *run,
                html_count(page, node->ejections), html_count(page, node->breaker_opened),
                html_ms(page, node->p50_ms), html_ms(page, node->p90_ms),
                html_ms(page, node->p99_ms), html_ms(page, node->p999_ms),
-               html_ms(page, node->max_ms), NULL);
+               html_ms(page, node->max_ms), nullptr);
     html_put(page, "</tr>\n");
 }
 
@@ -166,7 +166,7 @@ static void put_all_runs(const struct page *page)
                    html_time(page, run->start_lateness.max_ms),
                    html_time(page, run->fault_lateness.max_ms),
                    html_time(page, run->turn_lateness.p99_ms),
-                   html_time(page, run->turn_lateness.max_ms), NULL);
+                   html_time(page, run->turn_lateness.max_ms), nullptr);
         html_put(page, "</tr>\n");
     }
     html_table_end(page, shown, document->run_count, "runs");
@@ -228,8 +228,8 @@ void html_surroundings(const struct page *page)
     html_put(page, "<section id=\"environment\" aria-labelledby=\"environment-title\">\n"
                    "<h2 id=\"environment-title\">Environment</h2>\n<dl class=\"facts\">\n");
     put_fact(page, "started",
-             document->started_at == NULL ? "in virtual time"
-                                          : html_text(page, document->started_at));
+             document->started_at == nullptr ? "in virtual time"
+                                             : html_text(page, document->started_at));
     put_fact(page, "took", html_ms(page, document->wall_ms));
     put_fact(page, "system", html_text(page, document->os));
     put_fact(page, "kernel", html_text(page, document->kernel));

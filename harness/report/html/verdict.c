@@ -27,7 +27,7 @@ static void put_decisive(const struct page *page)
 {
     const struct document_expectation *decisive = html_decisive(page->document);
 
-    if (decisive == NULL) {
+    if (decisive == nullptr) {
         return;
     }
     html_put(page,
@@ -91,12 +91,12 @@ static void put_reasons(const struct page *page)
 {
     struct story story = story_of(page->arena, page->document);
 
-    if (story.known_why == NULL && story.remark == NULL &&
+    if (story.known_why == nullptr && story.remark == nullptr &&
         story.reason_count + story.missed_count + story.notes.count == 0) {
         return;
     }
     html_put(page, "<ul class=\"reasons\" id=\"reasons\">\n");
-    if (story.known_why != NULL) {
+    if (story.known_why != nullptr) {
         html_put(page, "<li><b>known issue</b>: %s</li>\n", html_text(page, story.known_why));
     }
     for (size_t i = 0; i < story.missed_count; i++) {
@@ -105,15 +105,16 @@ static void put_reasons(const struct page *page)
     for (size_t i = 0; i < story.reason_count; i++) {
         const struct document_reason *reason = &story.reasons[i];
         const char *advice =
-            is_last_of_code(&story, i) ? advice_for(reason->code, reason->text) : NULL;
+            is_last_of_code(&story, i) ? advice_for(reason->code, reason->text) : nullptr;
         html_put(page, "<li><code>%s</code>: ", html_text(page, reason->code));
         html_put_prose(page, reason->text);
-        html_put(page, "%s%s</li>\n", advice == NULL ? "" : "; ", advice == NULL ? "" : advice);
+        html_put(page, "%s%s</li>\n", advice == nullptr ? "" : "; ",
+                 advice == nullptr ? "" : advice);
     }
     for (size_t i = 0; i < story.notes.count; i++) {
         html_put(page, "<li><b>note</b>: %s</li>\n", html_text(page, story.notes.items[i]));
     }
-    if (story.remark != NULL) {
+    if (story.remark != nullptr) {
         html_put(page, "<li>%s</li>\n", html_text(page, story.remark));
     }
     html_put(page, "</ul>\n");
@@ -168,11 +169,12 @@ static void put_expectation(const struct page *page, const struct document_expec
              "<td class=\"n\">",
              expectation->verdict, html_badge(page, expectation->verdict),
              html_text(page, expectation->metric),
-             expectation->fault == NULL ? "" : " <small>of <bdi>",
+             expectation->fault == nullptr ? "" : " <small>of <bdi>",
              html_text(page, expectation->fault),
-             expectation->fault == NULL ? "" : "</bdi></small>", meaning == NULL ? "" : meaning,
-             html_limit_text(page, expectation), document_words_actual(page->arena, expectation),
-             html_margin_text(page, expectation), html_gauge(page, expectation));
+             expectation->fault == nullptr ? "" : "</bdi></small>",
+             meaning == nullptr ? "" : meaning, html_limit_text(page, expectation),
+             document_words_actual(page->arena, expectation), html_margin_text(page, expectation),
+             html_gauge(page, expectation));
     if (document_words_unit(expectation->metric) == UNIT_NANOS) {
         html_put(page, "± %s", html_time(page, expectation->error));
     } else {

@@ -89,7 +89,7 @@ void html_cells(const struct page *page, ...)
     va_list texts;
 
     va_start(texts, page);
-    for (const char *text = va_arg(texts, const char *); text != NULL;
+    for (const char *text = va_arg(texts, const char *); text != nullptr;
          text = va_arg(texts, const char *)) {
         html_put(page, "<td class=\"n\">%s</td>", text);
     }

@@ -34,10 +34,10 @@ static void read_os_release(char os[static ENVIRONMENT_TEXT_MAX])
     char line[512];
     FILE *file = fopen("/etc/os-release", "re");
 
-    if (file == NULL) {
+    if (file == nullptr) {
         return;
     }
-    while (fgets(line, sizeof(line), file) != NULL) {
+    while (fgets(line, sizeof(line), file) != nullptr) {
         take_pretty_name(line, os);
     }
     (void)fclose(file);

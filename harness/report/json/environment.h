@@ -9,7 +9,7 @@ struct environment {
     char kernel[ENVIRONMENT_TEXT_MAX]; /* "6.1.0-18-amd64" */
     unsigned cpus;                     /* that this process may use */
     const char *isolation;             /* "none", "namespaces" or "simulation" */
-    struct json_t *images; /* of the containers of the scenario that is run; may be NULL */
+    struct json_t *images; /* of the containers of the scenario that is run; may be nullptr */
 };
 
 /* The machine of a simulation, which is the same everywhere. */

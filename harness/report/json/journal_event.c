@@ -51,7 +51,7 @@ static void add_attempt_end(struct text *line, const struct event *event)
     if (outcome == OUTCOME_ANSWER) {
         member_add_hash(line, "body_hash", event->attempt_end.body_hash);
     } else {
-        member_add_string(line, "body_hash", NULL);
+        member_add_string(line, "body_hash", nullptr);
     }
 }
 
@@ -109,7 +109,7 @@ static void add_request_end(struct text *line, const struct event *event)
     if (event->request_end.has_body_hash) {
         member_add_hash(line, "body_hash", event->request_end.body_hash);
     }
-    if (event->request_end.why != NULL) {
+    if (event->request_end.why != nullptr) {
         member_add_string(line, "why", event->request_end.why);
     }
     add_answer_facts(line, &event->request_end.answer);
@@ -367,7 +367,7 @@ static void add_registered(struct text *line, const struct event *event)
     member_add_string(line, "step", steps[event->registered.step]);
     member_add_number(line, "request", event->registered.request);
     member_add_number(line, "key", event->registered.key);
-    if (word != NULL) {
+    if (word != nullptr) {
         member_add_string(line, "value", word);
     } else {
         member_add_number(line, "value", event->registered.value);
@@ -486,7 +486,7 @@ static void add_destination(struct text *line, const struct scenario *scenario,
 void journal_event_add(struct text *line, const struct scenario *scenario,
                        const struct event *event)
 {
-    CHECK(event->kind < EVENT_KINDS && members[event->kind] != NULL);
+    CHECK(event->kind < EVENT_KINDS && members[event->kind] != nullptr);
     member_begin_line(line, event->at);
     member_add_number(line, "seq", event->sequence);
     member_add_word(line, "event", event_kind_word((enum event_kind)event->kind));

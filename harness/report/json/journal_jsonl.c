@@ -12,7 +12,7 @@
 
 enum { BUFFER_BYTES = 256 * 1024 };
 
-_Static_assert(JOURNAL_EVENT_BYTES_MAX < BUFFER_BYTES / 2, "room for a line after a flush");
+static_assert(JOURNAL_EVENT_BYTES_MAX < BUFFER_BYTES / 2, "room for a line after a flush");
 
 /* ---- The line of the run ---- */
 
@@ -52,7 +52,7 @@ static json_t *requests_value(const struct traffic *traffic)
             value_put(value, "node", value_text(traffic->requests[i].node));
         }
         const char *body = traffic->requests[i].body;
-        value_put(value, "has_body", json_boolean(body != NULL && body[0] != '\0'));
+        value_put(value, "has_body", json_boolean(body != nullptr && body[0] != '\0'));
         value_put(value, "right", right_value(&traffic->requests[i].right));
         value_push(array, value);
     }
@@ -195,7 +195,7 @@ static json_t *scenario_value(const struct scenario *scenario)
         const struct page_settings *page = &scenario->client.page;
         value_put(value, "tabs", value_count(page->tabs));
         value_put(value, "changes_every_ns",
-                  value_count(page->changes != NULL ? (uint64_t)page->every : 0));
+                  value_count(page->changes != nullptr ? (uint64_t)page->every : 0));
     }
     value_put(value, "profile",
               value_text(scenario->client.page.given
@@ -235,7 +235,7 @@ static int write_run_line(struct journal_jsonl *writer, const struct scenario *s
     json_t *value = run_value(scenario, run, journal);
     char *line = json_dumps(value, VALUE_DUMP_FLAGS | JSON_COMPACT);
 
-    CHECK(line != NULL);
+    CHECK(line != nullptr);
     json_decref(value);
     int written = atomic_file_write(&writer->file, line, strlen(line), reterr);
     free(line);

@@ -82,7 +82,7 @@ void member_add_string(struct text *line, const char *name, const char *string)
     char cut[MEMBER_STRING_MAX + 1];
 
     member_add_name(line, name);
-    if (string == NULL) {
+    if (string == nullptr) {
         text_add(line, "null");
         return;
     }

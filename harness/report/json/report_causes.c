@@ -43,15 +43,15 @@ void report_causes_put(json_t *report, const struct scenario_result *result)
     json_t *list = json_array();
 
     for (unsigned kind = 0; kind < CAUSE_KINDS && json_array_size(list) < CAUSES_MAX; kind++) {
-        json_t *value = NULL;
-        for (size_t i = 0; result->causes != NULL && i < result->causes->count; i++) {
+        json_t *value = nullptr;
+        for (size_t i = 0; result->causes != nullptr && i < result->causes->count; i++) {
             const struct cause *cause = &result->causes->items[i];
             if (cause->kind == kind && was_missed(result, cause->explains->name)) {
-                value = value != NULL ? value : cause_value(cause);
+                value = value != nullptr ? value : cause_value(cause);
                 value_push(json_object_get(value, "explains"), value_text(cause->explains->name));
             }
         }
-        if (value != NULL) {
+        if (value != nullptr) {
             value_push(list, value);
         }
     }
@@ -67,7 +67,7 @@ const char *report_causes_text(struct arena *arena, const struct scenario_result
 
     report_causes_put(object, result);
     char *text = json_dumps(object, JSON_COMPACT);
-    CHECK_MEMORY(text != NULL);
+    CHECK_MEMORY(text != nullptr);
     const char *kept = arena_printf(arena, "%s", text);
     free(text);
     json_decref(object);
@@ -82,7 +82,7 @@ int report_cure_add(const char *path, const char *const *settings, size_t count,
     arena_init(&arena, 0);
     json_t *report = report_file_read(&arena, path, reterr);
     arena_done(&arena);
-    if (report == NULL) {
+    if (report == nullptr) {
         return -1;
     }
     json_t *value = json_object();

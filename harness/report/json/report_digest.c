@@ -30,10 +30,10 @@ static const char **names_in_order(const json_t *object, const char *left_out, s
     const char *name;
     size_t count = 0;
 
-    CHECK_MEMORY(names != NULL);
+    CHECK_MEMORY(names != nullptr);
     json_object_foreach((json_t *)(uintptr_t)object, name, member)
     {
-        if (left_out == NULL || !text_equal(name, left_out)) {
+        if (left_out == nullptr || !text_equal(name, left_out)) {
             names[count++] = name;
         }
     }
@@ -64,7 +64,7 @@ static void put_value(FILE *out, const json_t *value)
 {
     switch (json_typeof(value)) {
     case JSON_OBJECT:
-        put_object(out, value, NULL);
+        put_object(out, value, nullptr);
         return;
     case JSON_ARRAY:
         (void)fprintf(out, "a%zu:", json_array_size(value));
@@ -96,11 +96,11 @@ static void put_value(FILE *out, const json_t *value)
 const char *report_digest(const json_t *report, char buffer[static REPORT_DIGEST_MAX])
 {
     char hex[SHA256_HEX_MAX];
-    char *bytes = NULL;
+    char *bytes = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&bytes, &length);
 
-    CHECK_MEMORY(out != NULL);
+    CHECK_MEMORY(out != nullptr);
     put_object(out, report, REPORT_DIGEST_KEY);
     CHECK(fclose(out) == 0);
     (void)snprintf(buffer, REPORT_DIGEST_MAX, "sha256:%s", sha256_hex(bytes, length, hex));

@@ -35,23 +35,23 @@ static const char *other_kind(const char *schema)
             return kinds[i].what;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool report_file_is_other(const char *path)
 {
     char head[HEAD_BYTES + 1];
-    FILE *file = input_file_is_regular(path) ? fopen(path, "re") : NULL;
+    FILE *file = input_file_is_regular(path) ? fopen(path, "re") : nullptr;
 
-    if (file == NULL) {
+    if (file == nullptr) {
         return false;
     }
     size_t length = fread(head, 1, HEAD_BYTES, file);
     (void)fclose(file);
     head[length] = '\0';
     const char *key = strstr(head, "\"schema\"");
-    const char *schema = key == NULL ? NULL : strstr(key, "\"bascule/");
-    return schema != NULL && other_kind(schema + 1) != NULL;
+    const char *schema = key == nullptr ? nullptr : strstr(key, "\"bascule/");
+    return schema != nullptr && other_kind(schema + 1) != nullptr;
 }
 
 static bool is_newer(const char *schema)
@@ -69,14 +69,14 @@ static int check_schema(const struct json_file *file, struct arena *arena, struc
         json_string_value(json_object_get(json_object_get(file->value, "tool"), "version"));
     size_t at = json_file_member(file, "schema");
 
-    if (schema == NULL) {
+    if (schema == nullptr) {
         return json_file_complain(file, at < file->length ? at : 0, reterr,
                                   "this is no report of bascule's: its schema is not '" SCHEMA "'");
     }
     if (text_equal(schema, SCHEMA)) {
         return 0;
     }
-    if (other_kind(schema) != NULL) {
+    if (other_kind(schema) != nullptr) {
         return json_file_complain(file, at, reterr, "this is %s, and no report",
                                   other_kind(schema));
     }
@@ -84,7 +84,7 @@ static int check_schema(const struct json_file *file, struct arena *arena, struc
         return json_file_complain(
             file, at, reterr,
             "written by a newer bascule, %.60s, as '%.60s'; this one reads '" SCHEMA "'",
-            version == NULL ? "of unknown version" : utf8_printable(arena, version), schema);
+            version == nullptr ? "of unknown version" : utf8_printable(arena, version), schema);
     }
     return json_file_complain(
         file, at, reterr, "this is no report of bascule's: its schema is '%.60s', not '" SCHEMA "'",
@@ -99,22 +99,22 @@ static int check_digest(const struct json_file *file, struct error *reterr)
     const char *recorded = json_string_value(member);
     char digest[REPORT_DIGEST_MAX];
 
-    if (recorded != NULL && text_equal(recorded, report_digest(file->value, digest))) {
+    if (recorded != nullptr && text_equal(recorded, report_digest(file->value, digest))) {
         return 0;
     }
     return json_file_complain(file, json_file_member(file, REPORT_DIGEST_KEY), reterr,
                               "changed since bascule wrote it: its digest %s; "
                               "take the original, or run the scenario again",
-                              member == NULL ? "is missing" : "does not match");
+                              member == nullptr ? "is missing" : "does not match");
 }
 
 json_t *report_file_read(struct arena *arena, const char *path, struct error *reterr)
 {
     struct json_file file;
-    json_t *report = NULL;
+    json_t *report = nullptr;
 
     if (json_file_read(&file, arena, path, REPORT_FILE_MAX, reterr) < 0) {
-        return NULL;
+        return nullptr;
     }
     if (check_schema(&file, arena, reterr) == 0 && check_digest(&file, reterr) == 0) {
         report = json_incref(file.value);

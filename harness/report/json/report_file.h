@@ -7,14 +7,14 @@
 #include "base/error.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A larger file is refused unread. */
 #define REPORT_FILE_MAX ((size_t)64 * 1024 * 1024)
 
-/* The caller's own; NULL on failure. Errors begin with the path, and where there is one the place:
-   "a.json:1:512: error: changed since bascule wrote it: ...". The arena is for their texts. */
+/* The caller's own; nullptr on failure. Errors begin with the path, and where there is one the
+   place: "a.json:1:512: error: changed since bascule wrote it: ...". The arena is for their texts.
+ */
 json_t *report_file_read(struct arena *arena, const char *path, struct error *reterr);
 
 /* By its first bytes the file is one that bascule writes beside reports and that is none:

@@ -80,7 +80,8 @@ static json_t *scenario_value(const struct scenario_result *result)
     value_put(value, "settings", value_texts(result->settings, result->setting_count));
     value_put(value, "port_base",
               result->port_base == 0 ? json_null() : value_count(result->port_base));
-    value_put(value, "client", result->client == NULL ? json_null() : value_text(result->client));
+    value_put(value, "client",
+              result->client == nullptr ? json_null() : value_text(result->client));
     value_put(value, "starts_programs", json_boolean(starts_programs(scenario)));
     value_put(value, "profile",
               value_text(scenario->client.page.given
@@ -132,7 +133,7 @@ static void put_notes(json_t *report, const struct scenario_result *result)
 
 static json_t *known_issue_value(const struct scenario *scenario)
 {
-    if (scenario->known_why == NULL) {
+    if (scenario->known_why == nullptr) {
         return json_null();
     }
     json_t *value = json_object();
@@ -148,7 +149,7 @@ static const struct run_result *find_run(const struct scenario_result *result, u
             return &result->runs[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The fault that carries the expectation, or the first of the disturbance that it was judged by. */
@@ -160,12 +161,12 @@ static const char *fault_judged_by(const struct scenario_result *result,
     if (judged->expectation->fault != FAULT_NONE) {
         return result->scenario->faults[judged->expectation->fault].id;
     }
-    if (run == NULL || judged->disturbance >= run->measurement.disturbance_count) {
-        return NULL;
+    if (run == nullptr || judged->disturbance >= run->measurement.disturbance_count) {
+        return nullptr;
     }
     const struct disturbance *disturbance = &run->measurement.disturbances[judged->disturbance];
     if (disturbance->fault_count == 0) {
-        return NULL;
+        return nullptr;
     }
     return run->scenario->faults[run->measurement.faults[disturbance->faults[0]].fault].id;
 }
@@ -256,7 +257,7 @@ json_t *report_json_value(const struct scenario_result *result,
     value_put(report, "environment", environment_value(environment));
     value_put(
         report, "started_at",
-        value_text(result->simulated ? NULL : value_time_text(result->started_realtime, time)));
+        value_text(result->simulated ? nullptr : value_time_text(result->started_realtime, time)));
     value_put(report, "wall_ms", result->simulated ? json_null() : value_ms(result->wall_ns));
     value_put(report, "verdict", value_text(verdict_word(result->verdict)));
     value_put(report, "reasons", value_reasons(&result->reasons));
@@ -361,11 +362,11 @@ int report_json_write(const char *path, const struct scenario_result *result,
 int report_json_seal(const char *path, json_t *report, struct error *reterr)
 {
     char digest[REPORT_DIGEST_MAX];
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&text, &length);
 
-    CHECK(out != NULL);
+    CHECK(out != nullptr);
     value_put(report, REPORT_DIGEST_KEY, value_text(report_digest(report, digest)));
     print_report(out, report);
     json_decref(report);

@@ -8,9 +8,8 @@
 #include "report/json/environment.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
-/* The caller's own, without its digest. logs: the folder with the run's logs, NULL if there is
+/* The caller's own, without its digest. logs: the folder with the run's logs, nullptr if there is
    none. is_brief: as report_run_value has it, for a terminal, which draws nothing. */
 json_t *report_json_value(const struct scenario_result *result,
                           const struct environment *environment, const char *logs, bool is_brief);

@@ -18,7 +18,7 @@ static json_t *notes_value(const struct page_note *notes, size_t count, const ch
     json_t *array = json_array();
 
     for (size_t i = 0; i < count; i++) {
-        if (notes[i].text != NULL) {
+        if (notes[i].text != nullptr) {
             json_t *value = moment_value(notes[i].at, notes[i].tab, notes[i].sign);
             value_put(value, key, value_text(notes[i].text));
             value_push(array, value);

@@ -90,7 +90,7 @@ static void put_param(json_t *params, const struct fault *fault, enum fault_key 
         return;
     case SETTING_TEXT:
     case SETTING_PATH:
-        if (*(const char *const *)value != NULL) {
+        if (*(const char *const *)value != nullptr) {
             value_put(params, name, value_text(*(const char *const *)value));
         }
         return;
@@ -110,7 +110,7 @@ static void put_param(json_t *params, const struct fault *fault, enum fault_key 
 
 static void put_cue(json_t *params, const struct cue *cue)
 {
-    if (cue->after != NULL) {
+    if (cue->after != nullptr) {
         value_put(params, "after", value_text(cue->after));
         value_put(params, "when", value_text(cue_words[cue->when]));
     }
@@ -134,7 +134,7 @@ json_t *report_params_value(const struct scenario *scenario, const struct fault 
         value_put(params, "to", value_text(scenario_moved_to(scenario, fault)));
         value_put(params, "ttl_ms", value_ms(parameters->host->ttl));
     }
-    if (fault->version.image != NULL) {
+    if (fault->version.image != nullptr) {
         value_put(params, "image", value_text(fault->version.image));
     }
     if (of_answer && fault->hold != NANOS_NEVER) {
@@ -156,7 +156,7 @@ json_t *report_params_value(const struct scenario *scenario, const struct fault 
             put_param(params, fault, key);
         }
     }
-    if (parameters->groups != NULL) {
+    if (parameters->groups != nullptr) {
         value_put(params, "groups", groups_value(scenario, parameters->groups));
     }
     /* Also where it is always all of them. */
@@ -175,9 +175,9 @@ static json_t *with_reals_only(const json_t *params)
 {
     char *text = json_dumps(params, VALUE_DUMP_FLAGS);
 
-    CHECK(text != NULL);
-    json_t *copy = json_loads(text, JSON_DECODE_INT_AS_REAL, NULL);
-    CHECK(copy != NULL);
+    CHECK(text != nullptr);
+    json_t *copy = json_loads(text, JSON_DECODE_INT_AS_REAL, nullptr);
+    CHECK(copy != nullptr);
     free(text);
     return copy;
 }
@@ -187,7 +187,7 @@ const char *report_params_dump(struct arena *arena, const json_t *params)
     json_t *copy = with_reals_only(params);
     char *text = json_dumps(copy, VALUE_DUMP_FLAGS | JSON_COMPACT | JSON_SORT_KEYS);
 
-    CHECK(text != NULL);
+    CHECK(text != nullptr);
     json_decref(copy);
     const char *kept = arena_copy(arena, text, strlen(text));
     free(text);

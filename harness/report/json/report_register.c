@@ -4,7 +4,7 @@ const char *report_register_word(uint32_t value)
 {
     static const char *const words[] = {"foreign", "nothing", "unknown"};
 
-    return value >= REGISTER_FOREIGN ? words[value - REGISTER_FOREIGN] : NULL;
+    return value >= REGISTER_FOREIGN ? words[value - REGISTER_FOREIGN] : nullptr;
 }
 
 json_t *report_register_value(const struct scenario *scenario,
@@ -21,10 +21,10 @@ json_t *report_register_value(const struct scenario *scenario,
 
         value_put(value, "request", value_count(access->request));
         value_put(value, "kind", value_text(access->is_write ? write : read));
-        value_put(value, "value", word != NULL ? value_text(word) : value_count(access->value));
+        value_put(value, "value", word != nullptr ? value_text(word) : value_count(access->value));
         value_put(
             value, "node",
-            value_text(access->node == NODE_NONE ? NULL : scenario->nodes[access->node].name));
+            value_text(access->node == NODE_NONE ? nullptr : scenario->nodes[access->node].name));
         value_put(value, "start_ms", value_ms(access->start));
         value_put(value, "end_ms", value_ms(access->end));
         value_push(array, value);

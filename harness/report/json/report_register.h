@@ -6,7 +6,7 @@
 
 json_t *report_register_value(const struct scenario *scenario,
                               const struct register_measurement *seen);
-/* Returns the word for what is the value of no request, else NULL. */
+/* Returns the word for what is the value of no request, else nullptr. */
 const char *report_register_word(uint32_t value);
 
 #endif

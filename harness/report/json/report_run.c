@@ -32,7 +32,7 @@ static json_t *node_names(const struct scenario *scenario, const uint16_t *nodes
 
 static json_t *leader_value(const struct fault_record *record)
 {
-    if (record->leader_said == NULL) {
+    if (record->leader_said == nullptr) {
         return json_null();
     }
     json_t *value = json_object();
@@ -93,12 +93,12 @@ static json_t *fault_value(const struct view *view, const struct fault_record *r
     value_put(value, "effective_ms", value_ms(record->effective));
     value_put(value, "cleared_ms", value_ms(record->cleared));
     value_put(value, "confirmed_by",
-              value_text(confirmed ? confirmed_by_word(record->confirmed_by) : NULL));
+              value_text(confirmed ? confirmed_by_word(record->confirmed_by) : nullptr));
     value_put(value, "refused", value_text(record->refusal));
     value_put(value, "hits",
               fault_kind_counts_hits(fault->kind) ? value_count(record->hits) : json_null());
     value_put(value, "leader", leader_value(record));
-    if (record->operation != NULL) {
+    if (record->operation != nullptr) {
         value_put(value, "operation", operation_value(record->operation));
     }
     return value;
@@ -151,7 +151,7 @@ static json_t *disturbance_value(const struct view *view, const struct disturban
     put_disturbance_figures(value, disturbance);
     value_put(value, "recovered", json_boolean(disturbance->recovered));
     value_put(value, "unrecovered_why",
-              value_text(disturbance->recovered ? NULL : disturbance->unrecovered_why));
+              value_text(disturbance->recovered ? nullptr : disturbance->unrecovered_why));
     value_put(value, "served_by",
               node_names(view->scenario, disturbance->served_by, disturbance->served_by_count));
     return value;
@@ -171,7 +171,7 @@ static json_t *metrics_value(const struct view *view)
                       value_figure(metric_unit(metric), view->measurement->metrics[i]));
         }
     }
-    for (size_t i = 0; view->measurement->share != NULL && i < view->scenario->node_count; i++) {
+    for (size_t i = 0; view->measurement->share != nullptr && i < view->scenario->node_count; i++) {
         (void)snprintf(key, sizeof(key), "share.%s", view->scenario->nodes[i].name);
         value_put(metrics, key, value_figure(UNIT_RATIO, view->measurement->share[i]));
     }
@@ -234,7 +234,7 @@ static json_t *node_value(const struct view *view, size_t index)
 {
     static const struct node_measurement nothing;
     const struct node_measurement *node =
-        view->measurement->nodes != NULL ? &view->measurement->nodes[index] : &nothing;
+        view->measurement->nodes != nullptr ? &view->measurement->nodes[index] : &nothing;
     bool is_seen = scenario_client_is_seen(&view->scenario->client); /* logs tell of no refusal */
     bool is_told = is_seen || view->measurement->servers_known;
     json_t *value = json_object();
@@ -458,7 +458,7 @@ json_t *report_run_value(const struct scenario *scenario, const struct run_resul
     value_put(value, "seed", value_seed(run->seed));
     value_put(value, "verdict", value_text(verdict_word(run->verdict)));
     value_put(value, "reasons", value_reasons(&run->reasons));
-    if (run->false_successes != NULL) {
+    if (run->false_successes != nullptr) {
         value_put(value, "false_successes", value_text(run->false_successes));
     }
     value_put(value, "rerun_of",

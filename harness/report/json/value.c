@@ -10,7 +10,7 @@
 
 static json_t *check_value(json_t *value)
 {
-    CHECK(value != NULL);
+    CHECK(value != nullptr);
     return value;
 }
 
@@ -69,11 +69,11 @@ json_t *value_figure(enum unit unit, struct figure figure)
 
 json_t *value_text(const char *text)
 {
-    if (text == NULL) {
+    if (text == nullptr) {
         return json_null();
     }
     json_t *value = json_string(text);
-    if (value == NULL) {
+    if (value == nullptr) {
         struct arena arena;
         arena_init(&arena, 0);
         value = json_string(utf8_repaired(&arena, text));
@@ -121,7 +121,7 @@ const char *value_time_text(int64_t realtime, char buffer[static VALUE_TIME_MAX]
     struct tm parts;
     char date[VALUE_TIME_MAX];
 
-    CHECK(gmtime_r(&seconds, &parts) != NULL);
+    CHECK(gmtime_r(&seconds, &parts) != nullptr);
     CHECK(strftime(date, sizeof(date), "%Y-%m-%dT%H:%M:%S", &parts) > 0);
     (void)snprintf(buffer, VALUE_TIME_MAX, "%.20s.%03dZ", date,
                    (int)(realtime % NANOS_PER_S / NANOS_PER_MS));

@@ -54,7 +54,7 @@ static void add_causes(struct arena *arena, struct survey_finding *finding,
     if (news->cause_count == 0) {
         add_line(arena, finding, "cause",
                  finding->row->document->diagnosis.cause_count > 0 ? "as above" : "unknown");
-    } else if (news->causes[0].way != NULL) {
+    } else if (news->causes[0].way != nullptr) {
         add_line(arena, finding, "one request", news->causes[0].way);
     }
     for (size_t i = 0; i < news->cause_count; i++) {
@@ -70,7 +70,7 @@ static void add_causes(struct arena *arena, struct survey_finding *finding,
     if (cure->settings.count > 0) {
         add_line(arena, finding, cure->holds ? "cure" : "no cure found", cure->text);
     }
-    finding->cure = cure->holds ? options : NULL;
+    finding->cure = cure->holds ? options : nullptr;
 }
 
 static struct survey_finding *add_finding(struct survey_table *table, const struct survey_row *row)

@@ -81,8 +81,8 @@ static const char *doubt_of_relapses(struct arena *arena, const struct scenario 
 {
     const struct expectation *switchover = scenario_bound(frame, METRIC_SWITCHOVER);
 
-    if (switchover == NULL || !has_relapsed(document)) {
-        return NULL;
+    if (switchover == nullptr || !has_relapsed(document)) {
+        return nullptr;
     }
     if (ends_in_harm(document)) {
         return "callers were disturbed since the fault of a spare, or its return, and still were "
@@ -95,8 +95,8 @@ static const char *doubt_of_relapses(struct arena *arena, const struct scenario 
                             "'%s %s' allows",
                             switchover->name, switchover->limit_text);
     }
-    return scenario_bound(frame, METRIC_RELAPSES) != NULL
-               ? NULL
+    return scenario_bound(frame, METRIC_RELAPSES) != nullptr
+               ? nullptr
                : "callers were disturbed by the fault of a spare long after its onset; bound "
                  "'relapses' if that is allowed";
 }
@@ -104,8 +104,8 @@ static const char *doubt_of_relapses(struct arena *arena, const struct scenario 
 const char *survey_doubt_of_spare(struct arena *arena, const struct survey_row *row,
                                   const struct document *document)
 {
-    if (row->frame == NULL || document_words_verdict(document->verdict) != VERDICT_PASS) {
-        return NULL;
+    if (row->frame == nullptr || document_words_verdict(document->verdict) != VERDICT_PASS) {
+        return nullptr;
     }
     bool is_lasting = !survey_comes_and_goes(row->scenario->faults[0].kind);
     for (size_t i = 0; i < row->frame->expectation_count; i++) {
@@ -119,12 +119,12 @@ const char *survey_doubt_of_spare(struct arena *arena, const struct survey_row *
                                 bound->name, bound->limit_text);
         }
     }
-    const char *doubt = is_lasting ? doubt_of_relapses(arena, row->frame, document) : NULL;
-    if (doubt != NULL) {
+    const char *doubt = is_lasting ? doubt_of_relapses(arena, row->frame, document) : nullptr;
+    if (doubt != nullptr) {
         return doubt;
     }
     if (!is_lasting || document_worst(document, "switchover").state != DOCUMENT_NEVER) {
-        return NULL;
+        return nullptr;
     }
     if (document_worst(document, "failed_requests").value > 0) {
         return "requests failed and callers did not recover while the fault held, so the budget "
@@ -132,5 +132,5 @@ const char *survey_doubt_of_spare(struct arena *arena, const struct survey_row *
     }
     return document_worst(document, "slow_requests").value >= QUIET_REQUESTS
                ? "callers were slow for as long as the fault of a spare held"
-               : NULL;
+               : nullptr;
 }

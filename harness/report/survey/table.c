@@ -52,7 +52,8 @@ static bool hit_nothing(const struct document *document, enum fault_kind kind)
     for (size_t i = 0; i < document->run_count; i++) {
         const struct document_run *run = &document->runs[i];
         if (!run->superseded &&
-            (run->fault_count == 0 || (run->faults[0].confirmed_by == NULL && kind != FAULT_DISK) ||
+            (run->fault_count == 0 ||
+             (run->faults[0].confirmed_by == nullptr && kind != FAULT_DISK) ||
              run->faults[0].hits.state != DOCUMENT_VALUE || run->faults[0].hits.value > 0)) {
             return false;
         }
@@ -89,24 +90,24 @@ static const char *doubt_of_queue(const struct document *document)
                                              "them room for all callers";
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void survey_row_take(struct arena *arena, struct survey_row *row, const struct document *document,
                      const struct scenario_ending *ending)
 {
     const char *of_spare = survey_doubt_of_spare(arena, row, document);
-    const char *doubt = of_spare != NULL ? of_spare : doubt_of_queue(document);
+    const char *doubt = of_spare != nullptr ? of_spare : doubt_of_queue(document);
     enum survey_result result =
-        doubt != NULL ? SURVEY_INCONCLUSIVE : result_of(document, row->scenario->faults[0].kind);
+        doubt != nullptr ? SURVEY_INCONCLUSIVE : result_of(document, row->scenario->faults[0].kind);
 
-    if (row->document != NULL && row->result < result) {
-        row->passed_for_real = result == SURVEY_PASS && row->doubt == NULL;
+    if (row->document != nullptr && row->result < result) {
+        row->passed_for_real = result == SURVEY_PASS && row->doubt == nullptr;
         return;
     }
     row->document = document;
     row->result = result;
-    row->doubt = doubt != NULL ? doubt : row->doubt;
+    row->doubt = doubt != nullptr ? doubt : row->doubt;
     row->ending = ending;
 }
 
@@ -165,7 +166,7 @@ void survey_sort(struct survey_table *table)
     size_t kept = 0;
 
     for (size_t i = 0; i < table->count; i++) {
-        if (table->rows[i].document != NULL) {
+        if (table->rows[i].document != nullptr) {
             table->rows[kept++] = table->rows[i];
         }
     }
@@ -221,7 +222,7 @@ void survey_note_doubts(struct survey_table *table)
         const struct document_reasons *reasons = &row->document->reasons;
         if (row->result == SURVEY_NO_HIT) {
             survey_note(table, "nothing came that the fault could hit", row->way);
-        } else if (row->doubt != NULL) {
+        } else if (row->doubt != nullptr) {
             survey_note(table, row->doubt, row->way);
         } else if (row->result != SURVEY_FAIL && reasons->count > 0) {
             survey_note(table, reasons->items[0].text, row->way);

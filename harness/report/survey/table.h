@@ -25,13 +25,13 @@ enum survey_result {
 struct survey_row {
     const char *way; /* "pause serving" */
     struct scenario *scenario;
-    /* The scenario of a spare lacks some bounds of this one. In other rows it is NULL. */
+    /* The scenario of a spare lacks some bounds of this one. In other rows it is nullptr. */
     const struct scenario *frame;
-    struct scenario *with_all_bounds;     /* for a spare that callers turn out to feel; or NULL */
-    const struct document *document;      /* NULL: it has not run */
+    struct scenario *with_all_bounds; /* for a spare that callers turn out to feel; or nullptr */
+    const struct document *document;  /* nullptr: it has not run */
     const struct scenario_ending *ending; /* of that report, for the command */
     enum survey_result result;
-    const char *doubt;    /* why a pass of that report is none of the row; or NULL */
+    const char *doubt;    /* why a pass of that report is none of the row; or nullptr */
     bool passed_for_real; /* although the simulation did not */
 };
 
@@ -40,7 +40,7 @@ struct survey_notes {
     struct survey_note {
         const char *text;
         const char *subjects;
-    } * items;
+    } *items;
     size_t count, capacity;
 };
 
@@ -49,8 +49,8 @@ struct survey_finding {
     const char *title;
     const char **lines;
     size_t line_count, line_capacity;
-    const char *cure;                      /* options, each behind a blank; NULL: none has held */
-    const char *commands[SURVEY_COMMANDS]; /* without and with the cure; NULL: none */
+    const char *cure; /* options, each behind a blank; nullptr: none has held */
+    const char *commands[SURVEY_COMMANDS]; /* without and with the cure; nullptr: none */
 };
 
 struct survey_table {
@@ -72,7 +72,7 @@ extern const struct survey_column {
 /* Nobody has to leave a node under such a fault, so no switchover is judged. */
 bool survey_comes_and_goes(enum fault_kind kind);
 
-/* Returns why the pass of a spare's report is none for the survey, or NULL (spares.c). */
+/* Returns why the pass of a spare's report is none for the survey, or nullptr (spares.c). */
 const char *survey_doubt_of_spare(struct arena *arena, const struct survey_row *row,
                                   const struct document *document);
 /* Gives the row a report. A real one replaces a simulated one, unless that ended worse. */

@@ -69,7 +69,7 @@ void survey_write_text(FILE *out, const struct survey_table *table)
         for (size_t k = 0; k < finding->line_count; k++) {
             report_text_wrapped(out, table->arena, finding->lines[k]);
         }
-        for (size_t k = 0; k < SURVEY_COMMANDS && finding->commands[k] != NULL; k++) {
+        for (size_t k = 0; k < SURVEY_COMMANDS && finding->commands[k] != nullptr; k++) {
             (void)fprintf(out, "  -> %s: %s\n", command_words[k],
                           utf8_printable(table->arena, finding->commands[k]));
         }
@@ -88,7 +88,7 @@ void survey_write_markdown(FILE *out, const struct survey_table *table)
         for (size_t k = 0; k < finding->line_count; k++) {
             (void)fprintf(out, "- %s\n", markdown_text(arena, finding->lines[k]));
         }
-        for (size_t k = 0; k < SURVEY_COMMANDS && finding->commands[k] != NULL; k++) {
+        for (size_t k = 0; k < SURVEY_COMMANDS && finding->commands[k] != nullptr; k++) {
             (void)fprintf(out, "\n%s:\n\n    %s\n", command_words[k],
                           utf8_printable(arena, finding->commands[k]));
         }
@@ -130,7 +130,7 @@ static void write_html_rows(const struct page *page, const struct survey_table *
                  markup_link(page->arena, row->document->name),
                  html_text(page, row->document->description), html_text(page, row->way));
         for (size_t k = 0; k < SURVEY_COLUMNS; k++) {
-            html_cells(page, survey_row_cell(page->arena, row, k), NULL);
+            html_cells(page, survey_row_cell(page->arena, row, k), nullptr);
         }
         html_put(page, "</tr>\n");
     }
@@ -155,7 +155,7 @@ void survey_write_html(FILE *out, const struct survey_table *table)
             int label = (int)strcspn(line, ":");
             html_put(&page, "<li><b>%.*s</b>%s</li>\n", label, line, line + label);
         }
-        for (size_t k = 0; k < SURVEY_COMMANDS && finding->commands[k] != NULL; k++) {
+        for (size_t k = 0; k < SURVEY_COMMANDS && finding->commands[k] != nullptr; k++) {
             html_put(&page, "<li>%s: <code>%s</code></li>\n", command_words[k],
                      html_text(&page, finding->commands[k]));
         }

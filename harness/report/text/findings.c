@@ -12,7 +12,7 @@ static void print_in_full(FILE *out, struct arena *arena, const struct finding *
     for (size_t i = 0; i < finding->line_count; i++) {
         const struct finding_line *line = &finding->lines[i];
         report_text_wrapped(out, arena, arena_printf(arena, "%s: %s", line->label, line->text));
-        if (line->options != NULL) { /* not wrapped, so that it can be copied */
+        if (line->options != nullptr) { /* not wrapped, so that it can be copied */
             (void)fprintf(out, "  -> %s\n", utf8_printable(arena, line->options));
         }
     }
@@ -20,12 +20,12 @@ static void print_in_full(FILE *out, struct arena *arena, const struct finding *
 
 void findings_print(FILE *out, struct arena *arena, const struct findings *findings)
 {
-    if (findings->summary != NULL) {
+    if (findings->summary != nullptr) {
         (void)fprintf(out, "\n%s\n", findings->summary);
     }
     for (size_t i = 0; i < findings->count; i++) {
         const struct finding *finding = &findings->items[i];
-        if (i < FINDINGS_IN_FULL || findings->summary == NULL) {
+        if (i < FINDINGS_IN_FULL || findings->summary == nullptr) {
             print_in_full(out, arena, finding);
             continue;
         }
@@ -39,7 +39,7 @@ void findings_print(FILE *out, struct arena *arena, const struct findings *findi
 
 void findings_markdown(FILE *out, struct arena *arena, const struct findings *findings)
 {
-    if (findings->summary != NULL) {
+    if (findings->summary != nullptr) {
         (void)fprintf(out, "%s:\n\n", findings->summary);
     }
     for (size_t i = 0; i < findings->count; i++) {
@@ -47,10 +47,11 @@ void findings_markdown(FILE *out, struct arena *arena, const struct findings *fi
         (void)fprintf(out, "- **%s**: %s\n", markdown_text(arena, finding->title),
                       markdown_text(arena, finding->where));
         for (size_t k = 0;
-             k < finding->line_count && (i < FINDINGS_IN_FULL || findings->summary == NULL); k++) {
+             k < finding->line_count && (i < FINDINGS_IN_FULL || findings->summary == nullptr);
+             k++) {
             const struct finding_line *line = &finding->lines[k];
             (void)fprintf(out, "  - %s: %s", line->label, markdown_text(arena, line->text));
-            if (line->options != NULL) {
+            if (line->options != nullptr) {
                 (void)fprintf(out, " → <code>%s</code>", markdown_text(arena, line->options));
             }
             (void)fputs("\n", out);

@@ -27,7 +27,7 @@ struct test_case {
     const char *name;
     enum junit_ending ending;
     const char *type;    /* of a failure or an error */
-    const char *message; /* NULL of one that passed */
+    const char *message; /* nullptr of one that passed */
 };
 
 struct suite {
@@ -43,7 +43,7 @@ struct suite {
 
 static bool is_announced(const struct document *document, const char *metric)
 {
-    for (size_t i = 0; document->known_why != NULL && i < document->known_fails.count; i++) {
+    for (size_t i = 0; document->known_why != nullptr && i < document->known_fails.count; i++) {
         if (text_equal(document->known_fails.items[i], metric)) {
             return true;
         }
@@ -69,7 +69,7 @@ static const char *name_of(const struct suite *suite,
     const char *plain = arena_printf(arena, "%s %s", expectation->metric, expectation->expected);
     const char *name = plain;
 
-    if (is_taken(suite, name) && expectation->fault != NULL) {
+    if (is_taken(suite, name) && expectation->fault != nullptr) {
         plain = arena_printf(arena, "%s, fault %s", plain, expectation->fault);
         name = plain;
     }
@@ -281,7 +281,7 @@ static void put_case(FILE *out, const struct suite *suite, const struct test_cas
     if (test_case->ending == ENDING_PASSED) {
         const struct story story = story_of(arena, document);
         (void)fprintf(out, ">\n      <system-out>%s", markup_text(arena, test_case->message));
-        if (story.remark != NULL) {
+        if (story.remark != nullptr) {
             (void)fprintf(out, "\n%s", markup_text(arena, story.remark));
         }
         for (size_t i = 0; i < story.notes.count; i++) {
@@ -307,7 +307,7 @@ static void put_case(FILE *out, const struct suite *suite, const struct test_cas
 static void put_timestamp(FILE *out, struct arena *arena, const struct document *document)
 {
     static const char pattern[] = "dddd-dd-ddTdd:dd:dd";
-    const char *time = document->started_at == NULL ? "" : document->started_at;
+    const char *time = document->started_at == nullptr ? "" : document->started_at;
     size_t i = 0;
 
     while (pattern[i] != '\0' &&

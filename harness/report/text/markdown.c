@@ -41,7 +41,7 @@ const char *markdown_text(struct arena *arena, const char *string)
     for (const char *at = line; *at != '\0'; at++) {
         bool letter = isalnum((unsigned char)*at) || (unsigned char)*at >= 0x80;
         bool apart = (*at == ':' && at[1] != ' ') || *at == '@' || strncasecmp(at, "www.", 4) == 0;
-        if (letter || strchr(plain, *at) != NULL || (*at == ':' && at[1] == ' ')) {
+        if (letter || strchr(plain, *at) != nullptr || (*at == ':' && at[1] == ' ')) {
             *out++ = *at;
         } else {
             out += snprintf(out, most + 1, "&#%d;", *at);
@@ -60,7 +60,7 @@ static void put_command(FILE *out, struct arena *arena, const char *command)
     const char *text = utf8_printable(arena, command);
     int longest = 2;
 
-    for (const char *at = strchr(text, '`'); at != NULL; at = strchr(at, '`')) {
+    for (const char *at = strchr(text, '`'); at != nullptr; at = strchr(at, '`')) {
         int run = (int)strspn(at, "`");
         longest = run > longest ? run : longest;
         at += run;
@@ -76,8 +76,8 @@ static void put_command(FILE *out, struct arena *arena, const char *command)
 static const char *sign_of(enum told_verdict told)
 {
     static const char *const signs[TOLDS] = {
-        [TOLD_PASSED] = "✅",       [TOLD_MEASURED] = "📏",     [TOLD_FAILED] = "❌",
-        [TOLD_KNOWN] = "🟡",     [TOLD_INCONCLUSIVE] = "❔", [TOLD_NOT_SHOWN] = "⏭️",
+        [TOLD_PASSED] = "✅", [TOLD_MEASURED] = "📏",     [TOLD_FAILED] = "❌",
+        [TOLD_KNOWN] = "🟡",  [TOLD_INCONCLUSIVE] = "❔", [TOLD_NOT_SHOWN] = "⏭️",
         [TOLD_SKIPPED] = "⏭️",
     };
 
@@ -133,7 +133,7 @@ static void put_row(FILE *out, struct arena *arena, const struct document *docum
 static void put_table(FILE *out, struct arena *arena, const struct document *documents,
                       size_t count)
 {
-    size_t counts[TOLDS] = {0};
+    size_t counts[TOLDS] = {};
 
     (void)fprintf(out, "## %s bascule: ", sign_of(told_of_all(arena, documents, count, counts)));
     told_totals(out, counts, false);
@@ -189,8 +189,9 @@ static void put_surroundings(FILE *out, struct arena *arena, const struct docume
     }
     (void)fprintf(
         out, "- bascule %s (%s)%s%s\n\n</details>\n", markdown_text(arena, document->tool_version),
-        markdown_text(arena, document->tool_commit), document->started_at == NULL ? "" : TEXT_BEGUN,
-        document->started_at == NULL ? "" : markdown_text(arena, document->started_at));
+        markdown_text(arena, document->tool_commit),
+        document->started_at == nullptr ? "" : TEXT_BEGUN,
+        document->started_at == nullptr ? "" : markdown_text(arena, document->started_at));
 }
 
 static void put_reasons(FILE *out, struct arena *arena, const struct story *story)
@@ -202,7 +203,7 @@ static void put_reasons(FILE *out, struct arena *arena, const struct story *stor
         const char *advice = advice_for(story->reasons[i].code, story->reasons[i].text);
         (void)fprintf(out, "- <code>%s</code>: %s", markdown_text(arena, story->reasons[i].code),
                       markdown_text(arena, story->reasons[i].text));
-        if (advice != NULL) {
+        if (advice != nullptr) {
             (void)fprintf(out, " → %s", markdown_text(arena, advice));
         }
         (void)fputs("\n", out);
@@ -216,10 +217,10 @@ static void put_notes(FILE *out, struct arena *arena, const struct document *doc
 {
     const struct story story = story_of(arena, document);
 
-    if (story.caveats != NULL) {
+    if (story.caveats != nullptr) {
         (void)fprintf(out, "\n%s\n", markdown_text(arena, story.caveats));
     }
-    if (story.remark != NULL) {
+    if (story.remark != nullptr) {
         (void)fprintf(out, "\n<code>%s</code>: %s\n", markdown_text(arena, document->name),
                       markdown_text(arena, story.remark));
     }
@@ -238,7 +239,7 @@ static void put_trouble(FILE *out, struct arena *arena, const struct document *d
     if (document->description[0] != '\0') {
         (void)fprintf(out, "%s\n\n", markdown_text(arena, document->description));
     }
-    if (story.known_why != NULL) {
+    if (story.known_why != nullptr) {
         (void)fprintf(out, "- " TEXT_KNOWN_ISSUE "\n", markdown_text(arena, story.known_why));
     }
     for (size_t i = 0; i < story.missed_count; i++) {

@@ -160,7 +160,7 @@ static const char *known_text(struct arena *arena, const char *why, const struct
 }
 
 /* Why a run was repeated, if callers failed in it, or fared badly before any fault: that may have
-   been the machine, or servers that are well only now and then. NULL: none was. */
+   been the machine, or servers that are well only now and then. nullptr: none was. */
 static const char *set_aside_for(struct arena *arena, const struct document *document)
 {
     for (size_t i = 0; i < document->run_count; i++) {
@@ -177,34 +177,34 @@ static const char *set_aside_for(struct arena *arena, const struct document *doc
                                 TEXT_PLURAL(failed.value));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
-/* Returns what the figures of the first run's operations do not show, or NULL. */
+/* Returns what the figures of the first run's operations do not show, or nullptr. */
 static const char *caveats_of(struct arena *arena, const struct document *document)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
 
     for (size_t i = 0; document->run_count > 0 && i < document->runs[0].fault_count; i++) {
         const struct document_fault *fault = &document->runs[0].faults[i];
-        if (fault->caveat != NULL) {
-            text = arena_printf(arena, "%s %s: %s", text != NULL ? text : document->name, fault->id,
-                                fault->caveat);
+        if (fault->caveat != nullptr) {
+            text = arena_printf(arena, "%s %s: %s", text != nullptr ? text : document->name,
+                                fault->id, fault->caveat);
         }
     }
     return text;
 }
 
-/* What a plain pass leaves to say, NULL if nothing. */
+/* What a plain pass leaves to say, nullptr if nothing. */
 static const char *remark_of(struct arena *arena, const struct document *document,
                              const struct story *story, const struct story_tally *tally)
 {
     if (story->told != TOLD_PASSED) {
-        return NULL;
+        return nullptr;
     }
     if (tally->idle == 0) {
         const char *why = set_aside_for(arena, document);
-        return why == NULL ? NULL : arena_printf(arena, TEXT_AT_SECOND_TRY, why);
+        return why == nullptr ? nullptr : arena_printf(arena, TEXT_AT_SECOND_TRY, why);
     }
     return tally->idle == tally->counted
                ? TEXT_MET_NO_CALLER
@@ -239,7 +239,7 @@ static void add_replay(struct arena *arena, const struct document *document, str
 static const char *command_text(struct arena *arena, const struct scenario_result *result,
                                 const char *command)
 {
-    const char *options = result->options != NULL ? result->options : "";
+    const char *options = result->options != nullptr ? result->options : "";
 
     return arena_printf(arena, "bascule %s --seed %" PRIu64 "%s%s %s", command, result->seed,
                         options[0] != '\0' ? " " : "", options,
@@ -251,13 +251,13 @@ void story_run_again(struct arena *arena, struct story *story, const struct scen
 {
     story->again_count = 0;
     add_again(story, TEXT_AGAIN,
-              result->again != NULL
+              result->again != nullptr
                   ? result->again
                   : command_text(arena, result, result->simulated ? "simulate" : "run"));
-    if (result->again == NULL && result->simulated) {
+    if (result->again == nullptr && result->simulated) {
         add_again(story, TEXT_FOR_REAL, command_text(arena, result, "run"));
     }
-    if (report_path != NULL) {
+    if (report_path != nullptr) {
         add_again(story, TEXT_ALL_OF_IT, report_path);
     }
 }
@@ -276,7 +276,7 @@ struct story story_of(struct arena *arena, const struct document *document)
         .notes = document->notes,
     };
 
-    if (story.verdict == VERDICT_KNOWN && story.known_why != NULL) {
+    if (story.verdict == VERDICT_KNOWN && story.known_why != nullptr) {
         story.known_why = known_text(arena, story.known_why, &tally);
     }
     story.remark = remark_of(arena, document, &story, &tally);

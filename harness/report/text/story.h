@@ -35,14 +35,14 @@ struct story {
     const char *name;
     enum verdict verdict;
     enum told_verdict told;
-    const char *known_why;     /* NULL: nothing is announced */
+    const char *known_why;     /* nullptr: nothing is announced */
     const char *const *missed; /* an expectation each, with figure and limit */
     size_t missed_count;
     const struct document_reason *reasons; /* where it was interrupted, that one alone */
     size_t reason_count;
     const char
-        *remark; /* of a pass that proves little: nobody was hit, or it took two tries; NULL */
-    const char *caveats; /* what the figures of its operations do not show; NULL: it has none */
+        *remark; /* of a pass that proves little: nobody was hit, or it took two tries; nullptr */
+    const char *caveats; /* what the figures of its operations do not show; nullptr: it has none */
     struct document_texts notes;
     struct story_again again[3];
     size_t again_count;
@@ -57,7 +57,7 @@ struct headline story_headline(struct arena *arena, const struct document *docum
 struct story story_of(struct arena *arena, const struct document *document);
 
 /* Puts the command that was just run in the place of a replay: it is shorter, and needs no report.
-   report_path: NULL if there is none. */
+   report_path: nullptr if there is none. */
 void story_run_again(struct arena *arena, struct story *story, const struct scenario_result *result,
                      const char *report_path);
 

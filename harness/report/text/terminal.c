@@ -224,7 +224,7 @@ static void print_reasons(FILE *out, struct arena *arena, const struct story *st
     }
     for (size_t i = 0; i < story->reason_count; i++) {
         const char *advice = advice_for(story->reasons[i].code, story->reasons[i].text);
-        if (advice != NULL && !said_before(story, i)) {
+        if (advice != nullptr && !said_before(story, i)) {
             report_text_wrapped(out, arena, arena_printf(arena, "-> %s", advice));
         }
     }
@@ -251,11 +251,11 @@ void report_text_story(FILE *out, struct arena *arena, const struct story *story
     if (story->verdict == VERDICT_PASS) {
         if (story->told == TOLD_MEASURED) {
             (void)fprintf(out, "\n" TEXT_MEASURED_ONLY "\n", utf8_printable(arena, story->name));
-        } else if (story->remark != NULL) {
+        } else if (story->remark != nullptr) {
             (void)fprintf(out, "\n%s: %s\n", utf8_printable(arena, story->name),
                           utf8_printable(arena, story->remark));
         }
-        if (story->caveats != NULL) {
+        if (story->caveats != nullptr) {
             (void)fputs("\n", out);
             report_text_wrapped(out, arena, story->caveats);
         }
@@ -268,7 +268,7 @@ void report_text_story(FILE *out, struct arena *arena, const struct story *story
     (void)fputs("\n", out);
     print_told(out, story->told, colour);
     (void)fprintf(out, " %s\n", utf8_printable(arena, story->name));
-    if (story->known_why != NULL) {
+    if (story->known_why != nullptr) {
         report_text_wrapped(out, arena, arena_printf(arena, TEXT_KNOWN_ISSUE, story->known_why));
     }
     for (size_t i = 0; i < story->missed_count; i++) {

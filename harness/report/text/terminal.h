@@ -8,7 +8,6 @@
 #include "core/verdict/verdict.h"
 #include "report/text/story.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -18,13 +18,13 @@ static const struct {
 const char *advice_for(const char *code, const char *text)
 {
     /* A fault may show nothing for many causes. Behind a semicolon its text has better advice. */
-    if (text_equal(code, "fault_unconfirmed") && strstr(text, "; ") != NULL) {
-        return NULL;
+    if (text_equal(code, "fault_unconfirmed") && strstr(text, "; ") != nullptr) {
+        return nullptr;
     }
     for (size_t i = 0; i < sizeof(advices) / sizeof(advices[0]); i++) {
         if (text_equal(advices[i].code, code)) {
-            return advices[i].text[0] != '\0' ? advices[i].text : NULL;
+            return advices[i].text[0] != '\0' ? advices[i].text : nullptr;
         }
     }
-    return NULL;
+    return nullptr;
 }

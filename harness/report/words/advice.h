@@ -2,8 +2,8 @@
 #ifndef BASCULE_REPORT_WORDS_ADVICE_H
 #define BASCULE_REPORT_WORDS_ADVICE_H
 
-/* For the code and the text of struct reason_text; NULL where there is nothing better to say than
-   the reason itself. */
+/* For the code and the text of struct reason_text; nullptr where there is nothing better to say
+   than the reason itself. */
 const char *advice_for(const char *code, const char *text);
 
 #endif

@@ -14,12 +14,12 @@ struct entry {
 
 static const char *find_entry(const struct entry *entries, const char *word, size_t length)
 {
-    for (; entries->word != NULL; entries++) {
+    for (; entries->word != nullptr; entries++) {
         if (strlen(entries->word) == length && strncmp(entries->word, word, length) == 0) {
             return entries->text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- Metrics ---- */
@@ -34,7 +34,7 @@ const char *glossary_metric(const char *metric)
             return metric_means(i);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- Faults ---- */
@@ -46,7 +46,7 @@ const char *glossary_fault(const char *kind)
             return fault_kind_does(i);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct entry confirmations[] = {
@@ -61,7 +61,7 @@ static const struct entry confirmations[] = {
     {"call", "one of its syncs or writes was hit"},
     {"resolver", "the resolver had the new answer"},
     {"rule", "the packet filter had the rule"},
-    {NULL, NULL},
+    {nullptr, nullptr},
 };
 
 const char *glossary_confirmation(const char *confirmed_by)
@@ -81,7 +81,7 @@ static const struct entry suspicions[] = {
     {"probe", "a failed health probe"},
     {"breaker", "its circuit breaker"},
     {"isolated", "an order of the operator"},
-    {NULL, NULL},
+    {nullptr, nullptr},
 };
 
 const char *glossary_suspicion(const char *why)
@@ -96,7 +96,7 @@ static const struct entry profiles[] = {
     {"direct", "plain requests to one address (without failover of their own)"},
     {"exec", "a client program"},
     {"page", "a page in a browser"},
-    {NULL, NULL},
+    {nullptr, nullptr},
 };
 
 const char *glossary_profile(const char *profile)

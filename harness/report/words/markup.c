@@ -4,7 +4,6 @@
 #include "base/encoding.h"
 #include "base/utf8.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
@@ -20,10 +19,10 @@ struct reference {
 
 static const struct reference of_markup[] = {{'&', "&amp;"},  {'<', "&lt;"},   {'>', "&gt;"},
                                              {'"', "&quot;"}, {'\'', "&#39;"}, {'`', "&#96;"},
-                                             {0, NULL}};
+                                             {0, nullptr}};
 /* '<' would let the text end the script that it stands in. */
 static const struct reference of_json[] = {{'"', "\\u0022"},  {'\\', "\\u005c"}, {'<', "\\u003c"},
-                                           {'\n', "\\u000a"}, {'\t', "\\u0009"}, {0, NULL}};
+                                           {'\n', "\\u000a"}, {'\t', "\\u0009"}, {0, nullptr}};
 
 static bool misleads(uint32_t code)
 {
@@ -41,7 +40,7 @@ static const char *reference_of(const struct reference *references, char charact
 static const char *escaped(struct arena *arena, const char *string,
                            const struct reference *references)
 {
-    const char *at = string == NULL ? "" : string;
+    const char *at = string == nullptr ? "" : string;
     const char *end = at + strlen(at);
     char *result = arena_alloc(arena, (size_t)(end - at) * REFERENCE_MAX + 1);
     char *out = result;
@@ -51,8 +50,8 @@ static const char *escaped(struct arena *arena, const char *string,
         size_t bytes = encoding_decode(at, (size_t)(end - at), &code);
         const char *reference =
             bytes == 0 || misleads(code) ? REPLACEMENT : reference_of(references, *at);
-        size_t length = reference == NULL ? bytes : strlen(reference);
-        memcpy(out, reference == NULL ? at : reference, length);
+        size_t length = reference == nullptr ? bytes : strlen(reference);
+        memcpy(out, reference == nullptr ? at : reference, length);
         out += length;
         at += bytes == 0 ? 1 : bytes;
     }
@@ -83,7 +82,7 @@ static const char *encoded(struct arena *arena, const char *text, bool slashes)
         out += 2;
     }
     for (size_t i = 0; i < length; i++) {
-        if (strchr(plain, text[i]) != NULL || (slashes && text[i] == '/')) {
+        if (strchr(plain, text[i]) != nullptr || (slashes && text[i] == '/')) {
             *out++ = text[i];
         } else {
             out += snprintf(out, 4, "%%%02X", (unsigned)(unsigned char)text[i]);

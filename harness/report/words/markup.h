@@ -7,7 +7,7 @@
 
 /* A copy with the characters that mean something to HTML written as references. What is not UTF-8,
    and control characters that could hide or reorder text, become U+FFFD; line breaks and tabs stay.
-   NULL is "". */
+   nullptr is "". */
 const char *markup_text(struct arena *arena, const char *string);
 /* The same as a JSON string, quotes included, that may stand within a <script>. */
 const char *markup_json(struct arena *arena, const char *string);

@@ -6,10 +6,10 @@
 
 size_t quoted_length(const char *at)
 {
-    const char *end = *at == '\'' ? strchr(at + 1, '\'') : NULL;
+    const char *end = *at == '\'' ? strchr(at + 1, '\'') : nullptr;
 
-    while (end != NULL && end - at < QUOTED_MAX && isalnum((unsigned char)end[1])) {
+    while (end != nullptr && end - at < QUOTED_MAX && isalnum((unsigned char)end[1])) {
         end = strchr(end + 1, '\'');
     }
-    return end == NULL || end - at >= QUOTED_MAX ? 0 : (size_t)(end + 1 - at);
+    return end == nullptr || end - at >= QUOTED_MAX ? 0 : (size_t)(end + 1 - at);
 }

@@ -166,7 +166,7 @@
 #define TEXT_REFUSED       "; refused: %s"
 #define TEXT_UNCONFIRMED   "; <b>nothing confirmed it</b>"
 #define TEXT_CONFIRMED     "; confirmed: %s"
-#define TEXT_NO_FAULT      "Nothing: no fault was planned, and this is how callers fared without one."
+#define TEXT_NO_FAULT "Nothing: no fault was planned, and this is how callers fared without one."
 #define TEXT_RECOVERY_BEGAN                                                                        \
     "At <b>%s</b> %s could answer again, after a time in which no node could. "
 #define TEXT_FAULT_HIT         "At <b>%s</b> <b>%s</b> hit <b>%s</b>"
@@ -196,7 +196,7 @@
 #define TEXT_ANOTHER_NODE      "Another node"
 #define TEXT_SERVED_AFTER      "%s served after <b>%s</b>. "
 #define TEXT_NOBODY_SERVED     "No node served a request in this time. "
-#define TEXT_WRONG_EJECTIONS   "In the whole run clients took out a node that was well <b>%s</b> %s."
+#define TEXT_WRONG_EJECTIONS "In the whole run clients took out a node that was well <b>%s</b> %s."
 
 /* ---- In brief: how callers fared ---- */
 
@@ -231,20 +231,20 @@
 
 /* ---- In brief: is it good enough? ---- */
 
-#define TEXT_GOOD_ENOUGH         "Good enough?"
-#define TEXT_AS_IT_SHOULD_BE     "<b>As it should be</b>: this scenario %s, and %s."
-#define TEXT_NOBODY_ASKED        "<b>Nobody asked</b>: the scenario expects nothing."
-#define TEXT_YES                 "<b>Yes</b>: %s%s."
-#define TEXT_THE_ONE_HOLDS       "the one expectation holds"
-#define TEXT_ALL_HOLD            "all %zu expectations hold"
-#define TEXT_SET_ASIDE           " (%zu more set aside, since they were not measured with this client)"
+#define TEXT_GOOD_ENOUGH     "Good enough?"
+#define TEXT_AS_IT_SHOULD_BE "<b>As it should be</b>: this scenario %s, and %s."
+#define TEXT_NOBODY_ASKED    "<b>Nobody asked</b>: the scenario expects nothing."
+#define TEXT_YES             "<b>Yes</b>: %s%s."
+#define TEXT_THE_ONE_HOLDS   "the one expectation holds"
+#define TEXT_ALL_HOLD        "all %zu expectations hold"
+#define TEXT_SET_ASIDE       " (%zu more set aside, since they were not measured with this client)"
 #define TEXT_EXPECTATIONS_MISSED "%zu of %zu expectations %s missed"
 #define TEXT_NO                  "<b>No</b>: %s."
 #define TEXT_REASON_ABOVE        "for the reason above"
 #define TEXT_NO_AND_KNOWN        "<b>No, and that is known</b>: %s."
 #define TEXT_NOBODY_CAN_TELL                                                                       \
     "<b>Nobody can tell</b>: this client does not show what the scenario asks."
-#define TEXT_NEVER_ASKED         "<b>Never asked</b>: the scenario was skipped, for the reason above."
+#define TEXT_NEVER_ASKED "<b>Never asked</b>: the scenario was skipped, for the reason above."
 #define TEXT_IN_DOUBT_AND_MISSED "<b>Cannot be said</b>, for the reason above; %s."
 #define TEXT_IN_DOUBT            "<b>Cannot be said</b>, for the reason above."
 #define TEXT_HOW_CLOSE           " <code>%s</code> was <b>%s</b>; demanded is %s, so it is %s."
@@ -278,10 +278,10 @@
 #define TEXT_WATCH_OVER       "%s  %s is well again: downtime %s since %s\n"
 #define TEXT_WATCH_NOT_OVER   "%s  %s is still disturbed: downtime %s since %s\n"
 #define TEXT_WATCH_UNREACHED  "Nothing shows that the operation reached the URL."
-#define TEXT_WATCH_RIGHT      "Here 'right' is an option: --right STATUS, or --right TEXT for 'has'."
-#define TEXT_WATCH_EXPECT     "Here a line of 'expect' is an option, as in --expect 'downtime < 1s'."
-#define TEXT_WATCH_KEEPALIVE  "Here 'keepalive: false' is an option: --no-keepalive."
-#define TEXT_WATCH_UNSERVED   "unserved"
-#define TEXT_WATCH_REQUESTS   "requests"
+#define TEXT_WATCH_RIGHT     "Here 'right' is an option: --right STATUS, or --right TEXT for 'has'."
+#define TEXT_WATCH_EXPECT    "Here a line of 'expect' is an option, as in --expect 'downtime < 1s'."
+#define TEXT_WATCH_KEEPALIVE "Here 'keepalive: false' is an option: --no-keepalive."
+#define TEXT_WATCH_UNSERVED  "unserved"
+#define TEXT_WATCH_REQUESTS  "requests"
 
 #endif

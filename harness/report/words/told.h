@@ -6,7 +6,6 @@
 
 #include "core/verdict/verdict.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

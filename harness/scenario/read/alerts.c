@@ -7,14 +7,14 @@
 /* clang-format off */
 const struct setting alert_keys[] = {
     SETTING(struct alert_settings, "command", COMMAND, command, .required = true, .about = "a program and its arguments, never a line for a shell; it gets one line of JSON on its standard input"),
-    {0},
+    {},
 };
 /* clang-format on */
 
 void read_alerts(struct reader *reader, const struct yaml_value *value)
 {
     static const struct section section = {.where = "'alerts'", .keys = alert_keys};
-    if (value != NULL) {
+    if (value != nullptr) {
         (void)read_settings(reader, &section, value, &reader->scenario->alerts);
     }
 }

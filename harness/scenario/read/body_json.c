@@ -55,7 +55,7 @@ static void write_decimal(FILE *out, const char *text)
 static void write_number(const struct source *source, const struct yaml_value *value)
 {
     uint64_t whole = 0;
-    if (strpbrk(value->text, "nN") != NULL) { /* .inf and .nan */
+    if (strpbrk(value->text, "nN") != nullptr) { /* .inf and .nan */
         reader_complain(source->reader, value, "JSON cannot hold %s: quote it",
                         yaml_value_describe(source->reader->arena, value));
     } else if (!yaml_value_is_based(value)) {
@@ -130,10 +130,10 @@ static void write_value(const struct source *source, const struct yaml_value *va
 
 static const char *value_json(struct source *source, const struct yaml_value *value)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
     source->out = open_memstream(&text, &length);
-    CHECK(source->out != NULL);
+    CHECK(source->out != nullptr);
     write_value(source, value);
     CHECK(fclose(source->out) == 0);
     const char *json = arena_copy(source->reader->arena, text, length);
@@ -146,14 +146,14 @@ const char *body_json(struct reader *reader, const struct yaml_value *value, con
 {
     struct source source = {.reader = reader, .key = key, .substitutions = substitutions};
     size_t before = reader->mistakes;
-    const char *body = NULL;
+    const char *body = nullptr;
     if (yaml_value_is_null(value)) {
         reader_mismatch(reader, value, key, "text, a mapping or a list");
-        return NULL;
+        return nullptr;
     }
     if (yaml_value_is_text(value)) {
         bool fits = count_bytes(reader, value);
-        body = fits && check_text(&source, value) ? value->text : NULL;
+        body = fits && check_text(&source, value) ? value->text : nullptr;
     } else if (reader->body_bytes <= BODY_BYTES_MAX) {
         body = value_json(&source, value);
     }
@@ -161,7 +161,7 @@ const char *body_json(struct reader *reader, const struct yaml_value *value, con
         reader_complain(reader, value,
                         "the bodies of all requests, aliases expanded, exceed %zu bytes",
                         BODY_BYTES_MAX);
-        return NULL;
+        return nullptr;
     }
-    return reader->mistakes == before ? body : NULL;
+    return reader->mistakes == before ? body : nullptr;
 }

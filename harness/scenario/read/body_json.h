@@ -11,7 +11,7 @@
 /* Of all requests of a scenario: aliases make a small file hold many big bodies. */
 #define BODY_BYTES_MAX ((size_t)16 * 1024 * 1024)
 
-/* The text in the arena, or NULL after a complaint. substitutions: SUBSTITUTE_... */
+/* The text in the arena, or nullptr after a complaint. substitutions: SUBSTITUTE_... */
 const char *body_json(struct reader *reader, const struct yaml_value *value, const char *key,
                       unsigned substitutions);
 

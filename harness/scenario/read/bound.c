@@ -79,7 +79,7 @@ static void complain_about_form(struct reader *reader, const struct yaml_value *
                     example_of(unit), yaml_value_describe(reader->arena, value));
 }
 
-/* Returns why every run would meet the bound, or none, and NULL if it can go either way. No
+/* Returns why every run would meet the bound, or none, and nullptr if it can go either way. No
    figure is below 0, and a share is at most 1. A bound that always holds would hide whatever
    callers suffered. */
 static const char *why_senseless(const struct expectation *expectation, int64_t limit)
@@ -101,7 +101,7 @@ static const char *why_senseless(const struct expectation *expectation, int64_t 
     }
     return limit == 0 && comparison == COMPARISON_AT_LEAST
                ? "is always at least 0, so nothing is asked"
-               : NULL;
+               : nullptr;
 }
 
 static void take_bound(struct reader *reader, const struct yaml_value *value,
@@ -114,7 +114,7 @@ static void take_bound(struct reader *reader, const struct yaml_value *value,
         return;
     }
     const char *why = why_senseless(expectation, limit);
-    if (why != NULL) {
+    if (why != nullptr) {
         reader_complain(reader, value, "'%s' %s: write it like %s", expectation->name, why,
                         example_of(unit));
         return;
@@ -152,7 +152,7 @@ static bool take_alone(struct reader *reader, const struct yaml_value *value,
         return false;
     }
     take_bound(reader, value, text, expectation);
-    if (expectation->comparison == COMPARISON_EQUAL && expectation->limit_text != NULL) {
+    if (expectation->comparison == COMPARISON_EQUAL && expectation->limit_text != nullptr) {
         expectation->limit_text = arena_printf(reader->arena, "%" PRId64, limit);
     }
     return true;
@@ -161,7 +161,7 @@ static bool take_alone(struct reader *reader, const struct yaml_value *value,
 void read_comparison(struct reader *reader, const struct yaml_value *value,
                      struct expectation *expectation)
 {
-    if (value->tag != NULL) {
+    if (value->tag != nullptr) {
         reader_complain_at(reader, value->at, "'%s' is a YAML tag here, no comparison: %s",
                            value->tag, advice);
         return;
@@ -176,7 +176,7 @@ void read_comparison(struct reader *reader, const struct yaml_value *value,
         return;
     }
     const char *limit = comparison_split(reader->arena, value->text, &expectation->comparison);
-    if (limit != NULL) {
+    if (limit != nullptr) {
         take_bound(reader, value, limit, expectation);
     } else if (!take_alone(reader, value, expectation)) {
         complain_about_form(reader, value, expectation);

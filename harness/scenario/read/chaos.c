@@ -100,7 +100,7 @@ const struct setting chaos_keys[] = {
     KEY("heal", DURATION, heal, .min = NANOS_PER_MS, .about = "each fault is undone after that long"),
     KEY("keep_healthy", COUNT, keep_healthy, .max = SCENARIO_NODES_MAX - 1, .about = "so many nodes are held by no fault at any moment; fewer than there are"),
     SETTING_LIKE_NONE("faults", .read = read_weights, .definition = "fault_weights", .form = "mapping of kinds to weights, 1 to 1,000", .about = "what may be drawn, and how often compared with the others; `{kill: 1, pause: 1, hang: 1, respond: 1}` unless given"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -108,7 +108,7 @@ void read_chaos(struct reader *reader, const struct yaml_value *value)
 {
     static const struct section section = {.where = "'chaos'", .keys = chaos_keys};
     struct chaos *chaos = &reader->scenario->chaos;
-    if (value == NULL) {
+    if (value == nullptr) {
         return;
     }
     *chaos = defaults_chaos;

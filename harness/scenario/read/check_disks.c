@@ -8,9 +8,9 @@
 /* "$(dir)/a/log" and "dir=$(dir)/a" speak of the folder "$(dir)/a", but "$(dir)/a.db" does not. */
 static bool speaks_of(const char *text, const char *folder)
 {
-    while (text != NULL && (text = strstr(text, folder)) != NULL) {
+    while (text != nullptr && (text = strstr(text, folder)) != nullptr) {
         text += strlen(folder);
-        if (*text == '\0' || (!isalnum((unsigned char)*text) && strchr("-_.$", *text) == NULL)) {
+        if (*text == '\0' || (!isalnum((unsigned char)*text) && strchr("-_.$", *text) == nullptr)) {
             return true;
         }
     }
@@ -34,7 +34,7 @@ static void check_target(struct reader *reader, const struct fault *fault,
                          const struct scenario_node *node)
 {
     bool is_disk = fault->kind == FAULT_DISK;
-    const char *reach = NULL;
+    const char *reach = nullptr;
 
     if (node->kind != NODE_COMMAND) {
         reader_complain_at(
@@ -48,7 +48,7 @@ static void check_target(struct reader *reader, const struct fault *fault,
                !is_told_of(node, arena_printf(reader->arena, "$(dir)/%s", node->name))) {
         reach = "'data: lost' empties only the node's folder in that of the run";
     }
-    if (reach != NULL) {
+    if (reach != nullptr) {
         reader_complain_at(reader, fault->source,
                            "%s: tell '%s' in its 'command' or 'env' to keep its data in "
                            "\"$(dir)/$(name)\"",

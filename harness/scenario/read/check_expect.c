@@ -63,7 +63,7 @@ static bool needs_onset(enum metric metric)
            metric != METRIC_WORST_LATENCY && metric != METRIC_SLOW_REQUESTS;
 }
 
-/* Returns why the metric cannot have a value in this scenario, or NULL if it can. */
+/* Returns why the metric cannot have a value in this scenario, or nullptr if it can. */
 static const char *why_unmeasurable(struct reader *reader, const struct fault_facts *facts,
                                     const struct expectation *expectation)
 {
@@ -80,7 +80,7 @@ static const char *why_unmeasurable(struct reader *reader, const struct fault_fa
         return "the client spreads load, so no node is the active one";
     }
     const char *hidden = check_kinds_hide(reader, metric);
-    if (hidden != NULL) {
+    if (hidden != nullptr) {
         return hidden;
     }
     if (is_of_streams(metric) && scenario->traffic.stream_count == 0 &&
@@ -92,7 +92,7 @@ static const char *why_unmeasurable(struct reader *reader, const struct fault_fa
     }
     if (reader->faults_follow ||
         (reader->broken & (SECTION_FAULTS | SECTION_CHAOS | SECTION_RUN))) {
-        return NULL;
+        return nullptr;
     }
     if (metric_scope(metric) == METRIC_SCOPE_DISTURBANCE && !facts->opens) {
         return "no fault opens a disturbance";
@@ -108,7 +108,7 @@ static const char *why_unmeasurable(struct reader *reader, const struct fault_fa
     if ((metric == METRIC_FAILBACK || metric == METRIC_HERD) && !facts->returns) {
         return "no fault is undone before traffic ends, so no node returns";
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_below(enum comparison comparison)
@@ -314,7 +314,7 @@ static void check_expectation(struct reader *reader, const struct fault_facts *f
 {
     const struct expectation *expectation = &link->item;
     const char *why = why_unmeasurable(reader, facts, expectation);
-    if (why != NULL) {
+    if (why != nullptr) {
         reader_complain_at(reader, expectation->at, "'%s' cannot be measured: %s",
                            expectation->name, why);
         return;
@@ -336,7 +336,7 @@ static void check_expectation(struct reader *reader, const struct fault_facts *f
 void check_expectations(struct reader *reader)
 {
     struct fault_facts facts = gather(reader);
-    for (const struct expectation_link *link = reader->expectations; link != NULL;
+    for (const struct expectation_link *link = reader->expectations; link != nullptr;
          link = link->next) {
         check_expectation(reader, &facts, link);
     }

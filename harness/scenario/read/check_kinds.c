@@ -7,7 +7,7 @@
 
 /* ---- faults ---- */
 
-/* Returns why such faults cannot hit the node, or NULL if they can. */
+/* Returns why such faults cannot hit the node, or nullptr if they can. */
 static const char *what_hinders(const struct scenario_node *node, enum fault_class class)
 {
     switch (class) {
@@ -32,7 +32,7 @@ static const char *what_hinders(const struct scenario_node *node, enum fault_cla
     case FAULT_CLASS_OPERATION:
         break;
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool hits(const struct fault *fault, size_t node)
@@ -40,7 +40,7 @@ static bool hits(const struct fault *fault, size_t node)
     return fault->target != TARGET_NODES || scenario_fault_names(fault, (uint16_t)node);
 }
 
-/* fault: NULL for one that may hit any node. */
+/* fault: nullptr for one that may hit any node. */
 static void complain_if_hindered(struct reader *reader, struct source_at at, enum fault_kind kind,
                                  const struct fault *fault)
 {
@@ -50,8 +50,8 @@ static void complain_if_hindered(struct reader *reader, struct source_at at, enu
         const struct scenario_node *node = &scenario->nodes[i];
         const char *why = what_hinders(node, class);
         /* An external node keeps the whole scenario on the host's network. */
-        bool concerned = class == FAULT_CLASS_PACKET || fault == NULL || hits(fault, i);
-        if (why == NULL || !concerned) {
+        bool concerned = class == FAULT_CLASS_PACKET || fault == nullptr || hits(fault, i);
+        if (why == nullptr || !concerned) {
             continue;
         }
         const char *gap = strstr(why, "%s");
@@ -65,12 +65,12 @@ static void check_drawn(struct reader *reader)
 {
     const struct yaml_value *kinds =
         yaml_value_get(yaml_value_get(reader->root, "chaos"), "faults");
-    for (unsigned kind = 0; kinds != NULL && kind < FAULT_KINDS; kind++) {
+    for (unsigned kind = 0; kinds != nullptr && kind < FAULT_KINDS; kind++) {
         const struct yaml_pair *pair =
             yaml_value_pair(kinds, fault_kind_word((enum fault_kind)kind));
         if (reader->scenario->chaos.weights[kind] > 0) {
-            complain_if_hindered(reader, pair != NULL ? pair->key->at : kinds->at,
-                                 (enum fault_kind)kind, NULL);
+            complain_if_hindered(reader, pair != nullptr ? pair->key->at : kinds->at,
+                                 (enum fault_kind)kind, nullptr);
         }
     }
 }
@@ -187,7 +187,7 @@ static const struct scenario_node *find_logless(const struct scenario *scenario)
             return &scenario->nodes[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Needs to know who served. */
@@ -231,8 +231,8 @@ const char *check_kinds_hide(struct reader *reader, enum metric metric)
     if (client_known && is_of_beliefs(metric) && scenario->client.profile == PROFILE_DIRECT) {
         return "a client by 'direct' takes no node out of rotation";
     }
-    if (logless == NULL || (reader->broken & (SECTION_NODES | SECTION_VERIFY))) {
-        return NULL;
+    if (logless == nullptr || (reader->broken & (SECTION_NODES | SECTION_VERIFY))) {
+        return nullptr;
     }
     if (client_known && is_of_nodes(metric) && !scenario_client_is_seen(&scenario->client)) {
         return arena_printf(reader->arena,
@@ -248,5 +248,5 @@ const char *check_kinds_hide(struct reader *reader, enum metric metric)
                             logless->name,
                             metric == METRIC_LOST ? " ('verify' would tell as well)" : "");
     }
-    return NULL;
+    return nullptr;
 }

@@ -13,7 +13,7 @@ static void check_words(struct reader *reader, const struct command_line *comman
 
     for (size_t i = 0; i < command->count; i++) {
         for (size_t k = 0; k < sizeof ours / sizeof ours[0]; k++) {
-            if (strstr(command->words[i], ours[k]) != NULL) {
+            if (strstr(command->words[i], ours[k]) != nullptr) {
                 reader_complain_at(
                     reader, command->at,
                     "nothing is replaced in the words of an operation: write ports and addresses "
@@ -28,7 +28,7 @@ static void check_operation(struct reader *reader, const struct fault *fault)
 {
     const struct scenario *scenario = reader->scenario;
     const struct operation *operation = &fault->operation;
-    const char *mistake = NULL;
+    const char *mistake = nullptr;
 
     check_words(reader, &operation->command);
     check_words(reader, &operation->until);
@@ -48,7 +48,7 @@ static void check_operation(struct reader *reader, const struct fault *fault)
                !scenario_has_node(scenario, NODE_CONTAINER)) {
         mistake = "faults on packets need a network of their own: add 'inside: true'";
     }
-    if (mistake != NULL) {
+    if (mistake != nullptr) {
         reader_complain_at(reader, fault->source, "%s", mistake);
     }
 }
@@ -61,7 +61,7 @@ static void check_named_nodes(struct reader *reader)
 
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         const struct traffic_request *request = &scenario->traffic.requests[i];
-        if ((request->node != NULL) != are_named ||
+        if ((request->node != nullptr) != are_named ||
             (are_named && (request->weight != 1 || scenario->client.profile != PROFILE_NONE))) {
             reader_complain_at(reader, at,
                                "requests that name their 'node' take turns: all must name one, "

@@ -36,7 +36,7 @@ static SETTING_READER(read_options)
         return;
     }
     const char *options = body_json(reader, value, setting->key, SUBSTITUTE_DIR);
-    client->options = options != NULL ? options : client->options;
+    client->options = options != nullptr ? options : client->options;
 }
 
 #define KEY(...) SETTING(struct client_settings, __VA_ARGS__)
@@ -44,10 +44,10 @@ static SETTING_READER(read_options)
 #define OTHER    SETTING_LIKE_NONE
 
 /* By the bits of FAILOVER_ON_... */
-static const char *const causes[] = {"connect", "reset", "timeout", "5xx", NULL};
-static const char *const probed[] = {"all", "failed", NULL};
-static const char *const blamed[] = {"current", "asked", NULL};
-static const char *const retried[] = {"idempotent", "all", NULL};
+static const char *const causes[] = {"connect", "reset", "timeout", "5xx", nullptr};
+static const char *const probed[] = {"all", "failed", nullptr};
+static const char *const blamed[] = {"current", "asked", nullptr};
+static const char *const retried[] = {"idempotent", "all", nullptr};
 
 /* A row is a line. */
 /* clang-format off */
@@ -56,13 +56,13 @@ static const struct setting breaker[] = {
     KEY("window", DURATION, breaker.window, .min = NANOS_PER_MS, .about = "it rolls"),
     KEY("open", DURATION, breaker.open, .min = NANOS_PER_MS, .about = "how long nothing goes to the node; then it is half-open"),
     KEY("trials", COUNT, breaker.trials, .min = 1, .max = 100, .about = "requests at a time while it is half-open; all must succeed"),
-    {0},
+    {},
 };
 
 static const struct setting hedge[] = {
     KEY("after", DURATION, hedge.after, .min = NANOS_PER_MS, .about = "so old the first attempt must be"),
     KEY("budget", RATIO, hedge.budget_ppm, .about = "the share of the requests of the last 10 s, but ten in any case"),
-    {0},
+    {},
 };
 
 static const struct setting health_check[] = {
@@ -73,7 +73,7 @@ static const struct setting health_check[] = {
     KEY("rise", COUNT, health_check.rise, .min = 1, .max = CONSECUTIVE_MAX, .only = IN_RESILIENT, .about = "passed probes in a row that bring back"),
     KEY("jitter", RATIO, health_check.jitter_ppm, .only = IN_RESILIENT, .about = "of the interval, more or less"),
     KEY("nodes", BOOL, health_check.failed_only, .words = probed, .only = IN_RESILIENT, .about = "which are probed"),
-    {0},
+    {},
 };
 
 static const struct setting retry[] = {
@@ -82,7 +82,7 @@ static const struct setting retry[] = {
     KEY("budget", RATIO, retry_budget_ppm, .only = IN_RESILIENT, .about = "so many attempts may repeat what may have been executed"),
     KEY("backoff", DURATION, retry_backoff, .min = NANOS_PER_MS, .only = IN_RESILIENT, .about = "a request that was at every node begins again, after a random wait of up to that long"),
     KEY("idempotency_key", BOOL, idempotency_key, .only = IN_RESILIENT, .about = "a POST carries one, and is sent again like a GET"),
-    {0},
+    {},
 };
 
 const struct setting client_keys[] = {
@@ -108,7 +108,7 @@ const struct setting client_keys[] = {
     MAP("retry", retry, .only = IN_RESILIENT | IN_APISERVICE, .about = "how often a request is tried"),
     KEY("keepalive", BOOL, keepalive, .only = IN_PROFILES | IN_DIRECT, .about = "connections are used again; for what is not idempotent only by `none` and `direct`"),
     KEY("instances", COUNT, instances, .min = 1, .max = SCENARIO_CLIENTS_MAX, .only = IN_PROFILES | IN_DIRECT | IN_EXEC, .about = "independent clients, each with its own view of the nodes; they take turns with the requests"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -133,21 +133,21 @@ static bool find_client(struct reader *reader, const struct yaml_value *value,
         enum client_profile profile;
     } kinds[] = {
         {"profile", PROFILE_RESILIENT}, {"exec", PROFILE_EXEC}, {"direct", PROFILE_DIRECT}};
-    const struct yaml_pair *found = NULL;
+    const struct yaml_pair *found = nullptr;
     for (size_t i = 0; value->kind == VALUE_MAP && i < sizeof(kinds) / sizeof(kinds[0]); i++) {
         const struct yaml_pair *pair = yaml_value_pair(value, kinds[i].key);
-        if (pair != NULL && found != NULL) {
+        if (pair != nullptr && found != nullptr) {
             reader_complain(reader, pair->key,
                             "a client is one of 'profile', 'exec' and 'direct', not '%s' and '%s'",
                             found->key->text, kinds[i].key);
             return false;
         }
-        if (pair != NULL) {
+        if (pair != nullptr) {
             found = pair;
             *ret = kinds[i].profile;
         }
     }
-    bool by_profile = found != NULL && *ret == PROFILE_RESILIENT;
+    bool by_profile = found != nullptr && *ret == PROFILE_RESILIENT;
     return !by_profile || read_profile(reader, found->value, ret);
 }
 
@@ -174,7 +174,7 @@ static void check_ejection(struct reader *reader, const struct yaml_value *value
         return;
     }
     char longest[NANOS_TEXT_MAX];
-    reader_complain(reader, wrong != NULL ? wrong : yaml_value_get(value, "eject_for_max"),
+    reader_complain(reader, wrong != nullptr ? wrong : yaml_value_get(value, "eject_for_max"),
                     "'eject_for' must be at most 'eject_for_max' (%s)",
                     nanos_text(client->eject_for_max, longest));
 }
@@ -182,7 +182,7 @@ static void check_ejection(struct reader *reader, const struct yaml_value *value
 static void check_breaker(struct reader *reader, const struct yaml_value *value)
 {
     const struct yaml_value *eject_after = yaml_value_get(value, "eject_after");
-    if (reader->scenario->client.breaker.enabled && eject_after != NULL) {
+    if (reader->scenario->client.breaker.enabled && eject_after != nullptr) {
         reader_complain(reader, eject_after,
                         "'eject_after' would do nothing: 'breaker' says when a node is ejected");
     }
@@ -193,7 +193,7 @@ static void check_order(struct reader *reader, const struct yaml_value *value)
 {
     const struct client_settings *client = &reader->scenario->client;
     const struct yaml_value *failback = yaml_value_get(value, "failback");
-    if (scenario_client_spreads(client) && failback != NULL) {
+    if (scenario_client_spreads(client) && failback != nullptr) {
         reader_complain(reader, failback, "order '%s' spreads load: it takes no 'failback'",
                         client_order_words[client->order]);
     }
@@ -202,13 +202,13 @@ static void check_order(struct reader *reader, const struct yaml_value *value)
 void read_client(struct reader *reader, const struct yaml_value *value)
 {
     enum client_profile profile = PROFILE_RESILIENT;
-    bool is_page = value != NULL && yaml_value_get(value, "page") != NULL;
-    bool known = value == NULL || is_page || find_client(reader, value, &profile);
+    bool is_page = value != nullptr && yaml_value_get(value, "page") != nullptr;
+    bool known = value == nullptr || is_page || find_client(reader, value, &profile);
     reader->broken |= known ? 0 : SECTION_CLIENT;
     struct client_settings *client = &reader->scenario->client;
     *client =
         is_page ? defaults_page_client() : defaults_client(profile, reader->scenario->node_count);
-    client->at = value != NULL ? value->at : reader->root->at;
+    client->at = value != nullptr ? value->at : reader->root->at;
     struct section section = {
         .where = "'client'",
         .keys = client_keys,
@@ -219,13 +219,15 @@ void read_client(struct reader *reader, const struct yaml_value *value)
         section.variant = IN_PAGE;
         section.variant_name = "a client by 'page'";
     }
-    bool is_map = value != NULL && read_settings(reader, &section, value, client);
-    if (profile == PROFILE_NONE && (!is_map || yaml_value_get(value, "attempt_timeout") == NULL)) {
+    bool is_map = value != nullptr && read_settings(reader, &section, value, client);
+    if (profile == PROFILE_NONE &&
+        (!is_map || yaml_value_get(value, "attempt_timeout") == nullptr)) {
         client->attempt_timeout = client->request_deadline;
     }
     if (is_map) {
         const struct yaml_value *check = yaml_value_get(value, "health_check");
-        client->health_check.path_is_given = check != NULL && yaml_value_get(check, "path") != NULL;
+        client->health_check.path_is_given =
+            check != nullptr && yaml_value_get(check, "path") != nullptr;
         check_ejection(reader, value);
         check_order(reader, value);
         check_breaker(reader, value);

@@ -12,8 +12,8 @@
 
 /* ---- the line ---- */
 
-/* Copies one word, without its quotes, to *end. Returns where the line goes on, NULL: a quote has
-   no end. */
+/* Copies one word, without its quotes, to *end. Returns where the line goes on, nullptr: a quote
+   has no end. */
 static const char *take_word(const char *at, char **end)
 {
     while (*at != '\0' && *at != ' ' && *at != '\t') {
@@ -22,8 +22,8 @@ static const char *take_word(const char *at, char **end)
             continue;
         }
         const char *close = strchr(at + 1, *at);
-        if (close == NULL) {
-            return NULL;
+        if (close == nullptr) {
+            return nullptr;
         }
         size_t length = (size_t)(close - at) - 1;
         memcpy(*end, at + 1, length);
@@ -34,7 +34,7 @@ static const char *take_word(const char *at, char **end)
     return at;
 }
 
-/* Parted by blanks; '...' and "..." keep theirs together. NULL: no word, or a quote without its
+/* Parted by blanks; '...' and "..." keep theirs together. nullptr: no word, or a quote without its
    end. */
 static const char *const *words_of(struct arena *arena, const char *line, size_t *ret_count)
 {
@@ -44,13 +44,13 @@ static const char *const *words_of(struct arena *arena, const char *line, size_t
     for (const char *at = line + strspn(line, " \t"); *at != '\0'; at += strspn(at, " \t")) {
         words[count++] = end;
         at = take_word(at, &end);
-        if (at == NULL) {
-            return NULL;
+        if (at == nullptr) {
+            return nullptr;
         }
     }
-    words[count] = NULL;
+    words[count] = nullptr;
     *ret_count = count;
-    return count > 0 ? words : NULL;
+    return count > 0 ? words : nullptr;
 }
 
 /* ---- the settings ---- */
@@ -75,7 +75,7 @@ static json_t *failback_of(const struct client_settings *client)
 static json_t *words_of_flags(const struct setting *setting, unsigned flags)
 {
     json_t *list = json_array();
-    for (size_t i = 0; setting->words[i] != NULL; i++) {
+    for (size_t i = 0; setting->words[i] != nullptr; i++) {
         if (flags & 1U << i) {
             json_array_append_new(list, json_string(setting->words[i]));
         }
@@ -100,8 +100,8 @@ static json_t *value_of(const struct setting *setting, const struct client_setti
                    ? json_null()
                    : json_real((double)*(const uint32_t *)value / RATIO_ONE);
     case SETTING_BOOL:
-        return setting->words != NULL ? json_string(setting->words[*(const bool *)value])
-                                      : json_boolean(*(const bool *)value);
+        return setting->words != nullptr ? json_string(setting->words[*(const bool *)value])
+                                         : json_boolean(*(const bool *)value);
     case SETTING_WORD:
         return json_string(setting->words[*(const unsigned *)value]);
     case SETTING_PATH:
@@ -124,7 +124,7 @@ static json_t *value_of(const struct setting *setting, const struct client_setti
     bool is_off =
         setting->enabled != 0 && !*(const bool *)((const char *)client + setting->enabled);
     json_t *map = is_off ? json_null() : json_object();
-    for (const struct setting *part = setting->parts; !is_off && part->key != NULL; part++) {
+    for (const struct setting *part = setting->parts; !is_off && part->key != nullptr; part++) {
         json_object_set_new(map, part->key, value_of(part, client));
     }
     return map;
@@ -134,13 +134,13 @@ static json_t *value_of(const struct setting *setting, const struct client_setti
 static const char *options_of(struct arena *arena, const struct client_settings *client)
 {
     json_t *options = json_object();
-    for (const struct setting *setting = client_keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = client_keys; setting->key != nullptr; setting++) {
         if ((setting->only & IN_RESILIENT) && strcmp(setting->key, "instances") != 0) {
             json_object_set_new(options, setting->key, value_of(setting, client));
         }
     }
     char *text = json_dumps(options, JSON_COMPACT | JSON_REAL_PRECISION(15)); /* 0.1 stays 0.1 */
-    CHECK(text != NULL);
+    CHECK(text != nullptr);
     const char *kept = arena_copy(arena, text, strlen(text));
     free(text);
     json_decref(options);
@@ -155,7 +155,7 @@ void client_override_apply(struct reader *reader, const char *line)
     struct source_at at = {.file = arena_printf(reader->arena, "--client %s", line)};
     size_t count = 0;
     const char *const *words = words_of(reader->arena, line, &count);
-    if (words == NULL) {
+    if (words == nullptr) {
         reader_complain_at(reader, at, "a program is wanted, and the end of every quote");
         return;
     }

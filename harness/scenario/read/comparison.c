@@ -75,7 +75,7 @@ static bool is_letter(char c)
     return isalpha((unsigned char)c) != 0;
 }
 
-/* Returns the text behind the sign, or NULL. */
+/* Returns the text behind the sign, or nullptr. */
 static const char *skip_sign(const char *text, bool usual_only, enum comparison *ret)
 {
     size_t longest = 0;
@@ -93,7 +93,7 @@ static const char *skip_sign(const char *text, bool usual_only, enum comparison 
             *ret = before_limit[i].comparison;
         }
     }
-    return longest > 0 ? text + longest + strspn(text + longest, " ") : NULL;
+    return longest > 0 ? text + longest + strspn(text + longest, " ") : nullptr;
 }
 
 /* Cuts a sign off that stands behind its limit; false if there is none. */
@@ -115,13 +115,13 @@ const char *comparison_split(struct arena *arena, const char *text, enum compari
 {
     char tidy[COMPARISON_BYTES_MAX];
     if (!typed_tidy(text, tidy, sizeof(tidy))) {
-        return NULL;
+        return nullptr;
     }
     const char *limit = skip_sign(tidy, false, ret);
-    if (limit == NULL && cut_sign(tidy, ret)) {
+    if (limit == nullptr && cut_sign(tidy, ret)) {
         limit = tidy;
     }
-    return limit != NULL ? arena_copy(arena, limit, strlen(limit)) : NULL;
+    return limit != nullptr ? arena_copy(arena, limit, strlen(limit)) : nullptr;
 }
 
 const char *comparison_usual(struct arena *arena, const char *text, enum comparison comparison,
@@ -136,7 +136,7 @@ const char *comparison_usual(struct arena *arena, const char *text, enum compari
     enum comparison same = comparison;
     const char *written = skip_sign(text, true, &same);
     bool is_usual =
-        written != NULL && units_respell(quantity, written, usual) && text_equal(usual, written);
+        written != nullptr && units_respell(quantity, written, usual) && text_equal(usual, written);
     if (is_usual) {
         return text;
     }

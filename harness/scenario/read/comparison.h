@@ -7,9 +7,8 @@
 #include "scenario/read/units.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
-
-/* Returns the limit as it is written there, or NULL if the text is no comparison: a limit alone. */
+/* Returns the limit as it is written there, or nullptr if the text is no comparison: a limit alone.
+ */
 const char *comparison_split(struct arena *arena, const char *text, enum comparison *ret);
 
 /* The text as it is, if it is a comparison in a usual form, else the usual form of what is

@@ -11,12 +11,12 @@
 SETTING_READER(read_engine_name)
 {
     bool is_image = text_equal(setting->key, "image");
-    const char *name = NULL;
+    const char *name = nullptr;
 
     if (!reader_take_text(reader, value, setting->key, &name)) {
         return;
     }
-    if (strchr(".-/:@", name[0]) != NULL || strstr(name, "..") != NULL ||
+    if (strchr(".-/:@", name[0]) != nullptr || strstr(name, "..") != nullptr ||
         name[strspn(name, is_image ? OF_NAMES "/:@" : OF_NAMES)] != '\0') {
         reader_mismatch(reader, value, setting->key,
                         is_image ? "a name like shop/api:2" : "a name like shop-api");
@@ -36,17 +36,17 @@ static bool has_substitution(const struct scenario_node *node)
     bool has = false;
 
     for (size_t i = 0; i < node->command.count; i++) {
-        has = has || strstr(node->command.words[i], "$(") != NULL;
+        has = has || strstr(node->command.words[i], "$(") != nullptr;
     }
     for (size_t i = 0; i < node->env_count; i++) {
-        has = has || (node->env[i].value != NULL && strstr(node->env[i].value, "$(") != NULL);
+        has = has || (node->env[i].value != nullptr && strstr(node->env[i].value, "$(") != nullptr);
     }
     return has;
 }
 
 static void check_node(struct reader *reader, const struct scenario_node *node)
 {
-    if (node->container.service != NULL && reader->scenario->compose == NULL) {
+    if (node->container.service != nullptr && reader->scenario->compose == nullptr) {
         reader_complain_at(reader, node->at,
                            "'service' is one of a compose project: add 'compose: compose.yaml'");
     }
@@ -60,7 +60,7 @@ static void check_node(struct reader *reader, const struct scenario_node *node)
     }
 }
 
-/* Returns why the scenario cannot have that fault, or NULL. */
+/* Returns why the scenario cannot have that fault, or nullptr. */
 static const char *what_hinders(const struct scenario *scenario, enum fault_kind kind)
 {
     bool are_containers = true;
@@ -70,7 +70,7 @@ static const char *what_hinders(const struct scenario *scenario, enum fault_kind
     }
     if (!scenario_has_node(scenario, NODE_CONTAINER)) {
         return kind != FAULT_DISCONNECT
-                   ? NULL
+                   ? nullptr
                    : "is for containers (did you mean 'reset', 'blackhole' or 'partition'?)";
     }
     if (fault_kind_class(kind) == FAULT_CLASS_WIRE && are_containers &&
@@ -78,21 +78,21 @@ static const char *what_hinders(const struct scenario *scenario, enum fault_kind
         return "needs a relay, which cannot stand between containers: take 'blackhole' or "
                "'disconnect'";
     }
-    return NULL;
+    return nullptr;
 }
 
-/* fault: NULL for those that chaos draws. */
+/* fault: nullptr for those that chaos draws. */
 static void check_fault(struct reader *reader, struct source_at at, enum fault_kind kind,
                         const struct fault *fault)
 {
     const struct scenario *scenario = reader->scenario;
     const char *why = what_hinders(scenario, kind);
-    bool is_of_all = fault == NULL || fault->target != TARGET_NODES || kind == FAULT_PARTITION ||
+    bool is_of_all = fault == nullptr || fault->target != TARGET_NODES || kind == FAULT_PARTITION ||
                      fault->parameters.between == BETWEEN_NODES;
     bool needs_containers =
         fault_kind_class(kind) == FAULT_CLASS_PACKET && scenario_has_node(scenario, NODE_CONTAINER);
 
-    for (uint16_t i = 0; needs_containers && why == NULL && i < scenario->process_count; i++) {
+    for (uint16_t i = 0; needs_containers && why == nullptr && i < scenario->process_count; i++) {
         if (scenario->nodes[i].kind != NODE_CONTAINER &&
             (is_of_all ? i < scenario->node_count : scenario_fault_names(fault, i))) {
             why = arena_printf(reader->arena,
@@ -100,7 +100,7 @@ static void check_fault(struct reader *reader, struct source_at at, enum fault_k
                                scenario->nodes[i].name);
         }
     }
-    if (why != NULL) {
+    if (why != nullptr) {
         reader_complain_at(reader, at, "'%s' %s", fault_kind_word(kind), why);
     }
 }
@@ -129,9 +129,9 @@ void check_containers(struct reader *reader)
     }
     for (size_t i = 0; i < scenario->process_count; i++) {
         check_node(reader, &scenario->nodes[i]);
-        has_service = has_service || scenario->nodes[i].container.service != NULL;
+        has_service = has_service || scenario->nodes[i].container.service != nullptr;
     }
-    if (scenario->compose != NULL && !has_service) {
+    if (scenario->compose != nullptr && !has_service) {
         reader_complain_at(reader, scenario->compose_at,
                            "no node is a service of this project: write them like "
                            "{name: api-1, service: api}, or let 'bascule init' do so");
@@ -139,13 +139,13 @@ void check_containers(struct reader *reader)
     for (size_t i = 0; i < scenario->fault_count; i++) {
         const struct fault *fault = &scenario->faults[i];
         check_fault(reader, fault->source, fault->kind, fault);
-        if (fault->operation.in != NULL) {
+        if (fault->operation.in != nullptr) {
             check_place_of_operation(reader, fault);
         }
     }
     for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++) {
         if (scenario->chaos.enabled && scenario->chaos.weights[kind] > 0) {
-            check_fault(reader, scenario->chaos.at, kind, NULL);
+            check_fault(reader, scenario->chaos.at, kind, nullptr);
         }
     }
 }

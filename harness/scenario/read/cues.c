@@ -15,21 +15,21 @@ void read_cue_keys(struct reader *reader, const struct yaml_value *value, const 
     if (fault->kind == FAULT_RUN) {
         return;
     }
-    if (after == NULL) {
-        if (when != NULL || within != NULL) {
-            reader_complain(reader, when != NULL ? when : within,
+    if (after == nullptr) {
+        if (when != nullptr || within != nullptr) {
+            reader_complain(reader, when != nullptr ? when : within,
                             "'%s' is for a fault that waits for another, as in " EXAMPLE
                             "; a time is written at: 2s",
-                            when != NULL ? "when" : "within");
+                            when != nullptr ? "when" : "within");
         }
-    } else if (when == NULL && after->kind == VALUE_SCALAR &&
+    } else if (when == nullptr && after->kind == VALUE_SCALAR &&
                units_parse_range(after->text, &time, &time)) {
         reader_complain(reader, after, "'after' names another fault: for a time write at: %s",
                         after->text);
-    } else if (yaml_value_get(value, "at") != NULL) {
+    } else if (yaml_value_get(value, "at") != nullptr) {
         reader_complain(reader, after,
                         "a fault comes 'at' a time or 'after' another: leave one of them");
-    } else if (when == NULL) {
+    } else if (when == nullptr) {
         reader_complain(reader, after,
                         "'after' needs the key 'when': new_leader, recovered or back");
     }
@@ -81,7 +81,7 @@ static void place(struct reader *reader, struct fault *fault)
     const struct fault *earlier = &scenario->faults[fault->cue.fault];
     nanos wait = least_wait(scenario, fault, earlier);
     bool asks_nodes =
-        fault->cue.when == CUE_NEW_LEADER && yaml_value_get(reader->root, "leader") != NULL;
+        fault->cue.when == CUE_NEW_LEADER && yaml_value_get(reader->root, "leader") != nullptr;
     char time[NANOS_TEXT_MAX];
 
     fault->at_from = fault->at_to = nanos_add(earlier->at_from, wait);

@@ -196,12 +196,12 @@ static void add_diagnostic(struct text *out, struct cursor *cursor,
                            const struct diagnostic *diagnostic)
 {
     struct source_at at = diagnostic->at;
-    add_name(out, at.file == NULL ? "?" : at.file[0] == '\0' ? "''" : at.file);
+    add_name(out, at.file == nullptr ? "?" : at.file[0] == '\0' ? "''" : at.file);
     if (has_source(at)) {
         text_printf(out, ":%u:%u", at.line, at.column);
     }
     text_printf(out, ": error: %s\n", diagnostic->text);
-    if (has_source(at) && cursor->source != NULL) {
+    if (has_source(at) && cursor->source != nullptr) {
         add_source(out, cursor, at);
     }
 }
@@ -211,7 +211,7 @@ static size_t room_for(const struct diagnostics *diagnostics)
     size_t room = 200; /* the last line */
     for (size_t i = 0; i < diagnostics->count; i++) {
         const struct diagnostic *item = &diagnostics->items[i];
-        room += item->at.file != NULL ? CELL_BYTES_MAX * (strlen(item->at.file) + 1) : 1;
+        room += item->at.file != nullptr ? CELL_BYTES_MAX * (strlen(item->at.file) + 1) : 1;
         room += strlen(item->text) + (size_t)2 * LINES_BYTES_MAX + 40;
     }
     return room;
@@ -224,7 +224,7 @@ const char *diagnostics_render(struct arena *arena, const struct diagnostics *di
     struct cursor cursor = {.source = source, .length = source_length, .line = 1, .column = 1};
     struct text out;
     text_init(&out, arena_alloc(arena, room), room);
-    if (source != NULL) {
+    if (source != nullptr) {
         cursor_start(&cursor);
     }
     for (size_t i = 0; i < diagnostics->count; i++) {

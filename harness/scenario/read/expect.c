@@ -128,7 +128,7 @@ static void append(struct reader *reader, const struct expectation *expectation,
 {
     struct expectation_link *link = ARENA_NEW(reader->arena, struct expectation_link);
     *link = (struct expectation_link){.item = *expectation, .limit_at = limit_at};
-    if (reader->last_expectation != NULL) {
+    if (reader->last_expectation != nullptr) {
         reader->last_expectation->next = link;
     } else {
         reader->expectations = link;
@@ -165,7 +165,7 @@ static void read_pair(struct reader *reader, const struct yaml_pair *pair, uint3
     }
     bool fits = fits_fault(reader, pair->key, &expectation);
     read_comparison(reader, pair->value, &expectation);
-    if (fits && expectation.limit_text != NULL) {
+    if (fits && expectation.limit_text != nullptr) {
         append(reader, &expectation, pair->value->at);
     }
 }
@@ -185,7 +185,7 @@ void read_expectations(struct reader *reader, const struct yaml_value *value, ui
 
 void read_expect(struct reader *reader, const struct yaml_value *value)
 {
-    if (value != NULL) {
+    if (value != nullptr) {
         read_expectations(reader, value, FAULT_NONE);
     }
 }

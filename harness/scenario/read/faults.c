@@ -101,7 +101,7 @@ const struct setting every_fault_keys[] = {
     SETTING_LIKE_NONE("at", .read = read_at, .required = true, .form = "duration, or a range `3s..4s`", .definition = "at", .about = "from time 0; before the end of traffic"),
     SETTING(struct fault_target, "id", TEXT, fault.id, .read = read_name, .form = "name", .definition = "fault_id", .about = "what reports call it; unique; `KIND-N` unless given, N counting all faults of the file from 1"),
     SETTING_LIKE_NONE("expect", .read = read_fault_expect, .form = "mapping", .definition = "fault_expectations", .about = "[expectations](#expectations) about this fault"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -117,7 +117,7 @@ static bool is_other_key(const char *key)
 {
     const struct setting *const tables[] = {every_fault_keys, cue_keys, fault_keys};
     for (size_t i = 0; i < sizeof(tables) / sizeof(tables[0]); i++) {
-        for (const struct setting *setting = tables[i]; setting->key != NULL; setting++) {
+        for (const struct setting *setting = tables[i]; setting->key != nullptr; setting++) {
             if (typed_is_word(key, setting->key)) {
                 return true;
             }
@@ -139,7 +139,7 @@ static const struct yaml_value *find_misspelt_kind(const struct yaml_value *valu
 {
     size_t count = 0;
     const char *const *words = fault_kind_words(&count);
-    const struct yaml_value *first = NULL;
+    const struct yaml_value *first = nullptr;
     for (size_t i = 0; i < value->count; i++) {
         const struct yaml_value *key = value->pairs[i].key;
         if (is_other_key(key->text)) {
@@ -149,10 +149,10 @@ static const struct yaml_value *find_misspelt_kind(const struct yaml_value *valu
         for (size_t k = 0; k < count; k++) {
             is_synonym = is_synonym || typed_is_among(key->text, fault_kind_synonyms()[k]);
         }
-        if (is_synonym || text_nearest(key->text, words, count) != NULL) {
+        if (is_synonym || text_nearest(key->text, words, count) != nullptr) {
             return key;
         }
-        first = first != NULL ? first : key;
+        first = first != nullptr ? first : key;
     }
     return first;
 }
@@ -162,7 +162,7 @@ static void complain_about_kind(struct reader *reader, const struct yaml_value *
 {
     size_t count = 0;
     const char *const *words = fault_kind_words(&count);
-    if (key == NULL) {
+    if (key == nullptr) {
         reader_complain(reader, value,
                         "a fault needs a kind with its target, like {at: 2s, kill: primary}");
         return;
@@ -172,11 +172,11 @@ static void complain_about_kind(struct reader *reader, const struct yaml_value *
 }
 
 /* Returns the key that is the kind. If there is none, *ret is FAULT_KINDS, and the key is a
-   misspelt one, or NULL. */
+   misspelt one, or nullptr. */
 static const struct yaml_value *find_kind(struct reader *reader, const struct yaml_value *value,
                                           enum fault_kind *ret)
 {
-    const struct yaml_value *found = NULL;
+    const struct yaml_value *found = nullptr;
     *ret = FAULT_KINDS;
     for (size_t i = 0; i < value->count; i++) {
         const struct yaml_value *key = value->pairs[i].key;
@@ -184,14 +184,14 @@ static const struct yaml_value *find_kind(struct reader *reader, const struct ya
         if (kind == FAULT_KINDS) {
             continue;
         }
-        if (found != NULL && (kind == FAULT_NAME || *ret == FAULT_NAME)) {
+        if (found != nullptr && (kind == FAULT_NAME || *ret == FAULT_NAME)) {
             reader_complain(
                 reader, kind == FAULT_NAME ? key : found,
                 "'name' is a fault of its own: to give this one a name write id: first-kill");
             *ret = FAULT_KINDS;
             return found;
         }
-        if (found != NULL) {
+        if (found != nullptr) {
             reader_complain(reader, key, "a fault has one kind: '%s' and '%s' are two faults",
                             found->text, key->text);
             *ret = FAULT_KINDS;
@@ -200,7 +200,7 @@ static const struct yaml_value *find_kind(struct reader *reader, const struct ya
         found = key;
         *ret = kind;
     }
-    if (found == NULL) {
+    if (found == nullptr) {
         found = find_misspelt_kind(value);
         complain_about_kind(reader, value, found);
     }
@@ -228,9 +228,9 @@ static void make_keys(struct setting *keys, const struct yaml_value *value,
                       const struct yaml_value *kind_key, enum fault_kind kind)
 {
     bool known = kind != FAULT_KINDS;
-    bool waits = kind != FAULT_RUN && yaml_value_get(value, "after") != NULL;
+    bool waits = kind != FAULT_RUN && yaml_value_get(value, "after") != nullptr;
     size_t count = 0;
-    for (; every_fault_keys[count].key != NULL; count++) {
+    for (; every_fault_keys[count].key != nullptr; count++) {
         keys[count] = every_fault_keys[count];
         keys[count].required = keys[count].required && !waits;
     }
@@ -241,9 +241,9 @@ static void make_keys(struct setting *keys, const struct yaml_value *value,
             known && fault_kind_takes(kind, (enum fault_key)key) ? OF_THIS_KIND : OF_OTHER_KINDS;
         add_key(keys, &count, setting, kind);
     }
-    for (size_t i = 0; cue_keys[i].key != NULL; i++) {
+    for (size_t i = 0; cue_keys[i].key != nullptr; i++) {
         struct setting setting = cue_keys[i];
-        setting.read = waits ? NULL : read_elsewhere;
+        setting.read = waits ? nullptr : read_elsewhere;
         setting.only = kind != FAULT_RUN ? OF_THIS_KIND : OF_OTHER_KINDS;
         add_key(keys, &count, setting, kind);
     }
@@ -257,7 +257,7 @@ static void make_keys(struct setting *keys, const struct yaml_value *value,
             };
         }
     }
-    keys[count] = (struct setting){.key = NULL};
+    keys[count] = (struct setting){.key = nullptr};
 }
 
 /* If the kind is unknown, or there are two, only keys that mean the same for all kinds are read. */
@@ -271,7 +271,7 @@ static void read_keys(struct reader *reader, const struct yaml_value *value,
         .where = known ? arena_printf(reader->arena, "'%s'", word) : word,
         .keys = keys,
         .variant = known ? OF_THIS_KIND : OF_THIS_KIND | OF_OTHER_KINDS,
-        .free_prefix = known ? NULL : "",
+        .free_prefix = known ? nullptr : "",
     };
     section.variant_name = section.where;
     make_keys(keys, value, kind_key, to->fault.kind);
@@ -301,7 +301,7 @@ static void read_fault(struct reader *reader, const struct yaml_value *value, ui
         read_parameters_finish(reader, value, kind_key, &to.fault);
         read_cue_keys(reader, value, &to.fault);
     }
-    if (kind_key != NULL) {
+    if (kind_key != nullptr) {
         to.fault.source = kind_key->at;
     }
     *ret = to.fault;
@@ -312,7 +312,7 @@ static void name_faults(struct reader *reader)
     struct scenario *scenario = reader->scenario;
     for (size_t i = 0; i < scenario->fault_count; i++) {
         struct fault *fault = &scenario->faults[i];
-        if (fault->id == NULL) {
+        if (fault->id == nullptr) {
             fault->id = defaults_fault_id(reader->arena, fault->kind, i);
         }
     }
@@ -321,7 +321,7 @@ static void name_faults(struct reader *reader)
 void read_faults(struct reader *reader, const struct yaml_value *value)
 {
     struct scenario *scenario = reader->scenario;
-    if (value == NULL ||
+    if (value == nullptr ||
         !reader_take_list(reader, &value, "faults", "a list ([] for none)", SCENARIO_FAULTS_MAX)) {
         return;
     }

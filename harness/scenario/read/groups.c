@@ -52,7 +52,7 @@ static bool renumber(const struct fault *fault, uint8_t *groups, size_t count)
 static void check_direction(struct reader *reader, const struct yaml_value *value, size_t count)
 {
     const struct yaml_value *direction = yaml_value_get(value, "direction");
-    bool both = direction == NULL ||
+    bool both = direction == nullptr ||
                 (direction->kind == VALUE_SCALAR && strcmp(direction->text, "both") == 0);
     if (!both && count != 2) {
         reader_complain(reader, direction, "a partition in one direction needs exactly two groups");
@@ -134,7 +134,7 @@ void read_groups(struct reader *reader, const struct yaml_value *value, struct f
     if (reader->broken & SECTION_NODES) {
         return;
     }
-    if (given != NULL) {
+    if (given != nullptr) {
         read_given(reader, value, given, fault);
     } else {
         divide_by_target(reader, value, fault);

@@ -23,10 +23,10 @@ const struct setting host_keys[] = {
             .definition = "node_name", .about = "the node that it leads to at first"),
     SETTING(struct host, "ttl", SECONDS, ttl, .max = SCENARIO_DURATION_MAX,
             .about = "for so long an answer may be kept; 1s unless given"),
-    {0},
+    {},
 };
 
-/* Returns the name as it is kept, or NULL if no resolver would be asked for it. */
+/* Returns the name as it is kept, or nullptr if no resolver would be asked for it. */
 static const char *usual_name(struct arena *arena, const char *typed)
 {
     size_t length = strlen(typed);
@@ -43,11 +43,11 @@ static const char *usual_name(struct arena *arena, const char *typed)
         }
         if (label[size] != '.') {
             bool is_address = strspn(label, "0123456789") == size || text_equal(label, "localhost");
-            return label[size] == '\0' && !is_address ? name : NULL;
+            return label[size] == '\0' && !is_address ? name : nullptr;
         }
         label += size + 1;
     }
-    return NULL;
+    return nullptr;
 }
 
 void read_hosts(struct reader *reader, const struct yaml_value *value)
@@ -55,7 +55,7 @@ void read_hosts(struct reader *reader, const struct yaml_value *value)
     static const struct section section = {.where = "a name", .keys = host_keys};
     struct scenario *scenario = reader->scenario;
 
-    if (value == NULL) {
+    if (value == nullptr) {
         return;
     }
     if (value->kind != VALUE_MAP || value->count == 0 || value->count > LIST_ITEMS_MAX) {
@@ -73,12 +73,12 @@ void read_hosts(struct reader *reader, const struct yaml_value *value)
         } else {
             host.node = target_take_node(reader, "names", pair->value);
         }
-        if (host.name == NULL) {
+        if (host.name == nullptr) {
             reader_complain(
                 reader, pair->key,
                 "%s is no name that programs look up: write one like db.local, without a port",
                 yaml_text_quote(reader->arena, pair->key->text));
-        } else if (scenario_host(scenario, host.name) != NULL) {
+        } else if (scenario_host(scenario, host.name) != nullptr) {
             reader_complain(reader, pair->key, "'%s' is there twice: leave one", host.name);
         } else {
             hosts[scenario->host_count++] = host;
@@ -91,13 +91,13 @@ void read_hosts(struct reader *reader, const struct yaml_value *value)
 static const struct host *take_host(struct reader *reader, const struct yaml_value *value)
 {
     const struct scenario *scenario = reader->scenario;
-    const char *name = NULL;
+    const char *name = nullptr;
 
     if (!reader_take_text(reader, value, "name", &name)) {
-        return NULL;
+        return nullptr;
     }
     const struct host *host = scenario_host(scenario, name);
-    if (host == NULL) {
+    if (host == nullptr) {
         const char **names = ARENA_ARRAY(reader->arena, const char *, scenario->host_count + 1);
         for (size_t i = 0; i < scenario->host_count; i++) {
             names[i] = scenario->hosts[i].name;
@@ -106,7 +106,7 @@ static const struct host *take_host(struct reader *reader, const struct yaml_val
                         yaml_text_quote(reader->arena, name),
                         scenario->host_count == 0
                             ? ": add a line like names: {db.local: primary}"
-                            : meant_word(reader, name, names, NULL, scenario->host_count));
+                            : meant_word(reader, name, names, nullptr, scenario->host_count));
     }
     return host;
 }
@@ -115,7 +115,7 @@ void read_move(struct reader *reader, const struct yaml_value *value, struct fau
 {
     const struct yaml_value *to = yaml_value_get(value, "to");
     bool is_nowhere =
-        to == NULL || (to->kind == VALUE_SCALAR && typed_is_word(to->text, HOST_NOWHERE));
+        to == nullptr || (to->kind == VALUE_SCALAR && typed_is_word(to->text, HOST_NOWHERE));
 
     fault->parameters.host = take_host(reader, yaml_value_get(value, "name"));
     fault->parameters.to = is_nowhere ? NODE_NONE : target_take_node(reader, "to", to);
@@ -125,7 +125,7 @@ void read_move(struct reader *reader, const struct yaml_value *value, struct fau
 static const uint16_t *leads_before(const struct scenario *scenario, const struct fault *fault,
                                     bool past_nowhere)
 {
-    const struct fault *last = NULL;
+    const struct fault *last = nullptr;
 
     for (const struct fault *i = scenario->faults; i < scenario->faults + scenario->fault_count;
          i++) {
@@ -134,11 +134,11 @@ static const uint16_t *leads_before(const struct scenario *scenario, const struc
         bool holds = i->parameters.host == fault->parameters.host && is_earlier &&
                      nanos_add(i->at_from, i->hold) > fault->at_from;
         if (holds && !(past_nowhere && i->parameters.to == NODE_NONE) &&
-            (last == NULL || last->at_from <= i->at_from)) {
+            (last == nullptr || last->at_from <= i->at_from)) {
             last = i;
         }
     }
-    return last != NULL ? &last->parameters.to : &fault->parameters.host->node;
+    return last != nullptr ? &last->parameters.to : &fault->parameters.host->node;
 }
 
 /* The target of a move is the node that the name leaves: its callers are those who have to
@@ -178,7 +178,7 @@ void check_hosts(struct reader *reader)
                            "names exist only in the run's own network: every node must be a stub "
                            "or have a 'command', and every operation 'inside: true'");
     } else if (!has_programs || (client->profile == PROFILE_DIRECT &&
-                                 scenario_host(scenario, client->direct.host) != NULL)) {
+                                 scenario_host(scenario, client->direct.host) != nullptr)) {
         reader_complain_at(reader, at,
                            "bascule's own clients look no name up: let a program do it, with "
                            "client: {exec: [...]}, or as a service that 'direct' asks");

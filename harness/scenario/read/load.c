@@ -43,7 +43,7 @@ const struct setting rate_change_keys[] = {
     KEY("at", DURATION, at, .required = true, .about = "when the change begins"),
     KEY("rate", RATE, rate_micro, .read = read_rate_of_list, .required = true, .about = "the new rate, above 0/s"),
     KEY("over", DURATION, over, .about = "it is reached evenly in that time; at once unless given"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -53,7 +53,7 @@ static void read_changes(struct reader *reader, const struct yaml_value *list,
     static const struct section section = {.where = "a change of the rate",
                                            .keys = rate_change_keys};
     struct rate_change *changes = ARENA_ARRAY(reader->arena, struct rate_change, list->count);
-    const struct rate_change *last = NULL;
+    const struct rate_change *last = nullptr;
     char text[NANOS_TEXT_MAX];
 
     traffic->changes = changes;
@@ -64,7 +64,7 @@ static void read_changes(struct reader *reader, const struct yaml_value *list,
             reader->mistakes > mistakes) {
             continue;
         }
-        if (last != NULL && change->at < last->at + nanos_max(last->over, 1)) {
+        if (last != nullptr && change->at < last->at + nanos_max(last->over, 1)) {
             reader_complain(reader, yaml_value_get(list->items[i], "at"),
                             "the change before this one %s %s: write a later 'at'",
                             last->over > 0 ? "lasts until" : "is at",
@@ -129,7 +129,7 @@ SETTING_READER(read_stub)
     read_mapping(reader, setting, value, target);
     for (size_t i = 0; value->kind == VALUE_MAP && i < sizeof(keys) / sizeof(keys[0]); i++) {
         const struct yaml_pair *pair = yaml_value_pair(value, keys[i]);
-        if (pair != NULL && yaml_value_pair(value, "capacity") == NULL) {
+        if (pair != nullptr && yaml_value_pair(value, "capacity") == nullptr) {
             reader_complain(reader, pair->key,
                             "'%s' does nothing to a stub without a limit: add 'capacity: 200/s'",
                             keys[i]);

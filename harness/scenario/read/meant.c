@@ -53,12 +53,12 @@ static const char *synonyms(struct arena *arena, const char *typed, const char *
     char buffer[LIST_BYTES_MAX];
     struct text list;
     text_init(&list, buffer, sizeof(buffer));
-    for (size_t i = 0; also != NULL && i < count; i++) {
+    for (size_t i = 0; also != nullptr && i < count; i++) {
         if (typed_is_among(typed, also[i]) && !add_word(&list, words[i], "'")) {
             break;
         }
     }
-    return list.length == 0 ? NULL : arena_printf(arena, " (did you mean %s?)", buffer);
+    return list.length == 0 ? nullptr : arena_printf(arena, " (did you mean %s?)", buffer);
 }
 
 const char *meant_word(struct reader *reader, const char *typed, const char *const *words,
@@ -68,7 +68,7 @@ const char *meant_word(struct reader *reader, const char *typed, const char *con
         return "";
     }
     const char *known = synonyms(reader->arena, typed, words, also, count);
-    if (known != NULL) {
+    if (known != nullptr) {
         return known;
     }
     const char *near = reader_suggest(reader, typed, words, count);
@@ -100,7 +100,7 @@ static const char *slip_of(struct arena *arena, const char *typed)
     if (typed[0] != '\0' && typed[strspn(typed, "0123456789 %")] == '\0') {
         return ": a ',' parts entries here, so write 0.5 with a point";
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *meant_elsewhere(struct reader *reader, const char *where, const char *typed)
@@ -120,11 +120,11 @@ const char *meant_key(struct reader *reader, const char *where, const char *type
 {
     const char *place = general_section(where);
     const char *slip = slip_of(reader->arena, typed);
-    if (slip != NULL) {
+    if (slip != nullptr) {
         return slip;
     }
     const char *known = synonyms(reader->arena, typed, words, also, count);
-    if (known != NULL) {
+    if (known != nullptr) {
         return known;
     }
     if (strcmp(place, "a fault") == 0 && !(reader->broken & SECTION_NODES) &&
@@ -143,8 +143,8 @@ const char *meant_mapping(struct reader *reader, const char *where, const struct
 {
     if (value->kind == VALUE_SCALAR) {
         const char *slip = slip_of(reader->arena, value->text);
-        if (slip != NULL && strchr(value->text, ':') != NULL &&
-            strstr(value->text, "://") == NULL) {
+        if (slip != nullptr && strchr(value->text, ':') != nullptr &&
+            strstr(value->text, "://") == nullptr) {
             return slip;
         }
     }

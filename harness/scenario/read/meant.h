@@ -9,7 +9,7 @@ struct reader;
 struct yaml_value;
 
 /* " (did you mean 'kill'?)", else " (there are kill, pause and restart)". also: for each word what
-   people say for it, with blanks between; NULL where there is no such list. */
+   people say for it, with blanks between; nullptr where there is no such list. */
 const char *meant_word(struct reader *reader, const char *typed, const char *const *words,
                        const char *const *also, size_t count);
 

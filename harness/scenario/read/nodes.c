@@ -51,7 +51,7 @@ const struct setting stub_keys[] = {
     KEY("copy", DURATION, copy, .about = "it answers the reads of a [register](#register) from a copy that is so old"),
     KEY("tls", BOOL, tls, .about = "it speaks [HTTPS](https.md#stubs), with a certificate made for the run"),
     KEY("routes", OWN, routes, .read = read_routes, .write = write_routes, .form = "list of routes", .about = "[answers of your own](stubs.md#your-own-routes), which come before the built-in ones"),
-    {0},
+    {},
 };
 #undef KEY
 
@@ -63,13 +63,13 @@ const struct setting ready_keys[] = {
     KEY("http", PATH, ready.http, .about = "once this path answers 2xx"),
     OTHER("tcp", .read = read_true, .definition = "true", .form = "`true`", .about = "once the port accepts a connection; so it is unless `http` is given"),
     KEY("within", DURATION, ready.within, .min = NANOS_PER_MS, .about = "else the run is inconclusive"),
-    {0},
+    {},
 };
 
 static const struct setting stop[] = {
     KEY("signal", OWN, stop.signal, .read = read_signal, .write = write_signal, .words = stop_signal_words, .about = "what its process group gets"),
     KEY("within", DURATION, stop.within, .about = "after that it gets SIGKILL"),
-    {0},
+    {},
 };
 
 const struct setting node_keys[] = {
@@ -88,7 +88,7 @@ const struct setting node_keys[] = {
     MAP("stop", stop, .only = IN_COMMAND | IN_SERVICE | IN_CONTAINER, .about = "how its process group is ended"),
     MAP("stub", stub_keys, .read = read_stub, .offset = offsetof(struct scenario_node, stub), .only = IN_STUB, .about = "how the built-in stub behaves"),
     KEY("may_end", BOOL, may_end, .only = IN_STUB | IN_COMMAND | IN_SERVICE | IN_CONTAINER, .about = "it may end by itself once a fault has come, without [doubt](metrics.md#when-a-run-may-pass) about the run"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -110,16 +110,16 @@ static unsigned find_kind(struct reader *reader, const struct yaml_value *value,
                           enum node_kind *ret)
 {
     static const char *const keys[] = {"stub", "command", "external"};
-    const struct yaml_pair *found = NULL;
+    const struct yaml_pair *found = nullptr;
     *ret = NODE_STUB;
     for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
         const struct yaml_pair *pair = yaml_value_pair(value, keys[i]);
-        if (pair != NULL && found != NULL) {
+        if (pair != nullptr && found != nullptr) {
             reader_complain(reader, pair->key, "'%s' and '%s' are two kinds of node",
                             found->key->text, keys[i]);
             return 0;
         }
-        if (pair != NULL) {
+        if (pair != nullptr) {
             found = pair;
             *ret = (enum node_kind)i;
         }
@@ -134,7 +134,7 @@ static unsigned find_container(const struct yaml_value *value, const char **ret_
     static const char *const names[] = {"a container that runs already",
                                         "a container of an 'image'", "a compose service"};
     for (unsigned i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-        if (yaml_value_get(value, keys[i]) != NULL) {
+        if (yaml_value_get(value, keys[i]) != nullptr) {
             *ret_name = names[i];
             return (unsigned)IN_RUNNING << i;
         }
@@ -147,7 +147,7 @@ static bool read_node(struct reader *reader, const struct yaml_value *value, siz
 {
     struct scenario_node *node = &reader->scenario->nodes[index];
     bool is_service = index >= reader->scenario->node_count;
-    const char *name = NULL;
+    const char *name = nullptr;
     unsigned variant = find_container(value, &name);
     node->kind = variant != 0 ? NODE_CONTAINER : NODE_COMMAND;
     if (variant == 0) {
@@ -164,7 +164,7 @@ static bool read_node(struct reader *reader, const struct yaml_value *value, siz
     reader->process = (uint16_t)index;
     bool is_map = read_settings(reader, &section, value, node);
     reader->process = NODE_NONE;
-    if (is_map && !first && variant == IN_SERVICE && yaml_value_get(value, "command") == NULL) {
+    if (is_map && !first && variant == IN_SERVICE && yaml_value_get(value, "command") == nullptr) {
         reader_complain(reader, value, "a service needs the key 'command'");
     }
     node->container.given_port = node->port;
@@ -179,7 +179,7 @@ static bool read_node(struct reader *reader, const struct yaml_value *value, siz
 
 static bool have_own_addresses(const struct reader *reader)
 {
-    return yaml_value_get(reader->root, "names") != NULL;
+    return yaml_value_get(reader->root, "names") != nullptr;
 }
 
 uint16_t node_usual_port(const struct reader *reader, uint16_t first, size_t index)
@@ -206,7 +206,7 @@ static void settle_url(struct reader *reader, const struct yaml_value *value, si
     const struct yaml_value *port = yaml_value_get(value, "port");
     const struct yaml_value *url = yaml_value_get(value, "url");
     if (node->url.text[0] != '\0') {
-        if (port != NULL && node->port != 0 && node->port != node->url.port) {
+        if (port != nullptr && node->port != 0 && node->port != node->url.port) {
             reader_complain(reader, port, "'port' is %u, but the 'url' has port %u", node->port,
                             node->url.port);
         }
@@ -218,7 +218,7 @@ static void settle_url(struct reader *reader, const struct yaml_value *value, si
         }
         return;
     }
-    if (node->kind == NODE_EXTERNAL && port == NULL && url == NULL) {
+    if (node->kind == NODE_EXTERNAL && port == nullptr && url == nullptr) {
         reader_complain(reader, value, "%s needs the key 'url' (or 'port')", name);
     }
     if (node->port == 0 && !is_service && node_takes_any_port(node)) {
@@ -306,7 +306,7 @@ void check_aliases(struct reader *reader)
 
 /* ---- the lists ---- */
 
-/* How many nodes there are, and the list of them, NULL where there is none. */
+/* How many nodes there are, and the list of them, nullptr where there is none. */
 static size_t count_nodes(struct reader *reader, const struct yaml_value *value,
                           const struct yaml_value **ret_list)
 {
@@ -316,21 +316,21 @@ static size_t count_nodes(struct reader *reader, const struct yaml_value *value,
         .max = SCENARIO_NODES_MAX,
     };
     int64_t count = DEFAULTS_NODES;
-    *ret_list = NULL;
-    if (value != NULL && value->kind == VALUE_MAP && yaml_value_get(value, "name") != NULL) {
+    *ret_list = nullptr;
+    if (value != nullptr && value->kind == VALUE_MAP && yaml_value_get(value, "name") != nullptr) {
         value = yaml_value_as_list(reader->arena, value); /* a single one */
     }
-    if (value != NULL && value->kind == VALUE_LIST) {
+    if (value != nullptr && value->kind == VALUE_LIST) {
         if (value->count >= 1 && value->count <= SCENARIO_NODES_MAX) {
             *ret_list = value;
             return value->count;
         }
         reader_complain(reader, value, "there must be 1 to %d nodes, not %zu", SCENARIO_NODES_MAX,
                         value->count);
-    } else if (value != NULL && value->kind == VALUE_SCALAR &&
+    } else if (value != nullptr && value->kind == VALUE_SCALAR &&
                strpbrk(value->text, "0123456789") == value->text) {
         reader_take_count(reader, &count_field, value, &count);
-    } else if (value != NULL) {
+    } else if (value != nullptr) {
         reader_mismatch(
             reader, value, "nodes",
             "a number of stubs like 3, or a list of nodes like [{name: a, port: 8080}]");
@@ -341,9 +341,9 @@ static size_t count_nodes(struct reader *reader, const struct yaml_value *value,
 static const struct yaml_value *find_services(struct reader *reader, size_t node_count)
 {
     const struct yaml_value *value = yaml_value_get(reader->root, "services");
-    if (value == NULL || !reader_take_list(reader, &value, "services", "a list of services",
-                                           SCENARIO_NODES_MAX - node_count)) {
-        return NULL;
+    if (value == nullptr || !reader_take_list(reader, &value, "services", "a list of services",
+                                              SCENARIO_NODES_MAX - node_count)) {
+        return nullptr;
     }
     return value;
 }
@@ -360,15 +360,15 @@ static void name_nodes(struct reader *reader, struct source_at at)
     }
 }
 
-/* values: by node and service, NULL where there is no list of nodes. */
+/* values: by node and service, nullptr where there is no list of nodes. */
 static void read_list(struct reader *reader, const struct yaml_value *const *values)
 {
     const struct scenario *scenario = reader->scenario;
     size_t before = reader->mistakes;
     for (size_t i = 0; i < scenario->process_count; i++) {
-        if (values[i] != NULL) {
+        if (values[i] != nullptr) {
             const struct yaml_value *name = yaml_value_get(values[i], "name");
-            scenario->nodes[i].at = name != NULL ? name->at : values[i]->at;
+            scenario->nodes[i].at = name != nullptr ? name->at : values[i]->at;
             if (read_node(reader, values[i], i, true)) {
                 settle_url(reader, values[i], i);
             }
@@ -382,7 +382,7 @@ static void read_list(struct reader *reader, const struct yaml_value *const *val
         check_ports(reader);
     }
     for (size_t i = 0; i < scenario->process_count; i++) {
-        if (values[i] != NULL) {
+        if (values[i] != nullptr) {
             read_node(reader, values[i], i, false);
         }
     }
@@ -392,10 +392,10 @@ void read_nodes(struct reader *reader, const struct yaml_value *value)
 {
     struct scenario *scenario = reader->scenario;
     size_t before = reader->mistakes;
-    const struct yaml_value *nodes = NULL;
+    const struct yaml_value *nodes = nullptr;
     size_t count = count_nodes(reader, value, &nodes);
     const struct yaml_value *services = find_services(reader, count);
-    size_t all = count + (services != NULL ? services->count : 0);
+    size_t all = count + (services != nullptr ? services->count : 0);
     const struct yaml_value **values = ARENA_ARRAY(reader->arena, const struct yaml_value *, all);
 
     reader->broken |= reader->mistakes != before ? SECTION_NODES : 0;
@@ -407,11 +407,11 @@ void read_nodes(struct reader *reader, const struct yaml_value *value)
         if (i >= count) {
             values[i] = services->items[i - count];
         } else {
-            values[i] = nodes != NULL ? nodes->items[i] : NULL;
+            values[i] = nodes != nullptr ? nodes->items[i] : nullptr;
         }
     }
-    if (nodes == NULL) {
-        name_nodes(reader, value != NULL ? value->at : reader->root->at);
+    if (nodes == nullptr) {
+        name_nodes(reader, value != nullptr ? value->at : reader->root->at);
     }
     read_list(reader, values);
 }

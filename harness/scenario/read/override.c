@@ -66,7 +66,7 @@ static const struct yaml_value **enter_list(struct override *override,
         diagnostics_add(override->diagnostics, override->at,
                         "there is no item %s in a list of %zu (the first is 0)",
                         yaml_text_quote(override->arena, key), (*slot)->count);
-        return NULL;
+        return nullptr;
     }
     struct yaml_value *list = copy_of(override, *slot);
     const struct yaml_value **items =
@@ -82,7 +82,7 @@ static const struct yaml_value **enter_list(struct override *override,
 static const struct yaml_value **enter(struct override *override, const struct yaml_value **slot,
                                        const char *key)
 {
-    if (*slot == NULL || yaml_value_is_null(*slot)) {
+    if (*slot == nullptr || yaml_value_is_null(*slot)) {
         struct yaml_value *map = ARENA_NEW(override->arena, struct yaml_value);
         *map = (struct yaml_value){.kind = VALUE_MAP, .at = override->at, .size = 1, .height = 1};
         *slot = map;
@@ -97,14 +97,14 @@ static const struct yaml_value **enter(struct override *override, const struct y
                     "%s is set inside %s, which is neither a mapping nor a list",
                     yaml_text_quote(override->arena, key),
                     yaml_value_describe(override->arena, *slot));
-    return NULL;
+    return nullptr;
 }
 
 /* Metrics have dots in their names: what follows `expect` is one key, and so is a key that exists
    as it is. */
 static bool is_whole_key(const struct yaml_value *map, const char *before, const char *rest)
 {
-    bool exists = map != NULL && map->kind == VALUE_MAP && yaml_value_pair(map, rest) != NULL;
+    bool exists = map != nullptr && map->kind == VALUE_MAP && yaml_value_pair(map, rest) != nullptr;
     return exists || text_equal(before, "expect");
 }
 
@@ -112,19 +112,19 @@ static const struct yaml_value **walk(struct override *override, const struct ya
                                       const char *path)
 {
     const struct yaml_value **slot = root;
-    const char *before = NULL;
-    for (size_t depth = 0; slot != NULL; depth++) {
-        const char *dot = is_whole_key(*slot, before, path) ? NULL : strchr(path, '.');
-        size_t length = dot != NULL ? (size_t)(dot - path) : strlen(path);
+    const char *before = nullptr;
+    for (size_t depth = 0; slot != nullptr; depth++) {
+        const char *dot = is_whole_key(*slot, before, path) ? nullptr : strchr(path, '.');
+        size_t length = dot != nullptr ? (size_t)(dot - path) : strlen(path);
         if (length == 0 || depth == SCENARIO_DEPTH_MAX) {
             diagnostics_add(override->diagnostics, override->at,
                             length == 0 ? "the key has an empty part"
                                         : "the key has too many parts");
-            return NULL;
+            return nullptr;
         }
         before = arena_copy(override->arena, path, length);
         slot = enter(override, slot, before);
-        if (dot == NULL) {
+        if (dot == nullptr) {
             break;
         }
         path = dot + 1;
@@ -134,17 +134,17 @@ static const struct yaml_value **walk(struct override *override, const struct ya
 
 static const struct yaml_value *read_value(struct override *override, const char *text)
 {
-    struct yaml_tree tree = {.root = NULL};
+    struct yaml_tree tree = {.root = nullptr};
     size_t before = override->diagnostics->count;
     if (yaml_tree_read(override->arena, override->file, text, strlen(text), override->diagnostics,
                        &tree) < 0) {
-        return NULL;
+        return nullptr;
     }
-    if (tree.tagged != NULL) {
+    if (tree.tagged != nullptr) {
         diagnostics_add(override->diagnostics, tree.tagged->at,
                         "explicit tags ('%s') are not read: quote the value", tree.tagged->tag);
     }
-    return override->diagnostics->count == before ? tree.root : NULL;
+    return override->diagnostics->count == before ? tree.root : nullptr;
 }
 
 const struct yaml_value *override_apply(struct arena *arena, const struct yaml_value *root,
@@ -158,21 +158,21 @@ const struct yaml_value *override_apply(struct arena *arena, const struct yaml_v
         .at = {.file = file, .line = 1, .column = 1, .width = 1},
     };
     const char *equals = strchr(setting, '=');
-    if (equals == NULL || equals == setting) {
+    if (equals == nullptr || equals == setting) {
         diagnostics_add(diagnostics, override.at, "it must have the form KEY=VALUE");
-        return NULL;
+        return nullptr;
     }
     const char *path = arena_copy(arena, setting, (size_t)(equals - setting));
     if (text_has_prefix(path, SCENARIO_FREE_PREFIX)) {
         diagnostics_add(diagnostics, override.at,
                         "that would change nothing, since aliases are copies by now; set each "
                         "place that uses the anchor, such as 'nodes.0.stub.latency'");
-        return NULL;
+        return nullptr;
     }
     const struct yaml_value *value = read_value(&override, equals + 1);
-    const struct yaml_value **slot = value != NULL ? walk(&override, &root, path) : NULL;
-    if (slot == NULL) {
-        return NULL;
+    const struct yaml_value **slot = value != nullptr ? walk(&override, &root, path) : nullptr;
+    if (slot == nullptr) {
+        return nullptr;
     }
     *slot = value;
     return root;

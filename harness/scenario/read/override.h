@@ -12,8 +12,8 @@
 
 /* KEY is a dotted path: mappings that are missing are made, items of lists are named by their index
    from 0. What lies along the path is copied, so that values shared by aliases change in one place
-   only. Places of what is set have the file "--set KEY=VALUE". Returns the new root, or NULL after
-   a complaint. */
+   only. Places of what is set have the file "--set KEY=VALUE". Returns the new root, or nullptr
+   after a complaint. */
 const struct yaml_value *override_apply(struct arena *arena, const struct yaml_value *root,
                                         const char *setting, struct diagnostics *diagnostics);
 

@@ -52,7 +52,7 @@ const struct setting page_keys[] = {
     KEY("session", TEXT, page.session, .about = "a file with cookies and storage to begin with, as `playwright codegen --save-storage` writes it"),
     KEY("tabs", COUNT, page.tabs, .min = 1, .max = TABS_MAX, .about = "so many people at once, each with a storage of their own; 1 unless given"),
     KEY("service", TEXT, page.service, .about = "the service that serves the page; the first one with a port unless given"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -63,12 +63,12 @@ static void find_server(struct reader *reader, const struct yaml_value *value,
     for (size_t i = scenario->node_count; i < scenario->process_count; i++) {
         const struct scenario_node *service = &scenario->nodes[i];
         if (service->port != 0 &&
-            (page->service == NULL || text_equal(page->service, service->name))) {
+            (page->service == nullptr || text_equal(page->service, service->name))) {
             page->port = service->port;
             return;
         }
     }
-    if (page->service != NULL) {
+    if (page->service != nullptr) {
         reader_complain_at(reader, key_place(value, "service"),
                            "no service with a port is called %s",
                            yaml_text_quote(reader->arena, page->service));
@@ -93,11 +93,11 @@ SETTING_READER(read_page)
     if (reader->mistakes != mistakes) {
         return;
     }
-    if (page->task != NULL && (page->fill.count > 0 || page->click != NULL)) {
+    if (page->task != nullptr && (page->fill.count > 0 || page->click != nullptr)) {
         reader_complain_at(reader, key_place(value, "task"),
                            "a 'task' fills and clicks by itself: it takes no 'fill' and 'click'");
     }
-    if (page->task == NULL && page->see == NULL && page->changes == NULL) {
+    if (page->task == nullptr && page->see == nullptr && page->changes == nullptr) {
         reader_complain(reader, value,
                         "nothing says when the page is well: add 'see: TEXT' or 'changes: "
                         "SELECTOR'");
@@ -111,7 +111,8 @@ void check_page(struct reader *reader)
 {
     const struct scenario *scenario = reader->scenario;
     const struct yaml_value *traffic = yaml_value_get(reader->root, "traffic");
-    for (size_t i = 0; traffic != NULL && traffic->kind == VALUE_MAP && i < traffic->count; i++) {
+    for (size_t i = 0; traffic != nullptr && traffic->kind == VALUE_MAP && i < traffic->count;
+         i++) {
         const struct yaml_value *key = traffic->pairs[i].key;
         if (!typed_is_word(key->text, "slow")) {
             reader_complain(reader, key,
@@ -134,7 +135,7 @@ const char *check_page_hides(enum metric metric)
     bool is_shared = metric == METRIC_SWITCHOVER || metric == METRIC_WORST_LATENCY ||
                      metric == METRIC_SLOW_REQUESTS || metric == METRIC_FAILED_REQUESTS;
     return is_shared || metric_is_of_pages(metric)
-               ? NULL
+               ? nullptr
                : "a page has 'switchover', 'worst_latency', 'failed_requests', 'slow_requests' and "
                  "the figures that begin with 'page_'";
 }

@@ -5,7 +5,7 @@
 static void require_key(struct reader *reader, const struct yaml_value *value,
                         const struct yaml_value *kind_key, const char *key)
 {
-    if (yaml_value_get(value, key) == NULL) {
+    if (yaml_value_get(value, key) == nullptr) {
         reader_complain(reader, kind_key, "'%s' needs the key '%s'", kind_key->text, key);
     }
 }
@@ -13,8 +13,8 @@ static void require_key(struct reader *reader, const struct yaml_value *value,
 static void require_one_status(struct reader *reader, const struct yaml_value *value,
                                const struct yaml_value *kind_key)
 {
-    bool one = yaml_value_get(value, "status") != NULL;
-    bool many = yaml_value_get(value, "statuses") != NULL;
+    bool one = yaml_value_get(value, "status") != nullptr;
+    bool many = yaml_value_get(value, "statuses") != nullptr;
     if (!one && !many) {
         reader_complain(reader, kind_key, "'respond' needs the key 'status' or 'statuses'");
     }
@@ -27,7 +27,7 @@ static void require_one_status(struct reader *reader, const struct yaml_value *v
 static void check_jitter(struct reader *reader, const struct yaml_value *value,
                          const struct fault_parameters *parameters)
 {
-    if (parameters->jitter > parameters->by && yaml_value_get(value, "by") != NULL) {
+    if (parameters->jitter > parameters->by && yaml_value_get(value, "by") != nullptr) {
         reader_complain(reader, yaml_value_get(value, "jitter"), "'jitter' must be at most 'by'");
     }
 }

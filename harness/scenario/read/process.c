@@ -28,7 +28,7 @@ static bool is_program(struct reader *reader, const struct yaml_value *value, co
         reader_complain(reader, value, "'%s' begins with an empty text", key);
         return false;
     }
-    if (strstr(value->text, "$(") != NULL) {
+    if (strstr(value->text, "$(") != nullptr) {
         reader_complain(reader, value,
                         "'%s' begins with the program itself: no substitutions in it", key);
         return false;
@@ -40,7 +40,7 @@ static bool is_program(struct reader *reader, const struct yaml_value *value, co
    where that is all that a shell would make of them. */
 static bool is_line(struct reader *reader, const struct yaml_value *value, const char *key)
 {
-    if (value->kind != VALUE_SCALAR || strpbrk(value->text, " \t\n,") == NULL) {
+    if (value->kind != VALUE_SCALAR || strpbrk(value->text, " \t\n,") == nullptr) {
         return false;
     }
     char buffer[LINE_SHOWN_MAX];
@@ -52,7 +52,7 @@ static bool is_line(struct reader *reader, const struct yaml_value *value, const
         text_add_bytes(&list, at, length);
         at += length;
     }
-    bool is_plain = strpbrk(value->text, "'\"`|&;<>*?{}[]#,:") == NULL && !list.overflowed;
+    bool is_plain = strpbrk(value->text, "'\"`|&;<>*?{}[]#,:") == nullptr && !list.overflowed;
     reader_complain(reader, value, "'%s' is a line here, but no shell reads it: write %s%s%s", key,
                     is_plain ? "[" : "", is_plain ? buffer : "[sh, -c, 'the line']",
                     is_plain ? "]" : ", or each word as an item of a list");
@@ -90,7 +90,7 @@ static bool is_variable_name(const char *text)
 {
     static const char alphabet[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_"
                                    "0123456789";
-    return text[0] != '\0' && strchr("0123456789", text[0]) == NULL &&
+    return text[0] != '\0' && strchr("0123456789", text[0]) == nullptr &&
            strspn(text, alphabet) == strlen(text);
 }
 
@@ -126,7 +126,7 @@ static void read_variable(struct reader *reader, const struct yaml_pair *pair,
         return;
     }
     bool passed_on = strcmp(variable->value, DEFAULTS_PASSED_ON) == 0;
-    variable->value = passed_on ? NULL : variable->value;
+    variable->value = passed_on ? nullptr : variable->value;
     node->env_count++;
 }
 
@@ -148,9 +148,9 @@ SETTING_READER(read_env)
 
 SETTING_READER(read_cwd)
 {
-    const char *taken = NULL;
+    const char *taken = nullptr;
     read_text(reader, setting, value, &taken);
-    if (taken != NULL && substitutions_check(reader, value, setting->key, SUBSTITUTE_PROCESS)) {
+    if (taken != nullptr && substitutions_check(reader, value, setting->key, SUBSTITUTE_PROCESS)) {
         *(const char **)target = taken;
         reader->scenario->nodes[reader->process].cwd_at = value->at;
     }
@@ -162,11 +162,11 @@ SETTING_READER(read_ready)
     const struct yaml_value *http = yaml_value_get(value, "http");
     const struct yaml_value *tcp = yaml_value_get(value, "tcp");
     read_mapping(reader, setting, value, target);
-    if (http != NULL && tcp != NULL) {
+    if (http != nullptr && tcp != nullptr) {
         reader_complain(reader, tcp, "'ready' is judged by 'http' or by 'tcp', not by both");
     }
-    const struct yaml_value *asked = http != NULL ? http : tcp;
-    if (asked != NULL && node->port == 0 && node_takes_any_port(node) &&
+    const struct yaml_value *asked = http != nullptr ? http : tcp;
+    if (asked != nullptr && node->port == 0 && node_takes_any_port(node) &&
         !(reader->broken & SECTION_NODES)) {
         reader_complain(reader, asked, "'%s' has no 'port' that could be asked", node->name);
     }

@@ -27,12 +27,12 @@ static bool is_dotted(const char *text)
 {
     size_t length = strnlen(text, FIELD_BYTES_MAX + 1);
     return length > 0 && length <= FIELD_BYTES_MAX && text[0] != '.' && text[length - 1] != '.' &&
-           strstr(text, "..") == NULL;
+           strstr(text, "..") == nullptr;
 }
 
 SETTING_READER(read_json_path)
 {
-    const char *taken = NULL;
+    const char *taken = nullptr;
     if (!reader_take_text(reader, value, setting->key, &taken)) {
         return;
     }
@@ -61,11 +61,11 @@ static void check_method(struct reader *reader, const struct yaml_value *value, 
     const struct yaml_pair *get = yaml_value_pair(value, "get");
     const struct yaml_pair *post = yaml_value_pair(value, "post");
     const struct yaml_pair *body = yaml_value_pair(value, "body");
-    if (get == NULL && post == NULL) {
+    if (get == nullptr && post == nullptr) {
         reader_complain(reader, value, "%s needs the key 'get' or 'post', with a path", where);
-    } else if (get != NULL && post != NULL) {
+    } else if (get != nullptr && post != nullptr) {
         reader_complain(reader, post->key, "%s asks by 'get' or by 'post', not by both", where);
-    } else if (get != NULL && body != NULL) {
+    } else if (get != nullptr && body != nullptr) {
         reader_complain(reader, body->key, "a 'get' has no 'body'");
     }
 }
@@ -74,9 +74,9 @@ static void check_answer(struct reader *reader, const struct yaml_value *value)
 {
     const struct yaml_pair *is = yaml_value_pair(value, "is");
     const struct yaml_pair *same_as = yaml_value_pair(value, "same_as");
-    if (is == NULL && same_as == NULL) {
+    if (is == nullptr && same_as == nullptr) {
         reader_complain(reader, value, "'leader' needs the key 'is' or 'same_as'");
-    } else if (is != NULL && same_as != NULL) {
+    } else if (is != nullptr && same_as != nullptr) {
         reader_complain(reader, same_as->key,
                         "a leader is known by 'is' or by 'same_as', not by both");
     }
@@ -94,13 +94,13 @@ const struct setting leader_keys[] = {
     QUESTION_KEYS(struct leader_settings, SUBSTITUTE_NOTHING),
     SETTING(struct leader_settings, "is", TEXT, is, .read = read_is, .definition = "scalar", .about = "the text that stands there, of a leader"),
     SETTING(struct leader_settings, "same_as", TEXT, same_as, .read = read_json_path, .form = "dotted path", .definition = "field", .about = "another field of the same answer that is equal, of a leader"),
-    {0},
+    {},
 };
 
 const struct setting verify_keys[] = {
     QUESTION_KEYS(struct verify_settings, SUBSTITUTE_REQUEST),
     SETTING(struct verify_settings, "settle", DURATION, settle, .max = 600 * NANOS_PER_S, .about = "so long after the traffic the writes are asked for"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -108,7 +108,7 @@ void read_leader(struct reader *reader, const struct yaml_value *value)
 {
     static const struct section section = {.where = "'leader'", .keys = leader_keys};
     struct leader_settings *leader = &reader->scenario->leader;
-    if (value != NULL && read_settings(reader, &section, value, leader)) {
+    if (value != nullptr && read_settings(reader, &section, value, leader)) {
         check_method(reader, value, section.where);
         check_answer(reader, value);
         leader->question.at = value->at;
@@ -121,7 +121,7 @@ void read_verify(struct reader *reader, const struct yaml_value *value)
     static const struct section section = {.where = "'verify'", .keys = verify_keys};
     struct verify_settings *verify = &reader->scenario->verify;
     *verify = defaults_verify;
-    if (value != NULL && read_settings(reader, &section, value, verify)) {
+    if (value != nullptr && read_settings(reader, &section, value, verify)) {
         check_method(reader, value, section.where);
         verify->question.at = value->at;
         verify->enabled = true;

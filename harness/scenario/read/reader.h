@@ -8,7 +8,6 @@
 #include "scenario/read/yaml_value.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define LIST_ITEMS_MAX 1000 /* of tags, requires, fails, requests, headers */
@@ -45,14 +44,14 @@ struct reader {
     unsigned broken;    /* SECTION_... */
     struct expectation_link *expectations;
     struct expectation_link *last_expectation;
-    const struct yaml_value *wants_ca; /* a text with "$(ca)" in it, or NULL */
+    const struct yaml_value *wants_ca; /* a text with "$(ca)" in it, or nullptr */
     size_t body_bytes;                 /* of all request bodies so far */
     uint16_t process;                  /* the node or service that is being read; NODE_NONE */
 };
 
 /* The keys outside the sections; false if the file is no mapping at all. */
 bool read_run(struct reader *reader);
-/* Each section; value is NULL where the file does not have it. The nodes, and the services with
+/* Each section; value is nullptr where the file does not have it. The nodes, and the services with
    them. */
 void read_nodes(struct reader *reader, const struct yaml_value *value);
 void read_hosts(struct reader *reader, const struct yaml_value *value);
@@ -122,7 +121,7 @@ void check_ports(struct reader *reader);
 void check_aliases(struct reader *reader);
 /* A scenario, node or fault name: letters, digits and '-', at most SCENARIO_NAME_MAX. */
 SETTING_READER(read_name);
-/* The word of a target that is chosen during the run; NULL of TARGET_NODES. */
+/* The word of a target that is chosen during the run; nullptr of TARGET_NODES. */
 const char *target_word(enum target_kind kind);
 /* The words that stand for drawn targets, and so are no node names. */
 bool target_is_word(const char *name);
@@ -142,7 +141,7 @@ void check_disks(struct reader *reader);
 void check_operations(struct reader *reader);
 void check_kinds(struct reader *reader);
 void check_expectations(struct reader *reader);
-/* Why the kinds of nodes and client keep the metric from being measured, NULL if they do not. */
+/* Why the kinds of nodes and client keep the metric from being measured, nullptr if they do not. */
 const char *check_kinds_hide(struct reader *reader, enum metric metric);
 /* The same two for pages. */
 void check_page(struct reader *reader);

@@ -24,7 +24,7 @@ static SETTING_READER(read_step_path)
 {
     struct traffic_request *step = target;
 
-    if (step->path != NULL) {
+    if (step->path != nullptr) {
         reader_complain(reader, value, "%s has one method; '%s' is a second",
                         reader->section->where, setting->key);
     }
@@ -50,10 +50,10 @@ static SETTING_READER(read_step)
                         arena_printf(reader->arena, "a mapping like %s", form));
     } else if (!read_settings(reader, &section, value, target) || reader->mistakes != before) {
         return;
-    } else if (step->path == NULL) {
+    } else if (step->path == nullptr) {
         reader_complain(reader, value, "%s needs a method with a path, as in %s", section.where,
                         form);
-    } else if (step->method == METHOD_GET && step->body != NULL) {
+    } else if (step->method == METHOD_GET && step->body != nullptr) {
         reader_complain(reader, yaml_value_pair(value, "body")->key, "a 'get' has no 'body'");
     }
 }
@@ -66,9 +66,9 @@ static SETTING_READER(read_step)
 #define STEP(word, keys, ...) SETTING_OF_PARTS(#word, keys, .offset = offsetof(struct register_settings, word), .read = read_step, __VA_ARGS__)
 #define KEY(...) SETTING(struct register_settings, __VA_ARGS__)
 
-static const struct setting write_keys[] = {BY(put, OF_WRITE), BY(post, OF_WRITE), BY(patch, OF_WRITE), BODY(OF_WRITE), {0}};
-static const struct setting create_keys[] = {BY(put, OF_CREATE), BY(post, OF_CREATE), BODY(OF_CREATE), FIELD("id", .about = "where the answer has what `$(id)` stands for"), {0}};
-static const struct setting read_keys[] = {BY(get, OF_READ), BY(post, OF_READ), BODY(OF_READ), FIELD("field", .about = "where the answer has the value; the whole body unless given"), {0}};
+static const struct setting write_keys[] = {BY(put, OF_WRITE), BY(post, OF_WRITE), BY(patch, OF_WRITE), BODY(OF_WRITE), {}};
+static const struct setting create_keys[] = {BY(put, OF_CREATE), BY(post, OF_CREATE), BODY(OF_CREATE), FIELD("id", .about = "where the answer has what `$(id)` stands for"), {}};
+static const struct setting read_keys[] = {BY(get, OF_READ), BY(post, OF_READ), BODY(OF_READ), FIELD("field", .about = "where the answer has the value; the whole body unless given"), {}};
 
 const struct setting register_keys[] = {
     STEP(create, create_keys, .about = "the first write of a key, where that is not like `write`"),
@@ -80,7 +80,7 @@ const struct setting register_keys[] = {
     KEY("weight", COUNT, common.weight, .min = 1, .max = 100000, .about = "in the mix: so much have new keys, so much have writes, and reads have twice as much"),
     KEY("keys", COUNT, keys, .min = 1, .max = 1000, .about = "so many keys are written and read again and again"),
     KEY("settle", DURATION, settle, .max = 600 * NANOS_PER_S, .about = "so long after the last write the nodes are asked for what they have"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -90,10 +90,10 @@ static void check_step(struct reader *reader, const struct yaml_value *section, 
     const struct register_settings *settings = &reader->scenario->registers;
     const struct yaml_value *value = yaml_value_get(section, name);
     const bool creates = step == &settings->create;
-    const bool has_ids = settings->create.field != NULL;
+    const bool has_ids = settings->create.field != nullptr;
     const bool has_keys = !has_ids || register_step_has(&settings->create, "$(key)");
 
-    if (step->path == NULL) {
+    if (step->path == nullptr) {
         return;
     }
     if ((creates || step == &settings->write) && !register_step_has(step, "$(value)")) {
@@ -113,7 +113,7 @@ static void check_step(struct reader *reader, const struct yaml_value *section, 
 
 static const char *find_obstacle(const struct scenario *scenario)
 {
-    if (scenario->registers.write.path == NULL && scenario->registers.create.path == NULL) {
+    if (scenario->registers.write.path == nullptr && scenario->registers.create.path == nullptr) {
         return "'register' needs 'write', like {put: /values/$(key), body: {value: $(value)}}";
     }
     if (scenario->verify.enabled) {
@@ -124,7 +124,7 @@ static const char *find_obstacle(const struct scenario *scenario)
     }
     return scenario_names_nodes(&scenario->traffic)
                ? "the client chooses the nodes for 'register'; leave 'node' out of the requests"
-               : NULL;
+               : nullptr;
 }
 
 static struct traffic_request entry_of(const struct register_settings *settings,
@@ -138,7 +138,7 @@ static struct traffic_request entry_of(const struct register_settings *settings,
     step.weight = settings->common.weight * (reads ? 2 : 1);
     step.idempotent = reads || settings->common.idempotent;
     if (reads) { /* "Not there" is an answer, and stale_reads tells whether it was true. */
-        step.field = step.field != NULL ? step.field : "";
+        step.field = step.field != nullptr ? step.field : "";
         step.right = (struct right_answer){
             .given = true, .statuses = {200, 204, 404, 410}, .status_count = 4};
     }
@@ -157,9 +157,9 @@ static void join_traffic(struct reader *reader)
         mix[i] = traffic->requests[i];
     }
     mix[count++] =
-        entry_of(settings, settings->create.path != NULL ? settings->create : settings->write,
+        entry_of(settings, settings->create.path != nullptr ? settings->create : settings->write,
                  REGISTER_CREATES);
-    if (settings->write.path != NULL) {
+    if (settings->write.path != nullptr) {
         mix[count++] = entry_of(settings, settings->write, REGISTER_WRITES);
     }
     mix[count++] = entry_of(settings, settings->read, REGISTER_READS);
@@ -189,7 +189,7 @@ void read_register(struct reader *reader, const struct yaml_value *value)
     struct register_settings *settings = &reader->scenario->registers;
     const size_t before = reader->mistakes;
 
-    if (value == NULL) {
+    if (value == nullptr) {
         refuse_copies(reader);
         return;
     }
@@ -198,7 +198,7 @@ void read_register(struct reader *reader, const struct yaml_value *value)
         return;
     }
     const char *obstacle = find_obstacle(reader->scenario);
-    if (obstacle != NULL) {
+    if (obstacle != nullptr) {
         reader_complain(reader, value, "%s", obstacle);
         return;
     }

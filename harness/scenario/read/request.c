@@ -81,7 +81,7 @@ static bool check_header_name(struct reader *reader, const struct traffic_reques
         reader_complain(reader, key, "the header %s is set by bascule itself", name);
         return false;
     }
-    if (scenario_header(request, key->text) != NULL) {
+    if (scenario_header(request, key->text) != nullptr) {
         reader_complain(reader, key, "the header %s is given twice", name);
         return false;
     }
@@ -90,7 +90,7 @@ static bool check_header_name(struct reader *reader, const struct traffic_reques
 
 static bool check_header_value(struct reader *reader, const struct yaml_pair *pair)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     if (!reader_take_text(reader, pair->value, pair->key->text, &text)) {
         return false;
     }
@@ -130,7 +130,7 @@ static SETTING_READER(read_body)
 
 static void add_content_type(struct reader *reader, struct traffic_request *request)
 {
-    if (scenario_header(request, "Content-Type") != NULL) {
+    if (scenario_header(request, "Content-Type") != nullptr) {
         return;
     }
     struct http_header *headers =
@@ -156,7 +156,7 @@ const struct setting request_keys[] = {
     KEY("body", TEXT, body, .read = read_body, .form = "text, or any value", .definition = "body", .about = "a mapping or list is sent as JSON; `$(request)` is the request's number"),
     KEY("idempotent", BOOL, idempotent, .about = "the client may send it again after it may have been executed; of POST and PATCH `false` unless given"),
     SETTING_OF_PARTS("right", right_keys, .offset = offsetof(struct traffic_request, right), .read = read_right, .form = "status, text or mapping", .definition = "right", .about = "[what a right answer is](#right-answers); any 2xx unless given"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -169,16 +169,16 @@ void read_request(struct reader *reader, const struct yaml_value *value,
     if (!read_settings(reader, &section, value, request)) {
         return;
     }
-    if (yaml_value_get(value, "idempotent") == NULL) {
+    if (yaml_value_get(value, "idempotent") == nullptr) {
         request->idempotent = http_method_is_idempotent(request->method);
     }
-    if (body != NULL && request->method == METHOD_HEAD) {
+    if (body != nullptr && request->method == METHOD_HEAD) {
         reader_complain(reader, body, "a HEAD request has no body");
     }
-    if (right != NULL) {
+    if (right != nullptr) {
         check_right(reader, right, request);
     }
-    if (body != NULL && !yaml_value_is_text(body)) {
+    if (body != nullptr && !yaml_value_is_text(body)) {
         add_content_type(reader, request);
     }
 }

@@ -103,7 +103,7 @@ const struct setting right_keys[] = {
     SETTING_LIKE_NONE("status", .read = read_statuses, .write = write_right_statuses, .form = "a status, or a list of up to 8", .definition = "right_statuses", .about = "one of these; any 2xx unless given"),
     KEY("has", TEXT, has, .read = read_has, .definition = "scalar", .about = "a text that the body holds"),
     KEY("field", TEXT, field, .read = read_json_path, .definition = "field", .about = "a dotted path into the JSON of the body, where something stands: neither null, false, 0 nor empty"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -131,7 +131,7 @@ void check_right(struct reader *reader, const struct yaml_value *value,
                  const struct traffic_request *request)
 {
     const struct right_answer *right = &request->right;
-    const char *key = right->has != NULL ? "has" : "field";
+    const char *key = right->has != nullptr ? "has" : "field";
     if (!scenario_right_reads_body(right)) {
         return;
     }

@@ -17,7 +17,7 @@
 SETTING_READER(read_stub_body)
 {
     const char *text = body_json(reader, value, setting->key, SUBSTITUTE_NOTHING);
-    if (text == NULL) {
+    if (text == nullptr) {
         return;
     }
     if (setting->max != 0 && strlen(text) > (size_t)setting->max) {
@@ -28,27 +28,27 @@ SETTING_READER(read_stub_body)
         return;
     }
     json_t *json =
-        json_loads(text, JSON_DECODE_ANY | JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, NULL);
-    *(struct stub_body *)target = (struct stub_body){.text = text, .is_json = json != NULL};
+        json_loads(text, JSON_DECODE_ANY | JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, nullptr);
+    *(struct stub_body *)target = (struct stub_body){.text = text, .is_json = json != nullptr};
     json_decref(json);
 }
 
 void check_stub_body(struct reader *reader, const struct yaml_value *value, unsigned status)
 {
     const struct yaml_value *body = yaml_value_get(value, "body");
-    if (body != NULL && (status == 204 || status == 304)) {
+    if (body != nullptr && (status == 204 || status == 304)) {
         reader_complain(reader, body, "an answer of status %u has no body: leave 'body' out",
                         status);
     }
 }
 
-/* Returns why no request would be answered as the path means it, or NULL. */
+/* Returns why no request would be answered as the path means it, or nullptr. */
 static const char *flaw_of(const char *path)
 {
-    if (strchr(path, '?') != NULL) {
+    if (strchr(path, '?') != nullptr) {
         return "a route answers whatever the query is: end its path before the '?'";
     }
-    for (const char *slash = path; slash != NULL; slash = strchr(slash + 1, '/')) {
+    for (const char *slash = path; slash != nullptr; slash = strchr(slash + 1, '/')) {
         const char *part = slash + 1;
         size_t length = strcspn(part, "/");
         bool is_free = length > 2 && part[0] == '{' && part[length - 1] == '}' &&
@@ -58,23 +58,23 @@ static const char *flaw_of(const char *path)
                    "stands for any: \"/items/{id}\"";
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static SETTING_READER(read_route_path)
 {
     struct stub_route *route = target;
-    if (route->path != NULL) {
+    if (route->path != nullptr) {
         reader_complain(reader, value, "a route has one method: write another route for '%s'",
                         setting->key);
         return;
     }
     read_path(reader, setting, value, &route->path);
-    if (route->path != NULL && flaw_of(route->path) != NULL) {
+    if (route->path != nullptr && flaw_of(route->path) != nullptr) {
         reader_complain(reader, value, "%s", flaw_of(route->path));
     }
     while (!text_equal_caseless(setting->key, http_method_word(route->method)) &&
-           route->path != NULL) {
+           route->path != nullptr) {
         route->method++;
     }
 }
@@ -106,7 +106,7 @@ const struct setting route_keys[] = {
     KEY("status", COUNT, status, .min = 200, .max = 599, .about = "of the answer"),
     KEY("body", TEXT, body, .read = read_stub_body, .form = "text, or any value", .definition = "body", .about = "a mapping or list is sent as JSON, a text as it stands"),
     KEY("type", TEXT, type, .read = read_type, .about = "the media type of the body; `application/json` or `text/plain` unless given"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -120,11 +120,11 @@ static bool read_route(struct reader *reader, const struct yaml_value *value,
     if (!read_settings(reader, &section, value, route) || reader->mistakes != before) {
         return false;
     }
-    if (route->path == NULL) {
+    if (route->path == nullptr) {
         reader_complain(reader, value, "a route needs a method with its path, like " SAMPLE);
         return false;
     }
-    if (route->type != NULL && route->body.text == NULL) {
+    if (route->type != nullptr && route->body.text == nullptr) {
         reader_complain(reader, yaml_value_get(value, "type"),
                         "'type' is that of a body: add 'body', or leave 'type' out");
     }

@@ -33,7 +33,7 @@ static bool is_name(const char *text)
 SETTING_READER(read_name)
 {
     const char **name = target;
-    const char *taken = NULL;
+    const char *taken = nullptr;
     if (!reader_take_text(reader, value, setting->key, &taken)) {
         return;
     }
@@ -103,7 +103,7 @@ static void read_list(struct reader *reader, const struct setting *setting,
     const char **texts = ARENA_ARRAY(reader->arena, const char *, value->count);
     for (size_t i = 0; i < value->count; i++) {
         read(reader, setting, value->items[i], &texts[*count]);
-        *count += texts[*count] != NULL;
+        *count += texts[*count] != nullptr;
     }
     *ret = texts;
 }
@@ -117,7 +117,7 @@ static SETTING_READER(read_tags)
 static bool has_version(const char *program)
 {
     size_t name = strspn(program, "abcdefghijklmnopqrstuvwxyz0123456789-");
-    return name > 0 && program[name] != '\0' && strchr("<>=~", program[name]) != NULL &&
+    return name > 0 && program[name] != '\0' && strchr("<>=~", program[name]) != nullptr &&
            program[name + 1] == '=';
 }
 
@@ -125,7 +125,7 @@ static SETTING_READER(read_program)
 {
     const char **program = target;
     read_text(reader, setting, value, target);
-    if (*program != NULL && has_version(*program)) {
+    if (*program != nullptr && has_version(*program)) {
         reader_complain(reader, value, "'%s' names programs like python3, not %s", setting->key,
                         yaml_text_quote(reader->arena, *program));
     }
@@ -141,7 +141,7 @@ static SETTING_READER(read_metric)
 {
     const char **name = target;
     read_text(reader, setting, value, target);
-    *name = *name != NULL ? usual_metric_name(reader->arena, *name) : NULL;
+    *name = *name != nullptr ? usual_metric_name(reader->arena, *name) : nullptr;
 }
 
 static SETTING_READER(read_metrics)
@@ -184,22 +184,22 @@ static SETTING_READER(read_must)
 
 /* The length of a SETTING_TEXTS stands behind it. */
 #define IS_BEHIND(count, list)                                                                     \
-    _Static_assert(offsetof(struct scenario, count) ==                                             \
-                       offsetof(struct scenario, list) + sizeof(const char *const *),              \
-                   #count)
+    static_assert(offsetof(struct scenario, count) ==                                              \
+                      offsetof(struct scenario, list) + sizeof(const char *const *),               \
+                  #count)
 IS_BEHIND(tag_count, tags);
 IS_BEHIND(requires_count, requires);
 IS_BEHIND(known_fails_count, known_fails);
 IS_BEHIND(ask_count, asks);
 
-static const char *const versions[] = {"bascule/scenario/1", NULL};
+static const char *const versions[] = {"bascule/scenario/1", nullptr};
 
 /* A row is a line. */
 /* clang-format off */
 static const struct setting known_issue[] = {
     KEY("why", TEXT, known_why, .required = true, .about = "the reason, shown with the verdict"),
     KEY("fails", TEXTS, known_fails, .read = read_metrics, .min = 1, .required = true, .form = "a list of text", .definition = "expectation_names", .about = "names of expectations as they are written"),
-    {0},
+    {},
 };
 
 const struct setting scenario_keys[] = {
@@ -230,7 +230,7 @@ const struct setting scenario_keys[] = {
     OTHER("register", .form = "mapping", .about = "[how one value is written and read](#register)"),
     OTHER("alerts", .form = "mapping", .about = "[a program that is told](#alerts) when a node is out, or back"),
     OTHER("expect", .form = "mapping", .about = "[expectations](#expectations); without one nothing is judged"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -241,7 +241,7 @@ static void settle(struct reader *reader, const char *key, nanos fallback, nanos
         return;
     }
     *duration = fallback;
-    if (yaml_value_get(reader->root, key) != NULL) {
+    if (yaml_value_get(reader->root, key) != nullptr) {
         reader->broken |= SECTION_RUN;
     }
 }

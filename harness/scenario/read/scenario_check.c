@@ -26,8 +26,8 @@ static void check_request_count(struct reader *reader)
         return;
     }
     const struct yaml_value *traffic = yaml_value_get(reader->root, "traffic");
-    const struct yaml_value *rate = traffic != NULL ? yaml_value_get(traffic, "rate") : NULL;
-    reader_complain_at(reader, rate != NULL ? rate->at : key_place(reader->root, "duration"),
+    const struct yaml_value *rate = traffic != nullptr ? yaml_value_get(traffic, "rate") : nullptr;
+    reader_complain_at(reader, rate != nullptr ? rate->at : key_place(reader->root, "duration"),
                        "rate and duration make %" PRIu64 " requests a run, at most %d are possible",
                        count, SCENARIO_REQUESTS_MAX);
 }
@@ -43,7 +43,7 @@ static void check_event_count(struct reader *reader)
         count += stream->count * (uint64_t)(length / stream->interval);
     }
     const struct yaml_value *traffic = yaml_value_get(reader->root, "traffic");
-    if (count <= SCENARIO_REQUESTS_MAX || traffic == NULL) {
+    if (count <= SCENARIO_REQUESTS_MAX || traffic == nullptr) {
         return;
     }
     reader_complain(reader, yaml_value_get(traffic, "streams"),
@@ -54,10 +54,10 @@ static void check_event_count(struct reader *reader)
 static bool is_expected(const struct reader *reader, const char *name)
 {
     const struct expectation_link *link = reader->expectations;
-    while (link != NULL && strcmp(link->item.name, name) != 0) {
+    while (link != nullptr && strcmp(link->item.name, name) != 0) {
         link = link->next;
     }
-    return link != NULL;
+    return link != nullptr;
 }
 
 /* "switchover, failed_requests", as far as it fits a message. */
@@ -66,7 +66,7 @@ static const char *names_of_expectations(const struct reader *reader)
     char buffer[NAMES_BYTES_MAX];
     struct text names;
     text_init(&names, buffer, sizeof(buffer));
-    for (const struct expectation_link *link = reader->expectations; link != NULL;
+    for (const struct expectation_link *link = reader->expectations; link != nullptr;
          link = link->next) {
         bool fits = names.length + strlen(link->item.name) + strlen(", ...") < sizeof(buffer);
         text_printf(&names, "%s%s", names.length > 0 ? ", " : "", fits ? link->item.name : "...");
@@ -77,11 +77,11 @@ static const char *names_of_expectations(const struct reader *reader)
     return names.length > 0 ? arena_copy(reader->arena, names.data, names.length) : "none";
 }
 
-/* names: a list that was read, with its complaints, or NULL. */
+/* names: a list that was read, with its complaints, or nullptr. */
 static void check_names(struct reader *reader, const char *key, const struct yaml_value *names)
 {
-    names = names != NULL ? yaml_value_as_list(reader->arena, names) : NULL;
-    for (size_t i = 0; names != NULL && i < names->count; i++) {
+    names = names != nullptr ? yaml_value_as_list(reader->arena, names) : nullptr;
+    for (size_t i = 0; names != nullptr && i < names->count; i++) {
         const struct yaml_value *name = names->items[i];
         if (yaml_value_is_text(name) && name->text[0] != '\0' &&
             !is_expected(reader, usual_metric_name(reader->arena, name->text))) {
@@ -95,11 +95,11 @@ static void check_names(struct reader *reader, const char *key, const struct yam
 static void check_must(struct reader *reader)
 {
     const struct scenario *scenario = reader->scenario;
-    if (scenario->must != MUST_NOTHING && scenario->known_why != NULL) {
+    if (scenario->must != MUST_NOTHING && scenario->known_why != nullptr) {
         reader_complain_at(reader, key_place(reader->root, "must"),
                            "'must' and 'known_issue' exclude each other");
     }
-    bool judged = reader->expectations != NULL || (reader->broken & SECTION_EXPECT);
+    bool judged = reader->expectations != nullptr || (reader->broken & SECTION_EXPECT);
     if (scenario->must == MUST_FAIL && !judged) {
         reader_complain_at(reader, key_place(reader->root, "must"),
                            "'must: fail' needs an expectation that can fail");
@@ -122,8 +122,8 @@ void check_run(struct reader *reader)
     }
     if (!(reader->broken & (SECTION_EXPECT | SECTION_FAULTS))) {
         const struct yaml_value *issue = yaml_value_get(reader->root, "known_issue");
-        bool is_map = issue != NULL && issue->kind == VALUE_MAP;
-        check_names(reader, "known_issue", is_map ? yaml_value_get(issue, "fails") : NULL);
+        bool is_map = issue != nullptr && issue->kind == VALUE_MAP;
+        check_names(reader, "known_issue", is_map ? yaml_value_get(issue, "fails") : nullptr);
         check_names(reader, "asks", yaml_value_get(reader->root, "asks"));
     }
 }

@@ -22,7 +22,7 @@ static void gather_expectations(struct reader *reader)
     scenario->expectations =
         ARENA_ARRAY(reader->arena, struct expectation, scenario->expectation_count);
     size_t i = 0;
-    for (const struct expectation_link *link = reader->expectations; link != NULL;
+    for (const struct expectation_link *link = reader->expectations; link != nullptr;
          link = link->next) {
         scenario->expectations[i++] = link->item;
     }
@@ -42,7 +42,7 @@ static bool has_complaint_at(const struct diagnostics *diagnostics, struct sourc
 /* A comparison like `!= 0` looks like a tag. It has a complaint with better advice already. */
 static void complain_about_tags(struct diagnostics *diagnostics, const struct yaml_value *tagged)
 {
-    for (; tagged != NULL; tagged = tagged->next_tagged) {
+    for (; tagged != nullptr; tagged = tagged->next_tagged) {
         if (!has_complaint_at(diagnostics, tagged->at)) {
             diagnostics_add(diagnostics, tagged->at,
                             "explicit tags ('%s') are not read: remove it, or quote the text",
@@ -55,10 +55,10 @@ static const struct yaml_value *apply_overrides(struct arena *arena, const struc
                                                 const struct scenario_overrides *overrides,
                                                 struct diagnostics *diagnostics)
 {
-    for (size_t i = 0; overrides != NULL && i < overrides->setting_count; i++) {
+    for (size_t i = 0; overrides != nullptr && i < overrides->setting_count; i++) {
         const struct yaml_value *edited =
             override_apply(arena, root, overrides->settings[i], diagnostics);
-        root = edited != NULL ? edited : root;
+        root = edited != nullptr ? edited : root;
     }
     return root;
 }
@@ -66,7 +66,7 @@ static const struct yaml_value *apply_overrides(struct arena *arena, const struc
 static void apply_port_base(struct reader *reader, const struct scenario_overrides *overrides)
 {
     struct scenario *scenario = reader->scenario;
-    if (overrides == NULL || overrides->port_base == 0) {
+    if (overrides == nullptr || overrides->port_base == 0) {
         return;
     }
     size_t last = overrides->port_base + scenario->node_count - 1;
@@ -111,7 +111,8 @@ static void read_sections(struct reader *reader, const struct scenario_overrides
     apply_port_base(reader, overrides);
     read_hosts(reader, yaml_value_get(root, "names"));
     read_client(reader, yaml_value_get(root, "client"));
-    if (overrides != NULL && overrides->client != NULL && !(reader->broken & SECTION_CLIENT)) {
+    if (overrides != nullptr && overrides->client != nullptr &&
+        !(reader->broken & SECTION_CLIENT)) {
         client_override_apply(reader, overrides->client);
     }
     read_traffic(reader, yaml_value_get(root, "traffic"));
@@ -138,7 +139,7 @@ static void read_sections(struct reader *reader, const struct scenario_overrides
 static int read_tree(struct reader *reader, const struct scenario_source *source,
                      const struct scenario_overrides *overrides)
 {
-    struct yaml_tree tree = {.root = NULL};
+    struct yaml_tree tree = {.root = nullptr};
     if (source->length > SCENARIO_FILE_BYTES_MAX) {
         struct source_at whole = {.file = source->file};
         diagnostics_add(reader->diagnostics, whole, "the file is larger than 1 MiB");
@@ -165,7 +166,7 @@ static bool read_once(struct arena *arena, const struct scenario_source *source,
         .diagnostics = diagnostics,
         .scenario = scenario,
         .process = NODE_NONE,
-        .faults_follow = overrides != NULL && overrides->faults_follow,
+        .faults_follow = overrides != nullptr && overrides->faults_follow,
     };
     size_t before = diagnostics->count + diagnostics->dropped;
     *scenario = (struct scenario){.file = source->file};
@@ -186,8 +187,8 @@ static bool read_mended(struct arena *arena, const struct scenario_source *sourc
     struct scenario_source mended = *source;
     mended.bytes = source->length <= SCENARIO_FILE_BYTES_MAX
                        ? yaml_mend(arena, source->bytes, source->length, &mended.length)
-                       : NULL;
-    if (mended.bytes == NULL) {
+                       : nullptr;
+    if (mended.bytes == nullptr) {
         return false;
     }
     diagnostics->count = first.count;

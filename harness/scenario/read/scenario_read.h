@@ -15,7 +15,7 @@ struct scenario_overrides {
     const char *const *settings; /* KEY=VALUE, VALUE is read as YAML */
     size_t setting_count;
     uint16_t port_base; /* 0: as the scenario says; else node i listens on port_base + i */
-    const char *client; /* a program and its arguments in the place of the client; NULL: none */
+    const char *client; /* a program and its arguments in the place of the client; nullptr: none */
     bool faults_follow; /* the command brings faults, so expectations need none in the file */
 };
 
@@ -39,8 +39,8 @@ int scenario_load(struct arena *arena, const char *file, const struct scenario_o
                   struct diagnostics *diagnostics, struct scenario *ret);
 
 /* Writes "file:line:column: error: text", the source line and a caret, for each diagnostic, into
-   one string of the arena. source may be NULL (no lines are shown then). Control characters of the
-   source are made visible. */
+   one string of the arena. source may be nullptr (no lines are shown then). Control characters of
+   the source are made visible. */
 const char *diagnostics_render(struct arena *arena, const struct diagnostics *diagnostics,
                                const char *source, size_t source_length);
 

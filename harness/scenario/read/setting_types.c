@@ -24,7 +24,7 @@ bool reader_take_text(struct reader *reader, const struct yaml_value *value, con
 SETTING_READER(read_text)
 {
     const char **text = target;
-    const char *taken = NULL;
+    const char *taken = nullptr;
     if (!reader_take_text(reader, value, setting->key, &taken)) {
         return;
     }
@@ -164,7 +164,7 @@ SETTING_READER(read_bool)
 {
     bool taken = false;
     size_t index = 0;
-    if (setting->words != NULL) {
+    if (setting->words != nullptr) {
         if (reader_take_word(reader, value, setting->key, setting->words, 2, &index)) {
             *(bool *)target = index == 1;
         }

@@ -36,8 +36,9 @@ static bool is_known_mistake(const struct diagnostics *list, struct source_at at
     return false;
 }
 
-__attribute__((format(printf, 3, 0))) static void
-complain(struct reader *reader, struct source_at at, const char *format, va_list arguments)
+[[gnu::format(printf, 3, 0)]]
+static void complain(struct reader *reader, struct source_at at, const char *format,
+                     va_list arguments)
 {
     char text[ERROR_TEXT_MAX];
     int length = vsnprintf(text, sizeof(text), format, arguments);
@@ -50,7 +51,7 @@ complain(struct reader *reader, struct source_at at, const char *format, va_list
 void reader_complain(struct reader *reader, const struct yaml_value *value, const char *format, ...)
 {
     reader->mistakes++;
-    if (value->tag != NULL) {
+    if (value->tag != nullptr) {
         return;
     }
     va_list arguments;
@@ -88,7 +89,7 @@ const char *reader_suggest(struct reader *reader, const char *word, const char *
         return "";
     }
     const char *nearest = text_nearest(word, words, count);
-    return nearest != NULL ? arena_printf(reader->arena, " (did you mean '%s'?)", nearest) : "";
+    return nearest != nullptr ? arena_printf(reader->arena, " (did you mean '%s'?)", nearest) : "";
 }
 
 static bool is_taken(const struct section *section, const struct setting *setting)
@@ -99,20 +100,20 @@ static bool is_taken(const struct section *section, const struct setting *settin
 struct source_at key_place(const struct yaml_value *map, const char *key)
 {
     const struct yaml_value *value = yaml_value_get(map, key);
-    return value != NULL ? value->at : map->at;
+    return value != nullptr ? value->at : map->at;
 }
 
 static const struct setting *find_setting(const struct section *section, const char *key)
 {
-    const char *words[SECTION_KEYS_MAX] = {NULL};
+    const char *words[SECTION_KEYS_MAX] = {nullptr};
     size_t count = 0;
-    while (section->keys[count].key != NULL) {
+    while (section->keys[count].key != nullptr) {
         CHECK(count < SECTION_KEYS_MAX);
         words[count] = section->keys[count].key;
         count++;
     }
     size_t index = typed_find(key, words, count);
-    return index < count ? &section->keys[index] : NULL;
+    return index < count ? &section->keys[index] : nullptr;
 }
 
 static void complain_about_key(struct reader *reader, const struct section *section,
@@ -121,15 +122,15 @@ static void complain_about_key(struct reader *reader, const struct section *sect
     const char *words[SECTION_KEYS_MAX];
     const char *where = section->where;
     size_t count = 0;
-    for (const struct setting *setting = section->keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = section->keys; setting->key != nullptr; setting++) {
         if (is_taken(section, setting)) {
             words[count++] = setting->key;
         }
     }
-    reader_complain(
-        reader, key, "unknown key %s%s%s%s", yaml_text_quote(reader->arena, key->text),
-        where != NULL ? " in " : "", where != NULL ? where : "",
-        meant_key(reader, where != NULL ? where : "a scenario", key->text, words, NULL, count));
+    reader_complain(reader, key, "unknown key %s%s%s%s", yaml_text_quote(reader->arena, key->text),
+                    where != nullptr ? " in " : "", where != nullptr ? where : "",
+                    meant_key(reader, where != nullptr ? where : "a scenario", key->text, words,
+                              nullptr, count));
 }
 
 static SETTING_READER(read_seconds)
@@ -146,7 +147,7 @@ static SETTING_READER(read_seconds)
 static size_t word_count(const struct setting *setting)
 {
     size_t count = 0;
-    while (setting->words[count] != NULL) {
+    while (setting->words[count] != nullptr) {
         count++;
     }
     return count;
@@ -180,12 +181,12 @@ static SETTING_READER(read_flags)
 /* "the health check of profile 'none'" */
 static const char *name_of_part(struct reader *reader, const struct setting *setting)
 {
-    if (reader->section->variant_name == NULL) {
-        return NULL;
+    if (reader->section->variant_name == nullptr) {
+        return nullptr;
     }
     char *name =
         arena_printf(reader->arena, "the %s of %s", setting->key, reader->section->variant_name);
-    for (char *joint = strchr(name, '_'); joint != NULL; joint = strchr(joint, '_')) {
+    for (char *joint = strchr(name, '_'); joint != nullptr; joint = strchr(joint, '_')) {
         *joint = ' ';
     }
     return name;
@@ -194,18 +195,18 @@ static const char *name_of_part(struct reader *reader, const struct setting *set
 /* The same variants as of the mapping around it take its keys. */
 SETTING_READER(read_mapping)
 {
-    bool *enabled = setting->enabled != 0 ? (bool *)((char *)target + setting->enabled) : NULL;
+    bool *enabled = setting->enabled != 0 ? (bool *)((char *)target + setting->enabled) : nullptr;
     struct section section = {
         .where = arena_printf(reader->arena, "'%s'", setting->key),
         .keys = setting->parts,
         .variant = reader->section->variant,
         .variant_name = name_of_part(reader, setting),
     };
-    bool is_off = enabled != NULL && value->kind == VALUE_SCALAR &&
+    bool is_off = enabled != nullptr && value->kind == VALUE_SCALAR &&
                   typed_is_among(value->text, "none no off false disabled");
-    if (setting->form != NULL && value->kind != VALUE_MAP && !is_off) {
+    if (setting->form != nullptr && value->kind != VALUE_MAP && !is_off) {
         reader_mismatch(reader, value, setting->key, setting->form);
-    } else if ((is_off || read_settings(reader, &section, value, target)) && enabled != NULL) {
+    } else if ((is_off || read_settings(reader, &section, value, target)) && enabled != nullptr) {
         *enabled = !is_off;
     }
 }
@@ -223,8 +224,8 @@ static SETTING_READER(read_value)
         [SETTING_COMMAND] = read_command,     [SETTING_URL] = read_url,
         [SETTING_MAP] = read_mapping,
     };
-    (setting->read != NULL ? setting->read : of_type[setting->type])(reader, setting, value,
-                                                                     target);
+    (setting->read != nullptr ? setting->read : of_type[setting->type])(reader, setting, value,
+                                                                        target);
 }
 
 static void read_pair(struct reader *reader, const struct section *section,
@@ -232,11 +233,11 @@ static void read_pair(struct reader *reader, const struct section *section,
 {
     const struct setting *setting = find_setting(section, pair->key->text);
     const char *prefix = section->free_prefix;
-    if (section->first != (setting != NULL && setting->first)) {
+    if (section->first != (setting != nullptr && setting->first)) {
         return;
     }
-    if (setting == NULL) {
-        if (prefix == NULL || !text_has_prefix(pair->key->text, prefix)) {
+    if (setting == nullptr) {
+        if (prefix == nullptr || !text_has_prefix(pair->key->text, prefix)) {
             complain_about_key(reader, section, pair->key);
         }
         return;
@@ -256,7 +257,7 @@ static void read_pair(struct reader *reader, const struct section *section,
 bool read_settings(struct reader *reader, const struct section *section,
                    const struct yaml_value *value, void *ret)
 {
-    const char *where = section->where != NULL ? section->where : "a scenario";
+    const char *where = section->where != nullptr ? section->where : "a scenario";
     if (value->kind != VALUE_MAP) {
         reader_complain(reader, value, "%s must be a mapping, not %s%s", where,
                         yaml_value_describe(reader->arena, value),
@@ -269,9 +270,9 @@ bool read_settings(struct reader *reader, const struct section *section,
         read_pair(reader, section, value, &value->pairs[i], ret);
     }
     reader->section = around;
-    for (const struct setting *setting = section->keys; setting->key != NULL; setting++) {
+    for (const struct setting *setting = section->keys; setting->key != nullptr; setting++) {
         if (setting->required && setting->first == section->first && is_taken(section, setting) &&
-            yaml_value_get(value, setting->key) == NULL) {
+            yaml_value_get(value, setting->key) == nullptr) {
             reader_complain(reader, value, "%s needs the key '%s'", where, setting->key);
         }
     }

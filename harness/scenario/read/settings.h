@@ -8,18 +8,17 @@
 #include "scenario/read/yaml_value.h"
 #include "scenario/setting.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #define SECTION_KEYS_MAX 48
 
 struct section {
-    const char *where; /* "'client'", "a request"; NULL for the file itself */
+    const char *where; /* "'client'", "a request"; nullptr for the file itself */
     const struct setting *keys;
     unsigned variant; /* one bit, or several where it is not known; 0: the table has no variants */
     const char *variant_name; /* "profile 'none'" */
-    const char *free_prefix;  /* keys that begin so are not looked at; NULL: none */
+    const char *free_prefix;  /* keys that begin so are not looked at; nullptr: none */
     bool first;               /* only the settings that are read first are looked at */
 };
 
@@ -30,10 +29,11 @@ bool read_settings(struct reader *reader, const struct section *section,
 
 /* Complaints. A value with an explicit tag is complained about once, elsewhere; so is the same
    mistake reached twice through an alias. Every call counts as a mistake all the same. */
-void reader_complain(struct reader *reader, const struct yaml_value *value, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-void reader_complain_at(struct reader *reader, struct source_at at, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+[[gnu::format(printf, 3, 4)]]
+void reader_complain(struct reader *reader, const struct yaml_value *value, const char *format,
+                     ...);
+[[gnu::format(printf, 3, 4)]]
+void reader_complain_at(struct reader *reader, struct source_at at, const char *format, ...);
 /* "'rate' must be a rate like 200/s, not 'fast'" */
 void reader_mismatch(struct reader *reader, const struct yaml_value *value, const char *key,
                      const char *expected);

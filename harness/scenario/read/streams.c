@@ -7,7 +7,7 @@
 
 #define KEY(...) SETTING(struct traffic_stream, __VA_ARGS__)
 
-static const char *const taken[] = {"usual", "any", NULL};
+static const char *const taken[] = {"usual", "any", nullptr};
 
 /* A row is a line. */
 /* clang-format off */
@@ -18,7 +18,7 @@ const struct setting stream_keys[] = {
     KEY("interval", DURATION, interval, .min = 10 * NANOS_PER_MS, .max = NANOS_PER_HOUR, .about = "an event is due so long after the one before; nodes are asked for that by `?interval=`"),
     KEY("messages", BOOL, takes_any_kind, .words = taken, .about = "which kinds may stand for events: those that came before the fault, or any but heartbeats"),
     KEY("order", BOOL, takes_any_order, .words = taken, .about = "whether numbered events may overtake each other: only as they did before the fault, or in any way"),
-    {0},
+    {},
 };
 /* clang-format on */
 

@@ -162,7 +162,7 @@ static bool read_variable(const char *at, struct variable *ret)
     return true;
 }
 
-/* "$(port)" of "PORT", "$(port.db)" of "port.db"; NULL: nothing here is called so. */
+/* "$(port)" of "PORT", "$(port.db)" of "port.db"; nullptr: nothing here is called so. */
 static const char *own_word(const struct found *found, const char *name)
 {
     size_t length = strlen(name);
@@ -174,17 +174,17 @@ static const char *own_word(const struct found *found, const char *name)
         }
     }
     const char *dot = strchr(name, '.');
-    bool is_of_node = (found->allowed & SUBSTITUTE_PROCESS) && dot != NULL &&
+    bool is_of_node = (found->allowed & SUBSTITUTE_PROCESS) && dot != nullptr &&
                       (text_has_prefix(name, "port.") || text_has_prefix(name, "address.")) &&
                       scenario_node_index(found->reader->scenario, dot + 1) != NODE_NONE;
-    return is_of_node ? arena_printf(found->reader->arena, "$(%s)", name) : NULL;
+    return is_of_node ? arena_printf(found->reader->arena, "$(%s)", name) : nullptr;
 }
 
-/* The node or service that is being read, as it was written; NULL: it is none. */
+/* The node or service that is being read, as it was written; nullptr: it is none. */
 static const struct yaml_value *process_value(const struct reader *reader)
 {
     if (reader->process == NODE_NONE) {
-        return NULL;
+        return nullptr;
     }
     size_t node_count = reader->scenario->node_count;
     bool is_service = reader->process >= node_count;
@@ -211,16 +211,18 @@ static bool has_shell(const struct yaml_value *command)
 static bool may_be_replaced(const struct found *found, const struct variable *variable)
 {
     const struct yaml_value *process = process_value(found->reader);
-    const struct yaml_value *env = process != NULL ? yaml_value_get(process, "env") : NULL;
-    const struct yaml_value *command = process != NULL ? yaml_value_get(process, "command") : NULL;
+    const struct yaml_value *env = process != nullptr ? yaml_value_get(process, "env") : nullptr;
+    const struct yaml_value *command =
+        process != nullptr ? yaml_value_get(process, "command") : nullptr;
     const char *setting = arena_printf(found->reader->arena, "%s=", variable->name);
     bool is_set = false;
     bool is_argument = false;
-    for (size_t i = 0; env != NULL && env->kind == VALUE_MAP && i < env->count; i++) {
+    for (size_t i = 0; env != nullptr && env->kind == VALUE_MAP && i < env->count; i++) {
         is_set = is_set || (env->pairs[i].value != found->value &&
                             text_equal(env->pairs[i].key->text, variable->name));
     }
-    for (size_t i = 0; command != NULL && command->kind == VALUE_LIST && i < command->count; i++) {
+    for (size_t i = 0; command != nullptr && command->kind == VALUE_LIST && i < command->count;
+         i++) {
         const struct yaml_value *word = command->items[i];
         is_argument = is_argument || word == found->value;
         is_set = is_set || (word->kind == VALUE_SCALAR && text_has_prefix(word->text, setting));
@@ -237,13 +239,13 @@ static bool check_variables(const struct found *found)
     bool is_body = (found->allowed & SUBSTITUTE_REQUEST) != 0;
     bool is_word =
         strnlen(text, WORD_MAX) < WORD_MAX && text[strcspn(text, " \t\r\n'\"`;()|&<>*\\")] == '\0';
-    if (is_body ? strstr(text, "$(request)") != NULL : !is_word) {
+    if (is_body ? strstr(text, "$(request)") != nullptr : !is_word) {
         return true;
     }
-    for (const char *at = strchr(text, '$'); at != NULL; at = strchr(at + 1, '$')) {
+    for (const char *at = strchr(text, '$'); at != nullptr; at = strchr(at + 1, '$')) {
         struct variable variable;
-        const char *own = read_variable(at, &variable) ? own_word(found, variable.name) : NULL;
-        if (own == NULL) {
+        const char *own = read_variable(at, &variable) ? own_word(found, variable.name) : nullptr;
+        if (own == nullptr) {
             continue;
         }
         if (is_body ? variable.has_braces || text_equal(text, variable.word)
@@ -261,8 +263,8 @@ static bool check_variables(const struct found *found)
 static bool check_templates(const struct found *found)
 {
     const char *at = strstr(found->value->text, "{{");
-    const char *end = at != NULL ? strstr(at, "}}") : NULL;
-    if (end == NULL || end - at > SHOWN_MAX) {
+    const char *end = at != nullptr ? strstr(at, "}}") : nullptr;
+    if (end == nullptr || end - at > SHOWN_MAX) {
         return true;
     }
     const char *name = arena_copy(found->reader->arena, at + 2, (size_t)(end - at) - 2);
@@ -284,9 +286,9 @@ bool substitutions_check(struct reader *reader, const struct yaml_value *value, 
                          unsigned allowed)
 {
     struct found found = {.reader = reader, .value = value, .key = key, .allowed = allowed};
-    for (const char *at = strstr(value->text, "$("); at != NULL; at = strstr(at + 2, "$(")) {
+    for (const char *at = strstr(value->text, "$("); at != nullptr; at = strstr(at + 2, "$(")) {
         const char *end = strchr(at, ')');
-        size_t length = end != NULL ? (size_t)(end - at) + 1 : strlen(at);
+        size_t length = end != nullptr ? (size_t)(end - at) + 1 : strlen(at);
         found.word = arena_copy(reader->arena, at, length < SHOWN_MAX ? length : SHOWN_MAX);
         if (!check_word(&found)) {
             return false;

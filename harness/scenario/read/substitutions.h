@@ -6,8 +6,6 @@
 #include "scenario/read/reader.h"
 #include "scenario/read/yaml_value.h"
 
-#include <stdbool.h>
-
 enum {
     SUBSTITUTE_NOTHING = 0,
     SUBSTITUTE_REQUEST = 1 << 0, /* $(request) */

@@ -24,7 +24,7 @@ const char *target_word(enum target_kind kind)
             return target_words[i].word;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool target_is_word(const char *name)
@@ -46,7 +46,7 @@ static const char *suggest(struct reader *reader, const char *name, size_t count
     for (size_t i = 0; with_words && i < TARGET_WORDS; i++) {
         words[count++] = target_words[i].word;
     }
-    return meant_word(reader, name, words, NULL, count);
+    return meant_word(reader, name, words, nullptr, count);
 }
 
 const char *target_suggest(struct reader *reader, const char *name, size_t count)
@@ -90,13 +90,13 @@ static const char *listener_on(struct reader *reader, const char *name)
                                 scenario->nodes[i].name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static uint16_t take_process(struct reader *reader, const char *key, const struct yaml_value *value,
                              size_t count, bool with_words)
 {
-    const char *name = NULL;
+    const char *name = nullptr;
     if (!reader_take_text(reader, value, key, &name) || (reader->broken & SECTION_NODES)) {
         return NODE_NONE;
     }
@@ -112,7 +112,7 @@ static uint16_t take_process(struct reader *reader, const char *key, const struc
         const char *listener = listener_on(reader, name);
         reader_complain(reader, value, "there is no node %s%s",
                         yaml_text_quote(reader->arena, name),
-                        listener != NULL ? listener : suggest(reader, name, count, with_words));
+                        listener != nullptr ? listener : suggest(reader, name, count, with_words));
     }
     return NODE_NONE;
 }
@@ -172,7 +172,7 @@ static void check_leader(struct reader *reader, const struct yaml_value *value,
     if (fault_kind_class(fault->kind) == FAULT_CLASS_CLIENT) {
         reader_complain(reader, value, "'%s' is for the client, which knows no leader",
                         fault_kind_word(fault->kind));
-    } else if (yaml_value_get(reader->root, "leader") == NULL) {
+    } else if (yaml_value_get(reader->root, "leader") == nullptr) {
         reader_complain(reader, value,
                         "who leads is not known: the scenario needs the key 'leader'");
     }
@@ -254,7 +254,7 @@ void read_target(struct reader *reader, const struct yaml_value *value, struct f
     } else if (value->kind == VALUE_MAP || yaml_value_is_null(value)) {
         reader_mismatch(reader, value, fault_kind_word(fault->kind),
                         "a node, a list of nodes or a target word");
-    } else if (strchr(value->text, ',') != NULL) {
+    } else if (strchr(value->text, ',') != nullptr) {
         read_node_names(reader, yaml_value_as_list(reader->arena, value), fault);
     } else {
         read_one(reader, value, fault);

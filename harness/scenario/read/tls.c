@@ -26,7 +26,7 @@ const struct setting tls_keys[] = {
     KEY("cert", TEXT, cert, .read = read_file, .about = "a PEM file: the client certificate, and its chain"),
     KEY("key", TEXT, key, .read = read_file, .about = "a PEM file: its key, without a passphrase; in `cert` unless given"),
     KEY("verify", BOOL, trusts_anybody, .read = read_tls_verify, .write = write_tls_verify, .about = "with `false` any certificate is accepted, and the report says so"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -37,17 +37,18 @@ void check_tls(struct reader *reader)
     if (reader->mistakes > 0) {
         return; /* the address that has https may be one of them */
     }
-    if (tls->key.path != NULL && tls->cert.path == NULL) {
+    if (tls->key.path != nullptr && tls->cert.path == nullptr) {
         reader_complain_at(reader, tls->key.at, "'key' needs its certificate: add 'cert: FILE'");
     }
     if (scenario_has_tls_stub(scenario)) {
         return;
     }
-    if (reader->wants_ca != NULL) {
+    if (reader->wants_ca != nullptr) {
         reader_complain(reader, reader->wants_ca,
                         "'$(ca)' is the CA of the stubs, but no node has 'stub: {tls: true}'");
     }
-    bool says_something = tls->ca.path != NULL || tls->cert.path != NULL || tls->trusts_anybody;
+    bool says_something =
+        tls->ca.path != nullptr || tls->cert.path != nullptr || tls->trusts_anybody;
     if (says_something && !scenario_has_tls_server(scenario)) {
         reader_complain_at(reader, key_place(reader->root, "tls"),
                            "'tls' has no effect, since no address begins with https://");

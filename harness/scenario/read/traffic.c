@@ -33,7 +33,7 @@ static SETTING_READER(read_requests)
 static const struct setting cancel[] = {
     KEY("ratio", RATIO, cancel_ppm, .required = true, .about = "that share of callers, drawn from the seed, gives up"),
     KEY("after", DURATION, cancel_after, .min = NANOS_PER_MS, .required = true, .about = "so long after the due time, without an answer"),
-    {0},
+    {},
 };
 
 const struct setting traffic_keys[] = {
@@ -43,7 +43,7 @@ const struct setting traffic_keys[] = {
     SETTING_OF_PARTS("cancel", cancel, .about = "callers who give up: attempts are taken back, nothing else follows"),
     SETTING_LIKE_NONE("requests", .read = read_requests, .write = write_requests, .form = "list, at most 1,000", .about = "the mix, drawn by weight from the seed; one `GET /api/raft/status` unless given, `[]`: none"),
     SETTING_LIKE_NONE("streams", .read = read_streams, .write = write_streams, .form = "list, at most 1,000 streams in all", .about = "long-lived callers besides the requests"),
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -52,7 +52,7 @@ void read_traffic(struct reader *reader, const struct yaml_value *value)
     static const struct section section = {.where = "'traffic'", .keys = traffic_keys};
     struct traffic *traffic = &reader->scenario->traffic;
     *traffic = reader->scenario->client.page.given ? defaults_page_traffic() : defaults_traffic();
-    if (value != NULL) {
+    if (value != nullptr) {
         read_settings(reader, &section, value, traffic);
     }
 }

@@ -98,7 +98,7 @@ static bool is_same(const char *text, const char *word, size_t length)
     const char *end = word + length;
     for (;;) {
         a += strspn(a, joints);
-        while (b < end && strchr(joints, *b) != NULL) {
+        while (b < end && strchr(joints, *b) != nullptr) {
             b++;
         }
         if (*a == '\0' || b == end || lower(*a) != lower(*b)) {

@@ -4,7 +4,6 @@
 #ifndef BASCULE_SCENARIO_READ_TYPED_H
 #define BASCULE_SCENARIO_READ_TYPED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

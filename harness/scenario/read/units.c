@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "scenario/read/typed.h"
 
+#include <stdckdint.h>
 #include <stddef.h>
 #include <string.h>
 #include <strings.h>
@@ -27,8 +28,7 @@ static bool is_digit(char c)
 
 static bool append_digit(int64_t *value, char digit)
 {
-    return !__builtin_mul_overflow(*value, 10, value) &&
-           !__builtin_add_overflow(*value, digit - '0', value);
+    return !ckd_mul(value, *value, 10) && !ckd_add(value, *value, digit - '0');
 }
 
 /* Digits with at most `places` after a point, as a whole number of 10^-places. */
@@ -127,7 +127,7 @@ static bool parse_bytes(const char *text, const char *after, int64_t *ret)
         int64_t count = 0;
         int64_t bytes = 0;
         if (parse_fixed(text, length_before(text, ending), 0, &count)) {
-            bool fits = !__builtin_mul_overflow(count, units[i].bytes, &bytes);
+            bool fits = !ckd_mul(&bytes, count, units[i].bytes);
             *ret = fits ? bytes : *ret;
             return fits;
         }
@@ -234,7 +234,7 @@ static const char *respell_unit(enum quantity quantity, const char **text)
             return units[i].usual;
         }
     }
-    return word.length == 0 ? "" : NULL;
+    return word.length == 0 ? "" : nullptr;
 }
 
 /* The unit of a number that has none, if there can be only one. */
@@ -259,7 +259,7 @@ static const char *lone_unit(enum quantity quantity, const char *number)
 static bool cut_fraction(struct text *number)
 {
     char *point = strchr(number->data, '.');
-    if (point == NULL) {
+    if (point == nullptr) {
         return true;
     }
     size_t places = strlen(point + 1);
@@ -279,8 +279,8 @@ bool units_respell(enum quantity quantity, const char *text, char buffer[static 
     const char *at = tidy + (tidy[0] == '+');
     while (*at != '\0') {
         bool is_number = respell_number(&at, &out);
-        const char *unit = is_number ? respell_unit(quantity, &at) : NULL;
-        if (unit == NULL || (unit[0] == '\0' && *at != '\0')) {
+        const char *unit = is_number ? respell_unit(quantity, &at) : nullptr;
+        if (unit == nullptr || (unit[0] == '\0' && *at != '\0')) {
             return false;
         }
         text_add(&out, unit[0] != '\0' ? unit : lone_unit(quantity, buffer));
@@ -325,7 +325,7 @@ bool units_parse_range(const char *text, nanos *ret_from, nanos *ret_to)
     bool is_short = typed_tidy(text, from, sizeof(from));
     for (size_t i = 0; is_short && i < sizeof(gaps) / sizeof(gaps[0]); i++) {
         char *gap = strstr(from, gaps[i]);
-        if (gap == NULL) {
+        if (gap == nullptr) {
             continue;
         }
         *gap = '\0';

@@ -5,7 +5,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define UNITS_TEXT_MAX 64

@@ -12,7 +12,7 @@ const struct setting version_keys[] = {
             .about = "in place of the `command` of each node"),
     SETTING(struct version, "image", TEXT, image, .read = read_engine_name,
             .about = "in place of the image of each container"),
-    {0},
+    {},
 };
 
 void read_version(struct reader *reader, const struct yaml_value *value, struct version *version)
@@ -20,34 +20,35 @@ void read_version(struct reader *reader, const struct yaml_value *value, struct 
     static const struct section section = {.where = "'to'", .keys = version_keys};
     size_t mistakes = reader->mistakes;
 
-    if (value == NULL) {
+    if (value == nullptr) {
         return;
     }
     if (value->kind == VALUE_MAP) {
         read_settings(reader, &section, value, version);
     }
-    if (reader->mistakes == mistakes && (version->command.count > 0) == (version->image != NULL)) {
+    if (reader->mistakes == mistakes &&
+        (version->command.count > 0) == (version->image != nullptr)) {
         reader_complain(reader, value,
                         "'to' names one version: write {command: [./api-2, $(port)]} for programs, "
                         "or {image: api:2} for containers");
     }
 }
 
-/* Returns why the node cannot run that version, or NULL if it can. */
+/* Returns why the node cannot run that version, or nullptr if it can. */
 static const char *what_hinders(const struct scenario_node *node, const struct version *version)
 {
     if (node->kind == NODE_STUB) {
         return "is the built-in stub, which has one version: give it a 'command', or write "
                "'restart'";
     }
-    if (node->kind == NODE_CONTAINER && node->container.name == NULL) {
-        return version->image == NULL ? "is a container: write to: {image: NAME}" : NULL;
+    if (node->kind == NODE_CONTAINER && node->container.name == nullptr) {
+        return version->image == nullptr ? "is a container: write to: {image: NAME}" : nullptr;
     }
     if (node->kind != NODE_COMMAND) {
         return "was not started by bascule: let your own tool upgrade it, with run: [./deploy.sh]";
     }
-    return version->image != NULL ? "is a program, not a container: write to: {command: [...]}"
-                                  : NULL;
+    return version->image != nullptr ? "is a program, not a container: write to: {command: [...]}"
+                                     : nullptr;
 }
 
 static bool are_same(const struct command_line *a, const struct command_line *b)
@@ -102,10 +103,10 @@ void check_upgrade(struct reader *reader, const struct fault *fault)
             continue;
         }
         const char *why = what_hinders(&scenario->nodes[node], &fault->version);
-        if (why == NULL && keeps_its_command(scenario, node)) {
+        if (why == nullptr && keeps_its_command(scenario, node)) {
             why = "has that command already: name the other version, or write 'restart'";
         }
-        if (why != NULL) {
+        if (why != nullptr) {
             reader_complain_at(reader, fault->source, "'%s' %s", scenario->nodes[node].name, why);
             return;
         }

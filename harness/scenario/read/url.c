@@ -31,7 +31,7 @@ static bool is_host(const char *host)
                                    "0123456789-.";
     size_t length = strlen(host);
     if (length == 0 || length > HOST_BYTES_MAX || strspn(host, alphabet) != length ||
-        strchr("-.", host[0]) != NULL || strstr(host, "..") != NULL) {
+        strchr("-.", host[0]) != nullptr || strstr(host, "..") != nullptr) {
         return false;
     }
     bool digits = strspn(host, "0123456789.") == length;
@@ -42,7 +42,7 @@ static bool is_prefix(const char *prefix)
 {
     size_t length = strlen(prefix);
     for (size_t i = 0; i < length; i++) {
-        if (prefix[i] <= ' ' || prefix[i] > '~' || strchr("?#$", prefix[i]) != NULL) {
+        if (prefix[i] <= ' ' || prefix[i] > '~' || strchr("?#$", prefix[i]) != nullptr) {
             return false;
         }
     }
@@ -67,8 +67,8 @@ static const char *lower(char *text)
     return text;
 }
 
-/* What follows the scheme, without a slash at its end. Returns what it should have been, NULL if it
-   is fine. */
+/* What follows the scheme, without a slash at its end. Returns what it should have been, nullptr if
+   it is fine. */
 static const char *parse(struct arena *arena, const char *rest, struct scenario_url *ret)
 {
     size_t length = strcspn(rest, "/");
@@ -81,7 +81,7 @@ static const char *parse(struct arena *arena, const char *rest, struct scenario_
     if (place[0] == '[' && !is_ipv6) {
         return "a URL with a name or an IPv4 address, or with [::1]";
     }
-    if (strchr(place, '@') != NULL) {
+    if (strchr(place, '@') != nullptr) {
         return "a URL without a user: a header says who asks";
     }
     if (!is_ipv6 && !is_host(ret->host)) {
@@ -90,7 +90,7 @@ static const char *parse(struct arena *arena, const char *rest, struct scenario_
     if (place[host_length] == ':' && !take_port(place + host_length + 1, &ret->port)) {
         return "a URL with a port between 1 and 65535";
     }
-    return is_prefix(ret->prefix) ? NULL : "a URL without query and fragment, in ASCII";
+    return is_prefix(ret->prefix) ? nullptr : "a URL without query and fragment, in ASCII";
 }
 
 static bool is_https(const char *text)
@@ -99,18 +99,18 @@ static bool is_https(const char *text)
     return strncasecmp(text, scheme, strlen(scheme)) == 0;
 }
 
-/* "localhost:8080" and "HTTP://..." with the scheme as it is written; NULL if it is too long. */
+/* "localhost:8080" and "HTTP://..." with the scheme as it is written; nullptr if it is too long. */
 static const char *with_scheme(struct arena *arena, const char *text)
 {
     char plain[URL_BYTES_MAX + 1];
     if (!typed_tidy(text, plain, sizeof(plain))) {
-        return NULL;
+        return nullptr;
     }
     const char *scheme = scenario_scheme(is_https(plain));
     bool has_scheme = strncasecmp(plain, scheme, strlen(scheme)) == 0;
     size_t host = strcspn(plain, ":/");
     bool has_port = plain[host] == ':' && isdigit((unsigned char)plain[host + 1]);
-    bool is_bare = strstr(plain, "://") == NULL && host > 0 &&
+    bool is_bare = strstr(plain, "://") == nullptr && host > 0 &&
                    (has_port || text_has_prefix(plain, "localhost"));
     if (!has_scheme && !is_bare) {
         return arena_copy(arena, plain, strlen(plain));
@@ -122,8 +122,9 @@ SETTING_READER(read_url)
 {
     struct scenario_url *url = target;
     struct scenario_url taken = {.at = value->at};
-    const char *text = yaml_value_is_text(value) ? with_scheme(reader->arena, value->text) : NULL;
-    size_t length = text != NULL ? strlen(text) : 0;
+    const char *text =
+        yaml_value_is_text(value) ? with_scheme(reader->arena, value->text) : nullptr;
+    size_t length = text != nullptr ? strlen(text) : 0;
     if (length == 0 || length > URL_BYTES_MAX) {
         reader_mismatch(reader, value, setting->key, expected);
         return;
@@ -141,7 +142,7 @@ SETTING_READER(read_url)
     const char *wanted = length > strlen(scheme)
                              ? parse(reader->arena, taken.text + strlen(scheme), &taken)
                              : expected;
-    if (wanted != NULL) {
+    if (wanted != nullptr) {
         reader_mismatch(reader, value, setting->key, wanted);
         return;
     }

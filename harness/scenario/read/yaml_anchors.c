@@ -22,7 +22,7 @@ static unsigned bucket_of(const char *name)
 void yaml_anchors_add(struct yaml_anchors *anchors, struct arena *arena, const char *name,
                       const struct yaml_value *value)
 {
-    if (name == NULL) {
+    if (name == nullptr) {
         return;
     }
     unsigned bucket = bucket_of(name);
@@ -36,8 +36,8 @@ void yaml_anchors_add(struct yaml_anchors *anchors, struct arena *arena, const c
 const struct yaml_value *yaml_anchors_find(const struct yaml_anchors *anchors, const char *name)
 {
     const struct yaml_anchor *anchor = anchors->buckets[bucket_of(name)];
-    while (anchor != NULL && strcmp(anchor->name, name) != 0) {
+    while (anchor != nullptr && strcmp(anchor->name, name) != 0) {
         anchor = anchor->next;
     }
-    return anchor != NULL ? anchor->value : NULL;
+    return anchor != nullptr ? anchor->value : nullptr;
 }

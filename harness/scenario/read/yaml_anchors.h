@@ -15,10 +15,10 @@ struct yaml_anchors {
     struct yaml_anchor *buckets[YAML_ANCHOR_BUCKETS];
 };
 
-/* name may be NULL: nothing is remembered then. */
+/* name may be nullptr: nothing is remembered then. */
 void yaml_anchors_add(struct yaml_anchors *anchors, struct arena *arena, const char *name,
                       const struct yaml_value *value);
-/* NULL if there is none (yet). */
+/* nullptr if there is none (yet). */
 const struct yaml_value *yaml_anchors_find(const struct yaml_anchors *anchors, const char *name);
 
 #endif

@@ -53,7 +53,7 @@ static char last_before(const struct line *line, const char *place)
 
 static bool says(const char *sentence, const char *part)
 {
-    return strstr(sentence, part) != NULL;
+    return strstr(sentence, part) != nullptr;
 }
 
 /* ---- lines that are no YAML at all ---- */
@@ -68,7 +68,7 @@ static const char *foreign_line(const struct line *line)
     if (text_has_prefix(text, "```")) {
         return ": this is the fence of a Markdown block: remove the lines with ```";
     }
-    return text_has_prefix(text, "//") ? ": a comment begins with '#'" : NULL;
+    return text_has_prefix(text, "//") ? ": a comment begins with '#'" : nullptr;
 }
 
 /* ---- keys ---- */
@@ -84,7 +84,7 @@ static const char *slip_of_key(struct arena *arena, const struct line *line)
         return ": a blank must follow the '-'";
     }
     if (word == 0 || strpbrk(text, "\"'") == text) {
-        return NULL;
+        return nullptr;
     }
     if (text[word] == ':' && text[word + 1] != ' ' && text[word + 1] != '\0') {
         return arena_printf(arena, ": a blank must follow the ':' of '%.40s'", text);
@@ -95,7 +95,7 @@ static const char *slip_of_key(struct arena *arena, const struct line *line)
     }
     return text[word] == '\0' || *behind == '\0'
                ? arena_printf(arena, ": a ':' must follow the key '%.40s'", text)
-               : NULL;
+               : nullptr;
 }
 
 static const char *unexpected_value(struct arena *arena, const struct yaml_slip *slip)
@@ -104,12 +104,12 @@ static const char *unexpected_value(struct arena *arena, const struct yaml_slip 
     struct line above = line_of(arena, slip, slip->at.line > 0 ? slip->at.line - 1 : 0);
     const char *place = text_from(&line, slip->at.column);
     const char *first = strstr(line.text, ": ");
-    bool is_first = first == NULL || place <= first;
-    const char *slipped = is_first && slip->at.line > 0 ? slip_of_key(arena, &above) : NULL;
+    bool is_first = first == nullptr || place <= first;
+    const char *slipped = is_first && slip->at.line > 0 ? slip_of_key(arena, &above) : nullptr;
     if (text_has_prefix(line.text + line.indent, "-") && line.text[line.indent + 1] != ' ') {
         return ": a blank must follow the '-'";
     }
-    if (slipped != NULL) {
+    if (slipped != nullptr) {
         return arena_printf(arena, "%s in the line above", slipped);
     }
     if (is_first && line.indent > above.indent) {
@@ -203,12 +203,12 @@ const char *yaml_hint(struct arena *arena, const struct yaml_slip *slip, bool *r
     bool is_key = says(slip->context, "simple key");
     const char *foreign = foreign_line(is_key ? &began : &line);
     *ret_is_before = is_key;
-    if (foreign != NULL) {
+    if (foreign != nullptr) {
         return foreign;
     }
     if (is_key) {
         const char *slipped = slip_of_key(arena, &began);
-        return slipped != NULL ? slipped : ": a key needs a ':' and a blank behind it";
+        return slipped != nullptr ? slipped : ": a key needs a ':' and a blank behind it";
     }
     if (says(slip->context, "block scalar")) {
         return block_header(arena, slip);

@@ -27,7 +27,7 @@ static void complain_about_merge(const struct yaml_value *value, struct diagnost
                     yaml_value_describe(diagnostics->arena, value));
 }
 
-/* The mappings that one merge key names: a mapping is a list of one. NULL items are mistakes,
+/* The mappings that one merge key names: a mapping is a list of one. nullptr items are mistakes,
    already complained about. */
 static size_t merged_maps(const struct yaml_value *value, const struct yaml_value *const **ret_maps,
                           const struct yaml_value **single)
@@ -43,8 +43,8 @@ static size_t merged_maps(const struct yaml_value *value, const struct yaml_valu
 
 static size_t count_merged(const struct yaml_value *value, struct diagnostics *diagnostics)
 {
-    const struct yaml_value *const *maps = NULL;
-    const struct yaml_value *single = NULL;
+    const struct yaml_value *const *maps = nullptr;
+    const struct yaml_value *single = nullptr;
     size_t map_count = merged_maps(value, &maps, &single);
     size_t count = 0;
     for (size_t i = 0; i < map_count; i++) {
@@ -66,8 +66,8 @@ static void add_pair(struct ranked_pairs *all, struct yaml_pair pair, bool is_me
 
 static void add_merged(struct ranked_pairs *all, const struct yaml_value *value)
 {
-    const struct yaml_value *const *maps = NULL;
-    const struct yaml_value *single = NULL;
+    const struct yaml_value *const *maps = nullptr;
+    const struct yaml_value *single = nullptr;
     size_t map_count = merged_maps(value, &maps, &single);
     for (size_t i = 0; i < map_count; i++) {
         for (size_t k = 0; maps[i]->kind == VALUE_MAP && k < maps[i]->count; k++) {
@@ -101,11 +101,11 @@ static void complain_about_duplicate(const struct yaml_value *key, const struct 
 
 static void beat_duplicates(struct ranked_pairs *all, struct diagnostics *diagnostics)
 {
-    const struct ranked_pair *winner = NULL;
+    const struct ranked_pair *winner = nullptr;
     for (size_t i = 0; i < all->count; i++) {
         struct ranked_pair *pair = &all->items[i];
         const struct yaml_value *key = pair->pair.key;
-        if (winner == NULL || strcmp(winner->pair.key->text, key->text) != 0) {
+        if (winner == nullptr || strcmp(winner->pair.key->text, key->text) != 0) {
             winner = pair;
             continue;
         }
@@ -119,12 +119,12 @@ static void beat_duplicates(struct ranked_pairs *all, struct diagnostics *diagno
 static void refuse_second_merge(const struct yaml_pair *pairs, size_t pair_count,
                                 struct diagnostics *diagnostics)
 {
-    const struct yaml_value *first = NULL;
+    const struct yaml_value *first = nullptr;
     for (size_t i = 0; i < pair_count; i++) {
         if (!is_merge_key(pairs[i].key)) {
             continue;
         }
-        if (first != NULL) {
+        if (first != nullptr) {
             complain_about_duplicate(pairs[i].key, first, diagnostics);
         } else {
             first = pairs[i].key;

@@ -14,7 +14,6 @@
 #include "base/text.h"
 #include "scenario/read/typed.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define GROWTH_MAX 3 /* '>' becomes a character of three bytes */
@@ -41,7 +40,7 @@ static size_t span(const struct mending *m, size_t ahead, const char *set)
 {
     size_t count = 0;
     while ((size_t)(m->end - m->at) > ahead + count && m->at[ahead + count] != '\0' &&
-           strchr(set, m->at[ahead + count]) != NULL) {
+           strchr(set, m->at[ahead + count]) != nullptr) {
         count++;
     }
     return count;
@@ -126,32 +125,32 @@ static void copy_block(struct mending *m)
 
 /* ---- what is mended ---- */
 
-/* Where a typographic quote closes what one opened here: before something that ends a value. NULL
-   if nowhere on the line, or if the text has plain quotes of its own. */
+/* Where a typographic quote closes what one opened here: before something that ends a value.
+   nullptr if nowhere on the line, or if the text has plain quotes of its own. */
 static const char *find_close(const struct mending *m, size_t opening, char quote)
 {
     size_t length = 1;
     for (const char *at = m->at + opening; at < m->end && !is_line_end(*at); at += length) {
         char plain = plain_at(at, m->end, &length);
         if (*at == quote || *at == '\\') {
-            return NULL;
+            return nullptr;
         }
         const char *behind = at + length;
         while (behind < m->end && *behind == ' ') {
             behind++;
         }
-        if (plain == quote && (behind >= m->end || strchr(",]}:#\r\n", *behind) != NULL)) {
+        if (plain == quote && (behind >= m->end || strchr(",]}:#\r\n", *behind) != nullptr)) {
             return at;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool mend_quotes(struct mending *m, size_t opening, char quote)
 {
     const char text[] = {quote, '\0'};
     const char *close = find_close(m, opening, quote);
-    if (close == NULL) {
+    if (close == nullptr) {
         return false;
     }
     replace(m, text, opening);
@@ -208,7 +207,7 @@ static void mend_next(struct mending *m)
     } else if ((unsigned char)c >= 0x80) {
         mend_other(m);
     } else {
-        m->begins = strchr(":,[{-?", c) != NULL || (m->begins && c == ' ');
+        m->begins = strchr(":,[{-?", c) != nullptr || (m->begins && c == ' ');
         copy(m, 1);
     }
 }
@@ -223,5 +222,5 @@ const char *yaml_mend(struct arena *arena, const char *bytes, size_t length, siz
         mend_next(&m);
     }
     *ret_length = m.out.length;
-    return m.count > 0 ? m.out.data : NULL;
+    return m.count > 0 ? m.out.data : nullptr;
 }

@@ -13,8 +13,8 @@
 #define YAML_MEND_GREATER "\uE03E"
 
 /* A copy in which each such character is replaced by exactly one, so that places stay the same.
-   Quoted text, blocks of text and comments are left alone. NULL if there is nothing to mend. bytes
-   must be UTF-8. */
+   Quoted text, blocks of text and comments are left alone. nullptr if there is nothing to mend.
+   bytes must be UTF-8. */
 const char *yaml_mend(struct arena *arena, const char *bytes, size_t length, size_t *ret_length);
 
 #endif

@@ -82,9 +82,9 @@ static int complain_about_syntax(struct builder *builder, const yaml_parser_t *p
                                  size_t first_diagnostic, const char *bytes, size_t length)
 {
     const struct yaml_slip slip = {
-        .problem = parser->problem != NULL ? parser->problem : "out of memory",
+        .problem = parser->problem != nullptr ? parser->problem : "out of memory",
         .at = place_in_text(parser->problem_mark),
-        .context = parser->context != NULL ? parser->context : "",
+        .context = parser->context != nullptr ? parser->context : "",
         .began = place_in_text(parser->context_mark),
         .bytes = bytes,
         .length = length,
@@ -95,7 +95,8 @@ static int complain_about_syntax(struct builder *builder, const yaml_parser_t *p
     const char *hint = yaml_hint(builder->arena, &slip, &is_before);
     const char *gap = slip.context[0] != '\0' ? " " : "";
     const char *where = "";
-    if (slip.context[0] != '\0' && (is_before || strstr(slip.problem, "end of stream") != NULL)) {
+    if (slip.context[0] != '\0' &&
+        (is_before || strstr(slip.problem, "end of stream") != nullptr)) {
         at = began;
         where = " that begins here";
     } else if (slip.context[0] != '\0' && (began.line != at.line || began.column != at.column)) {
@@ -135,7 +136,7 @@ static void attach(struct builder *builder, const struct yaml_value *value)
     struct frame *frame = &builder->stack[builder->depth - 1];
     struct child *child = ARENA_NEW(builder->arena, struct child);
     child->value = value;
-    if (frame->last != NULL) {
+    if (frame->last != nullptr) {
         frame->last->next = child;
     } else {
         frame->first = child;
@@ -147,7 +148,7 @@ static void attach(struct builder *builder, const struct yaml_value *value)
 static void remember_tag(struct builder *builder, struct yaml_value *value, const char *tag)
 {
     static const char core_prefix[] = "tag:yaml.org,2002:";
-    if (tag == NULL) {
+    if (tag == nullptr) {
         return;
     }
     value->tag = text_has_prefix(tag, core_prefix)
@@ -180,7 +181,7 @@ static struct source_at scalar_place(const struct builder *builder, const yaml_e
     struct source_at at = place_between(builder, event->start_mark, event->end_mark);
     size_t count = characters_of((const char *)event->data.scalar.value, event->data.scalar.length);
     bool plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
-    if (plain && event->data.scalar.anchor != NULL && count > 0 && count < at.width) {
+    if (plain && event->data.scalar.anchor != nullptr && count > 0 && count < at.width) {
         at.column += at.width - (uint32_t)count;
         at.width = (uint32_t)count;
     }
@@ -199,7 +200,7 @@ static int take_scalar(struct builder *builder, const yaml_event_t *event)
     if (check_limits(builder, at, 1, 1) < 0) {
         return -1;
     }
-    if (memchr(text, '\0', length) != NULL) {
+    if (memchr(text, '\0', length) != nullptr) {
         diagnostics_add(builder->diagnostics, at, "this text holds a NUL character");
         length = strlen(text);
     }
@@ -238,7 +239,7 @@ static void measure(struct frame *frame)
 {
     uint32_t size = 1;
     uint32_t height = 0;
-    for (const struct child *child = frame->first; child != NULL; child = child->next) {
+    for (const struct child *child = frame->first; child != nullptr; child = child->next) {
         size += child->value->size;
         height = child->value->height > height ? child->value->height : height;
     }
@@ -251,7 +252,7 @@ static void close_list(struct builder *builder, const struct frame *frame)
     const struct yaml_value **items =
         ARENA_ARRAY(builder->arena, const struct yaml_value *, frame->count);
     size_t i = 0;
-    for (const struct child *child = frame->first; child != NULL; child = child->next) {
+    for (const struct child *child = frame->first; child != nullptr; child = child->next) {
         items[i++] = child->value;
     }
     frame->value->items = items;
@@ -263,7 +264,7 @@ static void close_map(struct builder *builder, const struct frame *frame)
     CHECK(frame->count % 2 == 0);
     struct yaml_pair *pairs = ARENA_ARRAY(builder->arena, struct yaml_pair, frame->count / 2);
     size_t count = 0;
-    for (const struct child *child = frame->first; child != NULL; child = child->next->next) {
+    for (const struct child *child = frame->first; child != nullptr; child = child->next->next) {
         const struct yaml_value *key = child->value;
         if (key->kind == VALUE_SCALAR) {
             pairs[count++] = (struct yaml_pair){.key = key, .value = child->next->value};
@@ -295,7 +296,7 @@ static int take_alias(struct builder *builder, const yaml_event_t *event)
     struct source_at at = place_between(builder, event->start_mark, event->end_mark);
     const char *name = (const char *)event->data.alias.anchor;
     const struct yaml_value *target = yaml_anchors_find(&builder->anchors, name);
-    if (target == NULL) {
+    if (target == nullptr) {
         diagnostics_add(builder->diagnostics, at, "alias %s names no anchor before it",
                         yaml_text_quote(builder->arena, name));
         return -1;
@@ -390,7 +391,7 @@ int yaml_tree_read(struct arena *arena, const char *file, const char *bytes, siz
     if (build(builder, bytes + mark, length - mark) < 0) {
         return -1;
     }
-    if (builder->tree.root == NULL) {
+    if (builder->tree.root == nullptr) {
         struct source_at start = {.file = file, .line = 1, .column = 1, .width = 1};
         diagnostics_add(diagnostics, start, "it is empty: there is no YAML value in it");
         return -1;

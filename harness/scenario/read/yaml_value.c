@@ -148,7 +148,7 @@ bool yaml_value_unsigned(const struct yaml_value *scalar, uint64_t *ret)
         return false;
     }
     errno = 0;
-    unsigned long long value = strtoull(text, NULL, base);
+    unsigned long long value = strtoull(text, nullptr, base);
     if (errno != 0) {
         return false;
     }
@@ -167,7 +167,7 @@ bool yaml_value_int(const struct yaml_value *scalar, int64_t *ret)
         return true;
     }
     errno = 0;
-    long long value = strtoll(scalar->text, NULL, 10);
+    long long value = strtoll(scalar->text, nullptr, 10);
     if (errno != 0) {
         return false;
     }
@@ -242,7 +242,7 @@ const struct yaml_value *yaml_value_as_list(struct arena *arena, const struct ya
 const struct yaml_pair *yaml_value_pair(const struct yaml_value *map, const char *key)
 {
     if (map->kind != VALUE_MAP) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < map->count; i++) {
         if (strcmp(map->pairs[i].key->text, key) == 0) {
@@ -254,13 +254,13 @@ const struct yaml_pair *yaml_value_pair(const struct yaml_value *map, const char
             return &map->pairs[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct yaml_value *yaml_value_get(const struct yaml_value *map, const char *key)
 {
     const struct yaml_pair *pair = yaml_value_pair(map, key);
-    return pair != NULL ? pair->value : NULL;
+    return pair != nullptr ? pair->value : nullptr;
 }
 
 static bool is_invisible(uint32_t code)

@@ -7,7 +7,6 @@
 #include "base/arena.h"
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -35,7 +34,7 @@ struct yaml_value {
     enum value_style style; /* of a scalar */
     struct source_at at;
     const char *text; /* of a scalar; without NULs */
-    const char *tag;  /* as one would write it ("!!str"), NULL if none was given */
+    const char *tag;  /* as one would write it ("!!str"), nullptr if none was given */
     const struct yaml_value *const *items;
     const struct yaml_pair *pairs; /* without duplicates, merge keys resolved */
     size_t count;                  /* of items or pairs */
@@ -75,7 +74,7 @@ bool yaml_value_truth(const struct yaml_value *value, bool *ret);
    part. */
 const struct yaml_value *yaml_value_as_list(struct arena *arena, const struct yaml_value *value);
 
-/* NULL if it is no map, or has no such key, nor one that is the same word in other letters. */
+/* nullptr if it is no map, or has no such key, nor one that is the same word in other letters. */
 const struct yaml_pair *yaml_value_pair(const struct yaml_value *map, const char *key);
 const struct yaml_value *yaml_value_get(const struct yaml_value *map, const char *key);
 

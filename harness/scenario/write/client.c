@@ -13,7 +13,7 @@ SETTING_WRITER(write_profile)
 SETTING_WRITER(write_options)
 {
     const struct client_settings *client = target;
-    write_json(yaml, client->options != NULL ? client->options : "");
+    write_json(yaml, client->options != nullptr ? client->options : "");
 }
 
 SETTING_WRITER(write_failback)

@@ -110,7 +110,7 @@ static void write_groups(struct yaml_writer *yaml, const struct scenario *scenar
                          const uint8_t *groups)
 {
     uint8_t count = 0;
-    if (groups == NULL || are_default_groups(groups, scenario->node_count)) {
+    if (groups == nullptr || are_default_groups(groups, scenario->node_count)) {
         return;
     }
     for (size_t i = 0; i < scenario->node_count; i++) {
@@ -155,7 +155,7 @@ static void write_fault(struct yaml_writer *yaml, const struct scenario *scenari
     write_statuses(yaml, &fault->parameters, &usual.parameters);
     for (enum fault_key key = 0; key < FAULT_KEYS; key++) {
         if (fault_kind_takes(fault->kind, key)) {
-            write_settings(yaml, (const struct setting[]){fault_keys[key], {0}}, fault, &usual);
+            write_settings(yaml, (const struct setting[]){fault_keys[key], {}}, fault, &usual);
         }
     }
     write_mapping(yaml, "to", version_keys, &fault->version, &usual.version);
@@ -178,7 +178,7 @@ void write_faults(struct yaml_writer *yaml, const struct scenario *scenario,
     write_bare(yaml, "\n");
     write_begin(yaml, "faults");
     for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (comments != NULL && comments[i] != NULL) {
+        if (comments != nullptr && comments[i] != nullptr) {
             write_bare(yaml, "\n  # ");
             write_bare(yaml, comments[i]);
         }

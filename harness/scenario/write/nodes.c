@@ -50,7 +50,7 @@ SETTING_WRITER(write_env)
     write_open(yaml, "{");
     for (size_t i = 0; i < node->env_count; i++) {
         write_key(yaml, node->env[i].name);
-        write_text(yaml, node->env[i].value != NULL ? node->env[i].value : DEFAULTS_PASSED_ON);
+        write_text(yaml, node->env[i].value != nullptr ? node->env[i].value : DEFAULTS_PASSED_ON);
     }
     write_close(yaml, "}");
 }

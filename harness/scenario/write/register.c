@@ -6,7 +6,7 @@
     SETTING_WRITER(name)                                                                           \
     {                                                                                              \
         const struct traffic_request *step = target;                                               \
-        if (step->method == (wanted) && step->path != NULL) {                                      \
+        if (step->method == (wanted) && step->path != nullptr) {                                   \
             write_text(yaml, step->path);                                                          \
         }                                                                                          \
     }

@@ -13,7 +13,7 @@
 
 static void write_comment(struct yaml_writer *yaml, const char *comment)
 {
-    while (comment != NULL && *comment != '\0') {
+    while (comment != nullptr && *comment != '\0') {
         size_t length = strcspn(comment, "\n");
         write_bare(yaml, length > 0 ? "# " : "#");
         write_bare(yaml, arena_copy(yaml->arena, comment, length));
@@ -33,7 +33,7 @@ SETTING_WRITER(write_must)
     static const char *const words[] = {
         [MUST_NOTHING] = "", [MUST_FAIL] = "fail", [MUST_INCONCLUSIVE] = "inconclusive"};
     write_bare(yaml, words[scenario->must]);
-    if (scenario->must_reason != NULL) {
+    if (scenario->must_reason != nullptr) {
         write_format(yaml, ":%s", scenario->must_reason);
     }
 }
@@ -49,7 +49,7 @@ SETTING_WRITER(write_seed)
 static void write_question_path(struct yaml_writer *yaml, const struct question *question,
                                 enum http_method method)
 {
-    if (question->method == method && question->path != NULL) {
+    if (question->method == method && question->path != nullptr) {
         write_text(yaml, question->path);
     }
 }

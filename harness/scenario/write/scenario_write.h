@@ -6,8 +6,8 @@
 #include "base/arena.h"
 #include "scenario/scenario.h"
 
-/* The text, in the arena. comment: lines for the head of the file, NULL: none. fault_comments: one
-   line for each fault, NULL entries or NULL: none. Without chaos only (chaos_resolve). */
+/* The text, in the arena. comment: lines for the head of the file, nullptr: none. fault_comments:
+   one line for each fault, nullptr entries or nullptr: none. Without chaos only (chaos_resolve). */
 const char *scenario_write(struct arena *arena, const struct scenario *scenario,
                            const char *comment, const char *const *fault_comments);
 

@@ -9,7 +9,7 @@ void write_nodes(struct yaml_writer *yaml, const struct scenario *scenario);
 void write_services(struct yaml_writer *yaml, const struct scenario *scenario);
 void write_client(struct yaml_writer *yaml, const struct scenario *scenario);
 void write_traffic(struct yaml_writer *yaml, const struct scenario *scenario);
-/* comments: one line a fault, NULL entries or NULL: none. */
+/* comments: one line a fault, nullptr entries or nullptr: none. */
 void write_faults(struct yaml_writer *yaml, const struct scenario *scenario,
                   const char *const *comments);
 /* The expectations of one fault, or of the scenario (FAULT_NONE), as the entries of a mapping. */

@@ -6,7 +6,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-_Static_assert(sizeof(enum setting_type) == sizeof(unsigned), "enums are read as numbers");
+static_assert(sizeof(enum setting_type) == sizeof(unsigned), "enums are read as numbers");
 
 static bool is_enabled(const struct setting *setting, const void *target)
 {
@@ -16,7 +16,7 @@ static bool is_enabled(const struct setting *setting, const void *target)
 static void write_flags(struct yaml_writer *yaml, const struct setting *setting, unsigned flags)
 {
     write_open(yaml, "[");
-    for (size_t i = 0; setting->words[i] != NULL; i++) {
+    for (size_t i = 0; setting->words[i] != nullptr; i++) {
         if (flags & 1U << i) {
             write_item(yaml);
             write_bare(yaml, setting->words[i]);
@@ -27,7 +27,7 @@ static void write_flags(struct yaml_writer *yaml, const struct setting *setting,
 
 static void write_if_any(struct yaml_writer *yaml, const char *text)
 {
-    if (text != NULL) {
+    if (text != nullptr) {
         write_text(yaml, text);
     }
 }
@@ -43,7 +43,7 @@ void write_value(struct yaml_writer *yaml, const struct setting *setting, const 
 {
     static const char *const truths[] = {"false", "true"};
     const char *const *const *list = target;
-    if (setting->write != NULL) {
+    if (setting->write != nullptr) {
         setting->write(yaml, target);
         return;
     }
@@ -70,7 +70,8 @@ void write_value(struct yaml_writer *yaml, const struct setting *setting, const 
         write_bare(yaml, setting->type == SETTING_BYTE_RATE ? "/s" : "");
         return;
     case SETTING_BOOL:
-        write_bare(yaml, (setting->words != NULL ? setting->words : truths)[*(const bool *)target]);
+        write_bare(yaml,
+                   (setting->words != nullptr ? setting->words : truths)[*(const bool *)target]);
         return;
     case SETTING_WORD:
         write_bare(yaml, setting->words[*(const unsigned *)target]);
@@ -104,7 +105,7 @@ static bool is_default(struct yaml_writer *yaml, const struct setting *setting, 
     if (setting->type == SETTING_MAP) {
         bool is_alike = is_enabled(setting, target) == is_enabled(setting, usual);
         for (const struct setting *part = setting->parts;
-             is_alike && is_enabled(setting, target) && part->key != NULL; part++) {
+             is_alike && is_enabled(setting, target) && part->key != nullptr; part++) {
             is_alike = is_default(yaml, part, target, usual);
         }
         return is_alike;
@@ -123,7 +124,7 @@ static bool is_default(struct yaml_writer *yaml, const struct setting *setting, 
 void write_settings(struct yaml_writer *yaml, const struct setting *settings, const void *value,
                     const void *defaults)
 {
-    for (const struct setting *setting = settings; setting->key != NULL; setting++) {
+    for (const struct setting *setting = settings; setting->key != nullptr; setting++) {
         const char *target = (const char *)value + setting->offset;
         size_t before = yaml->length;
         if (!setting->required && is_default(yaml, setting, value, defaults)) {
@@ -150,6 +151,6 @@ void write_mapping(struct yaml_writer *yaml, const char *key, const struct setti
                    const void *value, const void *defaults)
 {
     const struct setting map[] = {{.key = key, .type = SETTING_MAP, .parts = settings},
-                                  {.key = NULL}};
+                                  {.key = nullptr}};
     write_settings(yaml, map, value, defaults);
 }

@@ -24,7 +24,7 @@ SETTING_WRITER(write_traffic_rate)
     for (size_t i = 0; i < traffic->change_count; i++) {
         write_line_item(yaml);
         write_open(yaml, "{");
-        write_settings(yaml, rate_change_keys, &traffic->changes[i], &(struct rate_change){0});
+        write_settings(yaml, rate_change_keys, &traffic->changes[i], &(struct rate_change){});
         write_close(yaml, "}");
     }
 }

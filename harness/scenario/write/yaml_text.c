@@ -4,7 +4,6 @@
 #include "scenario/read/yaml_value.h"
 #include "scenario/write/yaml_writer.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define LINE_BYTES_MAX 92
@@ -15,7 +14,7 @@ static bool is_plain_character(char c)
 {
     static const char others[] = "-_./<=>%+()$;^~'";
     bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-    return letter || (c >= '0' && c <= '9') || (c != '\0' && strchr(others, c) != NULL);
+    return letter || (c >= '0' && c <= '9') || (c != '\0' && strchr(others, c) != nullptr);
 }
 
 /* Text that a reader takes for itself without quotes, inside brackets as well as outside. */
@@ -25,7 +24,7 @@ static bool is_plain(const struct yaml_writer *yaml, const char *text)
     const struct yaml_value bare = {.kind = VALUE_SCALAR, .style = VALUE_PLAIN, .text = text};
     size_t length = strlen(text);
     if (length == 0 || length > PLAIN_MAX || text[0] == ' ' || text[length - 1] == ' ' ||
-        strchr(never_first, text[0]) != NULL || yaml_value_type(&bare) != CORE_TEXT) {
+        strchr(never_first, text[0]) != nullptr || yaml_value_type(&bare) != CORE_TEXT) {
         return false;
     }
     for (size_t i = 0; i < length; i++) {
@@ -101,7 +100,7 @@ void write_text(struct yaml_writer *yaml, const char *text)
     bool escapes = has_escapes(text);
     if (is_plain(yaml, text)) {
         write_bare(yaml, text);
-    } else if (!escapes && strpbrk(text, "\"\\") != NULL) {
+    } else if (!escapes && strpbrk(text, "\"\\") != nullptr) {
         add_single_quoted(yaml, text);
     } else {
         add_double_quoted(yaml, text);
@@ -150,7 +149,7 @@ static size_t line_length(const char *text)
 void write_prose(struct yaml_writer *yaml, const char *text)
 {
     bool folds = strlen(text) > LINE_BYTES_MAX && !has_escapes(text) &&
-                 strstr(text, "  ") == NULL && text[0] != ' ' && text[strlen(text) - 1] != ' ';
+                 strstr(text, "  ") == nullptr && text[0] != ' ' && text[strlen(text) - 1] != ' ';
     if (!folds) {
         write_text(yaml, text);
         return;

@@ -25,8 +25,8 @@ void yaml_writer_cut(struct yaml_writer *yaml, size_t length);
 void write_bytes(struct yaml_writer *yaml, const char *bytes, size_t length);
 void write_bare(struct yaml_writer *yaml, const char *text);
 /* Short pieces only, nothing of the user's. */
-void write_format(struct yaml_writer *yaml, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
+[[gnu::format(printf, 2, 3)]]
+void write_format(struct yaml_writer *yaml, const char *format, ...);
 
 /* "{" or "[" in place of a value, and its end. */
 void write_open(struct yaml_writer *yaml, const char *bracket);

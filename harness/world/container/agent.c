@@ -23,8 +23,8 @@ struct agent {
     struct container container; /* as it was last seen */
     struct error error;
     json_t *model;     /* what `inspect` said first */
-    json_t *left;      /* the networks that it has left; NULL: none */
-    const char *image; /* NULL: its own */
+    json_t *left;      /* the networks that it has left; nullptr: none */
+    const char *image; /* nullptr: its own */
     bool has_begun;    /* The first order has come. */
     bool is_up;        /* as it was told */
     bool awaits_end;
@@ -54,7 +54,7 @@ static bool has_its_port(const struct agent *agent)
             return true;
         }
     }
-    return agent->settings->port.inner == 0 || agent->left != NULL;
+    return agent->settings->port.inner == 0 || agent->left != nullptr;
 }
 
 /* A published port takes connections before the server does, so the container itself is looked
@@ -101,7 +101,7 @@ static int look(struct agent *agent)
 
 static int post(struct agent *agent, const char *verb)
 {
-    return api_done(api_ask(agent->api, NULL, &agent->error, "POST /containers/%s/%s",
+    return api_done(api_ask(agent->api, nullptr, &agent->error, "POST /containers/%s/%s",
                             agent->container.id, verb));
 }
 
@@ -110,13 +110,13 @@ static int start(struct agent *agent, const char *image)
     struct container *container = &agent->container;
 
     for (int i = 0; container->is_ending && i < 100 && look(agent) == 0; i++) {
-        (void)poll(NULL, 0, LOOK_EAGER_MS);
+        (void)poll(nullptr, 0, LOOK_EAGER_MS);
     }
     if (!text_equal(image, agent->image)) {
         agent->image = image;
         if ((container->runs && post(agent, "stop") < 0) ||
             create_in_place(agent->api, agent->model, agent->settings->chosen,
-                            image != NULL ? image : api_text(agent->model, "Config/Image"),
+                            image != nullptr ? image : api_text(agent->model, "Config/Image"),
                             container, &agent->error) < 0) {
             return -1;
         }
@@ -229,7 +229,7 @@ static int disconnect(struct agent *agent)
         return error_plain(&agent->error, "it is in no network that it could leave");
     }
     agent->left = networks_of(agent->api, id, &agent->error);
-    if (agent->left == NULL || networks_leave(agent->api, id, agent->left, &agent->error) < 0 ||
+    if (agent->left == nullptr || networks_leave(agent->api, id, agent->left, &agent->error) < 0 ||
         look(agent) < 0) {
         return -1;
     }
@@ -242,7 +242,7 @@ static int disconnect(struct agent *agent)
 
 static int connect_again(struct agent *agent)
 {
-    if (agent->left == NULL) { /* Why it could not leave has been told. */
+    if (agent->left == nullptr) { /* Why it could not leave has been told. */
         tell(agent, AGENT_CONNECTED);
         return 0;
     }
@@ -252,7 +252,7 @@ static int connect_again(struct agent *agent)
 
     container_read(&before, was);
     json_decref(was);
-    agent->left = NULL;
+    agent->left = nullptr;
     if (joined < 0 || look(agent) < 0) {
         return -1;
     }
@@ -292,7 +292,7 @@ void agent_work(void *context, int fd)
     (void)dup2(settings->lock_fd, STDERR_FILENO + 1);
     (void)close_range(STDERR_FILENO + 2, UINT32_MAX, 0);
     agent.model =
-        api_ask(agent.api, NULL, &agent.error, "GET /containers/%s/json", agent.container.id);
+        api_ask(agent.api, nullptr, &agent.error, "GET /containers/%s/json", agent.container.id);
     for (;;) {
         bool is_ordered =
             poll(&(struct pollfd){.fd = STDIN_FILENO, .events = POLLIN}, 1, wait_ms) > 0;

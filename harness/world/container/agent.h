@@ -18,7 +18,7 @@ struct agent_order {
     enum agent_verb verb;
     int signal;
     const char
-        *image; /* START: as another version, whose name is older than the fork; NULL: its own */
+        *image; /* START: as another version, whose name is older than the fork; nullptr: its own */
 };
 
 enum agent_news_kind {
@@ -44,7 +44,7 @@ struct agent_news {
 struct agent_settings {
     struct engine_api *api;
     const struct container *container;
-    const json_t *chosen; /* the settings that an upgrade has to keep; NULL: there is none */
+    const json_t *chosen; /* the settings that an upgrade has to keep; nullptr: there is none */
     struct published_port port;
     nanos stop_within;
     bool is_server; /* It will listen, if only on a port that is not published. */

@@ -27,6 +27,9 @@ static int knock(const char *path)
     }
     memcpy(place.sun_path, path, strlen(path));
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    if (fd < 0) {
+        return errno;
+    }
     int failure = connect(fd, (const struct sockaddr *)&place, sizeof place) < 0 ? errno : 0;
     (void)close(fd);
     return failure;
@@ -35,7 +38,7 @@ static int knock(const char *path)
 static const char *below(struct arena *arena, const char *variable, const char *rest)
 {
     const char *folder = getenv(variable);
-    return folder == NULL ? NULL : arena_printf(arena, "%s/%s", folder, rest);
+    return folder == nullptr ? nullptr : arena_printf(arena, "%s/%s", folder, rest);
 }
 
 static enum api_presence find_usual(struct engine_api *api, struct error *reterr)
@@ -48,19 +51,20 @@ static enum api_presence find_usual(struct engine_api *api, struct error *reterr
         "/run/podman/podman.sock",
     };
     for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
-        int failure = places[i] == NULL || access(places[i], F_OK) < 0 ? ENOENT : knock(places[i]);
-        if (failure == 0 || (failure == EACCES && api->socket == NULL)) {
+        int failure =
+            places[i] == nullptr || access(places[i], F_OK) < 0 ? ENOENT : knock(places[i]);
+        if (failure == 0 || (failure == EACCES && api->socket == nullptr)) {
             api->socket = places[i];
         }
         if (failure == 0) {
             break;
         }
     }
-    if (api->socket == NULL) {
+    if (api->socket == nullptr) {
         (void)error_plain(reterr, "no engine of containers is running: start Docker or 'podman "
                                   "system service --time 0', or name its socket in DOCKER_HOST");
     }
-    return api->socket == NULL ? API_ABSENT : API_THERE;
+    return api->socket == nullptr ? API_ABSENT : API_THERE;
 }
 
 enum api_presence api_find(struct engine_api *ret, struct arena *arena, struct error *reterr)
@@ -68,7 +72,7 @@ enum api_presence api_find(struct engine_api *ret, struct arena *arena, struct e
     const char *host = getenv("DOCKER_HOST");
 
     *ret = (struct engine_api){.arena = arena};
-    if (host == NULL || host[0] == '\0') {
+    if (host == nullptr || host[0] == '\0') {
         if (find_usual(ret, reterr) == API_ABSENT) {
             return API_ABSENT;
         }
@@ -139,7 +143,7 @@ static CURLcode transfer(struct engine_api *api, const char *line, const char *b
                          struct answer *answer)
 {
     CURL *curl = answer->curl;
-    struct curl_slist *headers = curl_slist_append(NULL, "Content-Type: application/json");
+    struct curl_slist *headers = curl_slist_append(nullptr, "Content-Type: application/json");
     const char *path = strchr(line, ' ') + 1;
     bool is_post = text_has_prefix(line, "POST");
 
@@ -155,7 +159,7 @@ static CURLcode transfer(struct engine_api *api, const char *line, const char *b
     curl_easy_setopt(curl, CURLOPT_TIMEOUT,
                      is_post && answer->fd >= 0 ? 0L : ANSWER_WITHIN_S + api->more_s);
     if (is_post) {
-        curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body != NULL ? body : "");
+        curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body != nullptr ? body : "");
     } else if (text_has_prefix(line, "DELETE")) {
         curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, "DELETE");
     }
@@ -171,13 +175,13 @@ static CURLcode transfer(struct engine_api *api, const char *line, const char *b
 static json_t *call(struct engine_api *api, json_t *body, int fd, const char *line,
                     struct error *reterr)
 {
-    char *bytes = NULL;
+    char *bytes = nullptr;
     size_t length = 0;
     struct answer answer = {
         .curl = curl_easy_init(), .kept = open_memstream(&bytes, &length), .fd = fd};
     char *sent = json_dumps(body, JSON_COMPACT);
 
-    CHECK_MEMORY(answer.curl != NULL && answer.kept != NULL);
+    CHECK_MEMORY(answer.curl != nullptr && answer.kept != nullptr);
     CURLcode code = transfer(api, line, sent, &answer);
     curl_easy_cleanup(answer.curl);
     CHECK_MEMORY(fclose(answer.kept) == 0);
@@ -196,14 +200,14 @@ static json_t *call(struct engine_api *api, json_t *body, int fd, const char *li
     free(bytes);
     if (!is_good) {
         json_decref(value);
-        return NULL;
+        return nullptr;
     }
-    return value != NULL ? value : json_null();
+    return value != nullptr ? value : json_null();
 }
 
 json_t *api_ask(struct engine_api *api, json_t *body, struct error *reterr, const char *line, ...)
 {
-    char *whole = NULL;
+    char *whole = nullptr;
     va_list arguments;
 
     va_start(arguments, line);
@@ -217,7 +221,7 @@ json_t *api_ask(struct engine_api *api, json_t *body, struct error *reterr, cons
 
 int api_done(json_t *answer)
 {
-    int status = answer != NULL ? 0 : -1;
+    int status = answer != nullptr ? 0 : -1;
     json_decref(answer);
     return status;
 }
@@ -229,7 +233,7 @@ int api_pour(struct engine_api *api, json_t *body, int fd, const char *line, str
 
 json_t *api_get(const json_t *value, const char *path)
 {
-    for (const char *slash; (slash = strchr(path, '/')) != NULL; path = slash + 1) {
+    for (const char *slash; (slash = strchr(path, '/')) != nullptr; path = slash + 1) {
         value = json_object_getn(value, path, (size_t)(slash - path));
     }
     return json_object_get(value, path);
@@ -238,5 +242,5 @@ json_t *api_get(const json_t *value, const char *path)
 const char *api_text(const json_t *value, const char *path)
 {
     const char *text = json_string_value(api_get(value, path));
-    return text != NULL ? text : "";
+    return text != nullptr ? text : "";
 }

@@ -9,8 +9,8 @@
 #include <jansson.h>
 
 /* Returns an object whose keys are those of the engine's `Config` ("Cmd"), and the names of
-   variables with their '=', or NULL. "Sysctls" holds those with their values. The file of Compose
-   is read only for one of its services. */
+   variables with their '=', or nullptr. "Sysctls" holds those with their values. The file of
+   Compose is read only for one of its services. */
 json_t *chosen_settings(struct arena *arena, const struct scenario_node *node, const char *compose,
                         struct error *reterr);
 

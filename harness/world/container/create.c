@@ -13,16 +13,16 @@
 json_t *create_find_image(struct engine_api *api, const char *image, struct error *reterr)
 {
     struct error error = {.text = ""};
-    json_t *found = api_ask(api, NULL, &error, "GET /images/%s/json", image);
+    json_t *found = api_ask(api, nullptr, &error, "GET /images/%s/json", image);
 
-    if (found == NULL) {
+    if (found == nullptr) {
         (void)error_plain(reterr, "%s%s", error.text,
                           api->status == API_NOT_FOUND ? "; build or pull it first" : "");
     }
     return found;
 }
 
-/* Takes the body over. networks: those that it joins besides that of the body, or NULL. */
+/* Takes the body over. networks: those that it joins besides that of the body, or nullptr. */
 static int start_new(struct engine_api *api, const char *name, json_t *body, json_t *networks,
                      struct container *ret, struct error *reterr)
 {
@@ -33,8 +33,8 @@ static int start_new(struct engine_api *api, const char *name, json_t *body, jso
         return -1;
     }
     if (networks_join(api, id, networks, reterr) < 0 ||
-        api_done(api_ask(api, NULL, reterr, "POST /containers/%s/start", id)) < 0) {
-        (void)api_done(api_ask(api, NULL, reterr, "DELETE /containers/%s?force=1", id));
+        api_done(api_ask(api, nullptr, reterr, "POST /containers/%s/start", id)) < 0) {
+        (void)api_done(api_ask(api, nullptr, reterr, "DELETE /containers/%s?force=1", id));
         return -1;
     }
     return container_inspect(api, id, ret, reterr);
@@ -65,7 +65,7 @@ static void put_port(struct arena *arena, json_t *body, const struct scenario_no
 
 static json_t *body_of(const char *project, const struct scenario_node *node)
 {
-    json_t *words = node->command.count > 0 ? json_array() : NULL;
+    json_t *words = node->command.count > 0 ? json_array() : nullptr;
     json_t *variables = json_array();
 
     for (size_t i = 0; i < node->command.count; i++) {
@@ -73,14 +73,14 @@ static json_t *body_of(const char *project, const struct scenario_node *node)
     }
     for (size_t i = 0; i < node->env_count; i++) {
         const char *value =
-            node->env[i].value != NULL ? node->env[i].value : getenv(node->env[i].name);
-        if (value != NULL) {
+            node->env[i].value != nullptr ? node->env[i].value : getenv(node->env[i].name);
+        if (value != nullptr) {
             json_array_append_new(variables, json_sprintf("%s=%s", node->env[i].name, value));
         }
     }
     return json_pack("{s:s, s:o*, s:o, s:{s:s}, s:o*, s:i, s:{}}", "Image", node->container.image,
                      "Cmd", words, "Env", variables, "Labels", PROJECT_LABEL, project, "StopSignal",
-                     node->stop.signal == SIGTERM ? NULL : json_sprintf("%d", node->stop.signal),
+                     node->stop.signal == SIGTERM ? nullptr : json_sprintf("%d", node->stop.signal),
                      "StopTimeout", (int)((node->stop.within + NANOS_PER_S - 1) / NANOS_PER_S),
                      "HostConfig");
 }
@@ -90,14 +90,14 @@ int create_of_image(struct engine_api *api, const char *project, const struct sc
 {
     const char *network = arena_printf(api->arena, "%s_default", project);
 
-    if (api_done(api_ask(api, NULL, &(struct error){0}, "GET /networks/%s", network)) < 0 &&
+    if (api_done(api_ask(api, nullptr, &(struct error){}, "GET /networks/%s", network)) < 0 &&
         api_done(api_ask(
             api, json_pack("{s:s, s:{s:s}}", "Name", network, "Labels", PROJECT_LABEL, project),
             reterr, "POST /networks/create")) < 0) {
         return -1;
     }
     json_t *image = create_find_image(api, node->container.image, reterr);
-    if (image == NULL) {
+    if (image == nullptr) {
         return -1;
     }
     json_t *body = body_of(project, node);
@@ -106,8 +106,8 @@ int create_of_image(struct engine_api *api, const char *project, const struct sc
     }
     json_decref(image);
     put_network(body, network, json_pack("{s:[s]}", "Aliases", node->name));
-    return start_new(api, arena_printf(api->arena, "%s.%s", project, node->name), body, NULL, ret,
-                     reterr);
+    return start_new(api, arena_printf(api->arena, "%s.%s", project, node->name), body, nullptr,
+                     ret, reterr);
 }
 
 /* ---- In place of another ---- */
@@ -121,7 +121,7 @@ static void forget_defaults(json_t *config, const json_t *chosen)
     for (size_t i = 0; i < sizeof defaults / sizeof defaults[0]; i++) {
         const char *key = defaults[i][0];
         if (text_equal(api_text(config, key), defaults[i][1]) &&
-            json_object_get(chosen, key) == NULL) {
+            json_object_get(chosen, key) == nullptr) {
             json_object_del(config, key);
         }
     }
@@ -141,7 +141,7 @@ static void forget_image(json_t *config, json_t *of_image, const json_t *chosen)
     json_array_foreach(api_get(of_image, "Env"), i, value)
     {
         const char *line = json_string_value(value);
-        if (line != NULL && json_object_getn(chosen, line, strcspn(line, "=") + 1) != NULL) {
+        if (line != nullptr && json_object_getn(chosen, line, strcspn(line, "=") + 1) != nullptr) {
             continue;
         }
         for (size_t k = json_array_size(variables); k-- > 0;) {
@@ -159,13 +159,13 @@ static void forget_image(json_t *config, json_t *of_image, const json_t *chosen)
     json_object_foreach(of_image, key, value)
     {
         if (json_equal(json_object_get(config, key), value) && !text_equal(key, "ExposedPorts") &&
-            !text_equal(key, "Env") && json_object_get(chosen, key) == NULL) {
+            !text_equal(key, "Env") && json_object_get(chosen, key) == nullptr) {
             json_object_del(config, key);
         }
     }
     /* Podman tells the number of a signal, where the image may have its name. */
-    if (json_object_get(of_image, "StopSignal") != NULL &&
-        json_object_get(chosen, "StopSignal") == NULL) {
+    if (json_object_get(of_image, "StopSignal") != nullptr &&
+        json_object_get(chosen, "StopSignal") == nullptr) {
         json_object_del(config, "StopSignal");
     }
 }
@@ -199,7 +199,7 @@ static void mend_host(json_t *host, const json_t *chosen)
                                 json_string("rwm"));
         }
     }
-    if (json_object_size(api_get(host, "Sysctls")) == 0 && api_get(chosen, "Sysctls") != NULL) {
+    if (json_object_size(api_get(host, "Sysctls")) == 0 && api_get(chosen, "Sysctls") != nullptr) {
         json_object_set(host, "Sysctls", api_get(chosen, "Sysctls"));
     }
 }
@@ -230,7 +230,7 @@ static json_t *body_like(const json_t *model, const json_t *chosen, json_t *old_
     }
     json_object_set_new(body, "Image", json_string(image));
     json_object_set_new(body, "HostConfig", host);
-    if (first != NULL) {
+    if (first != nullptr) {
         put_network(body, json_object_iter_key(first),
                     networks_wish(json_object_iter_value(first), is_pinned));
     }
@@ -243,11 +243,11 @@ int create_in_place(struct engine_api *api, const json_t *model, const json_t *c
     const char *name = arena_printf(api->arena, "%s", container->name);
     json_t *networks = api_get(model, "NetworkSettings/Networks");
     json_t *old_image = create_find_image(api, api_text(model, "Image"), reterr);
-    bool runs = old_image != NULL &&
-                api_done(api_ask(api, NULL, reterr, "POST /containers/%s/rename?name=%s.%.12s",
+    bool runs = old_image != nullptr &&
+                api_done(api_ask(api, nullptr, reterr, "POST /containers/%s/rename?name=%s.%.12s",
                                  container->id, name, container->id)) == 0 &&
                 (start_new(api, name, body_like(model, chosen, old_image, image, true), networks,
-                           container, &(struct error){0}) == 0 ||
+                           container, &(struct error){}) == 0 ||
                  start_new(api, name, body_like(model, chosen, old_image, image, false), networks,
                            container, reterr) == 0);
 

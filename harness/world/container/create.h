@@ -6,7 +6,7 @@
 #include "scenario/scenario.h"
 #include "world/container/inspect.h"
 
-/* Returns what the engine knows of the image, or NULL. */
+/* Returns what the engine knows of the image, or nullptr. */
 json_t *create_find_image(struct engine_api *api, const char *image, struct error *reterr);
 
 /* Starts the node's container in the project's network, where it has the node's name. */

@@ -12,22 +12,22 @@
 
 static const char *joined(struct arena *arena, const char *list, const char *item)
 {
-    return list == NULL ? utf8_printable(arena, item)
-                        : arena_printf(arena, "%s, %s", list, utf8_printable(arena, item));
+    return list == nullptr ? utf8_printable(arena, item)
+                           : arena_printf(arena, "%s, %s", list, utf8_printable(arena, item));
 }
 
 static const char *running_names(struct engine_api *api)
 {
-    json_t *all = api_ask(api, NULL, &(struct error){0}, "GET /containers/json");
-    const char *list = NULL;
+    json_t *all = api_ask(api, nullptr, &(struct error){}, "GET /containers/json");
+    const char *list = nullptr;
 
     for (size_t i = 0; i < json_array_size(all); i++) {
         const char *name =
             json_string_value(json_array_get(api_get(json_array_get(all, i), "Names"), 0));
-        list = name == NULL ? list : joined(api->arena, list, name + (name[0] == '/'));
+        list = name == nullptr ? list : joined(api->arena, list, name + (name[0] == '/'));
     }
     json_decref(all);
-    return list != NULL ? list : "none";
+    return list != nullptr ? list : "none";
 }
 
 static bool may_hit(const struct scenario *scenario, const struct fault *fault, uint16_t node)
@@ -81,8 +81,8 @@ int find_service(struct engine_api *api, const char *project, const struct scena
 {
     const char *service = scenario->nodes[node].container.service;
     json_t *all = project_containers(api, project, reterr);
-    const char *list = NULL;
-    const char *id = NULL;
+    const char *list = nullptr;
+    const char *id = nullptr;
     size_t replica = 0;
     size_t count = 0;
 
@@ -97,11 +97,11 @@ int find_service(struct engine_api *api, const char *project, const struct scena
         list = its[0] == '\0' ? list : joined(api->arena, list, its);
     }
     int status =
-        id != NULL
+        id != nullptr
             ? container_inspect(api, id, ret, reterr)
             : error_plain(reterr, "the project has no %scontainer of a service '%s' (it has: %s)",
                           count > 0 ? "further " : "", service,
-                          list != NULL ? list : "none at this engine; see _compose.log");
+                          list != nullptr ? list : "none at this engine; see _compose.log");
     json_decref(all);
     return status;
 }
@@ -110,11 +110,11 @@ int find_port(struct arena *arena, const struct scenario *scenario, uint16_t nod
               const struct container *container, struct published_port *ret, struct error *reterr)
 {
     const struct scenario_node *of = &scenario->nodes[node];
-    uint16_t given = of->container.image != NULL ? of->port : of->container.given_port;
-    bool is_asked = of->ready.http != NULL ||
+    uint16_t given = of->container.image != nullptr ? of->port : of->container.given_port;
+    bool is_asked = of->ready.http != nullptr ||
                     (node < scenario->node_count &&
                      (scenario->client.profile != PROFILE_DIRECT || scenario->registers.enabled));
-    const char *list = NULL;
+    const char *list = nullptr;
 
     *ret = (struct published_port){.outer = container->is_on_host ? given : 0};
     for (size_t i = 0; i < container->port_count; i++) {
@@ -128,7 +128,7 @@ int find_port(struct arena *arena, const struct scenario *scenario, uint16_t nod
     if (ret->outer != 0 || (given == 0 && !is_asked)) {
         return 0;
     }
-    if (list == NULL) {
+    if (list == nullptr) {
         return error_plain(reterr,
                            "the container of '%s' publishes no port on 127.0.0.1: publish one, as "
                            "by -p 8080:80 or 'ports'",
@@ -144,11 +144,11 @@ int find_port(struct arena *arena, const struct scenario *scenario, uint16_t nod
 int find_versions(struct engine_api *api, const struct scenario *scenario, uint16_t node,
                   const char *image_id, struct error *reterr)
 {
-    const char *last = NULL;
+    const char *last = nullptr;
     bool differs = false;
 
     for (size_t i = 0; i < scenario->fault_count; i++) {
-        if (scenario->faults[i].version.image != NULL &&
+        if (scenario->faults[i].version.image != nullptr &&
             may_hit(scenario, &scenario->faults[i], node)) {
             last = scenario->faults[i].version.image;
             json_t *image = create_find_image(api, last, reterr);
@@ -158,8 +158,8 @@ int find_versions(struct engine_api *api, const struct scenario *scenario, uint1
             }
         }
     }
-    return last == NULL || differs
-               ? last != NULL
+    return last == nullptr || differs
+               ? last != nullptr
                : error_plain(
                      reterr,
                      "'%s' has the image '%s' already: name the other version, or write 'restart'",
@@ -173,17 +173,17 @@ static void check_node(struct engine_api *api, const struct scenario *scenario, 
     struct container container;
     struct published_port port;
 
-    for (uint16_t i = 0; settings->name != NULL && i < node; i++) {
+    for (uint16_t i = 0; settings->name != nullptr && i < node; i++) {
         if (text_equal(scenario->nodes[i].container.name, settings->name)) {
             (void)error_plain(reterr, "container '%s' is '%s' already", settings->name,
                               scenario->nodes[i].name);
         }
     }
-    if (settings->image != NULL) {
+    if (settings->image != nullptr) {
         json_t *image = create_find_image(api, settings->image, reterr);
         (void)find_versions(api, scenario, node, api_text(image, "Id"), reterr);
         json_decref(image);
-    } else if (settings->name != NULL &&
+    } else if (settings->name != nullptr &&
                find_running(api, scenario, node, &container, reterr) == 0) {
         (void)find_port(api->arena, scenario, node, &container, &port, reterr);
     }
@@ -216,15 +216,15 @@ const char *find_lack(struct arena *arena, const struct scenario *scenario)
     struct error error = {.text = ""};
 
     if (!scenario_has_node(scenario, NODE_CONTAINER)) {
-        return NULL;
+        return nullptr;
     }
     enum api_presence presence = api_find(&api, arena, &error);
-    if (presence == API_ABSENT || (presence == API_THERE && scenario->compose != NULL &&
-                                   project_find_compose(&api, &error) == NULL)) {
+    if (presence == API_ABSENT || (presence == API_THERE && scenario->compose != nullptr &&
+                                   project_find_compose(&api, &error) == nullptr)) {
         return arena_printf(arena, "%s", error.text);
     }
     return rules_are_needed(scenario) && geteuid() != 0
                ? "only root may drop packets in the network of a container; 'disconnect' needs no "
                  "root"
-               : NULL;
+               : nullptr;
 }

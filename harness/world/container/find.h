@@ -24,7 +24,7 @@ int find_versions(struct engine_api *api, const struct scenario *scenario, uint1
 void find_mistakes(struct arena *arena, const struct scenario *scenario,
                    struct diagnostics *diagnostics);
 
-/* Returns what this machine lacks for the scenario's containers, or NULL. */
+/* Returns what this machine lacks for the scenario's containers, or nullptr. */
 const char *find_lack(struct arena *arena, const struct scenario *scenario);
 
 #endif

@@ -25,11 +25,11 @@ static bool is_its_process(pid_t pid, const char *id)
     bool is_it = false;
     FILE *file = open_of_process(pid, "cgroup");
 
-    if (file == NULL) {
+    if (file == nullptr) {
         return false;
     }
-    while (!is_it && fgets(line, sizeof line, file) != NULL) {
-        is_it = strstr(line, id) != NULL;
+    while (!is_it && fgets(line, sizeof line, file) != nullptr) {
+        is_it = strstr(line, id) != nullptr;
     }
     (void)fclose(file);
     return is_it;
@@ -40,8 +40,8 @@ static void read_binding(struct container *ret, const char *inner, const json_t 
 {
     const char *address = api_text(binding, "HostIp");
     const struct published_port port = {
-        .inner = (uint16_t)strtol(inner, NULL, 10),
-        .outer = (uint16_t)strtol(api_text(binding, "HostPort"), NULL, 10)};
+        .inner = (uint16_t)strtol(inner, nullptr, 10),
+        .outer = (uint16_t)strtol(api_text(binding, "HostPort"), nullptr, 10)};
 
     if (port.outer != 0 && ret->port_count < CONTAINER_PORTS_MAX &&
         (address[0] == '\0' || text_equal(address, "0.0.0.0") ||
@@ -58,7 +58,7 @@ static void read_network(struct container *ret, const json_t *settings)
 
     json_object_foreach(api_get(settings, "Ports"), key, value)
     {
-        for (size_t i = 0; strstr(key, "/tcp") != NULL && i < json_array_size(value); i++) {
+        for (size_t i = 0; strstr(key, "/tcp") != nullptr && i < json_array_size(value); i++) {
             read_binding(ret, key, json_array_get(value, i));
         }
     }
@@ -103,7 +103,7 @@ void container_read(struct container *ret, const json_t *inspected)
 int container_inspect(struct engine_api *api, const char *name, struct container *ret,
                       struct error *reterr)
 {
-    json_t *inspected = api_ask(api, NULL, reterr, "GET /containers/%s/json", name);
+    json_t *inspected = api_ask(api, nullptr, reterr, "GET /containers/%s/json", name);
     bool is_understood =
         api_text(inspected, "Id")[0] != '\0' && api_text(inspected, "State/Status")[0] != '\0';
 
@@ -124,18 +124,19 @@ static void mark_ports(pid_t pid, unsigned state, bool *ret)
 
     for (size_t i = 0; i < 2; i++) {
         FILE *file = open_of_process(pid, tables[i]);
-        while (file != NULL && fgets(line, sizeof line, file) != NULL) {
+        while (file != nullptr && fgets(line, sizeof line, file) != nullptr) {
             char address[33];
             unsigned port;
             unsigned its_state;
-            /* NOLINTNEXTLINE(cert-err34-c): the kernel's own numbers */
+            /* NOLINTNEXTLINE(*-string-to-number-conversion): the kernel's own numbers */
             if (sscanf(line, "%*s %32[0-9A-F]:%4x %*s %x", address, &port, &its_state) == 3 &&
                 its_state == state) {
-                uint32_t last = ntohl((uint32_t)strtoul(address + strlen(address) - 8, NULL, 16));
+                uint32_t last =
+                    ntohl((uint32_t)strtoul(address + strlen(address) - 8, nullptr, 16));
                 ret[port] = ret[port] || (last >> 24 != IN_LOOPBACKNET && last != 1);
             }
         }
-        if (file != NULL) {
+        if (file != nullptr) {
             (void)fclose(file);
         }
     }
@@ -146,7 +147,7 @@ bool container_listens(const struct container *container, uint16_t port)
     bool listens[UINT16_MAX + 1] = {false};
 
     mark_ports(container->pid, TCP_LISTEN, listens);
-    return port != 0 ? listens[port] : memchr(listens, true, sizeof listens) != NULL;
+    return port != 0 ? listens[port] : memchr(listens, true, sizeof listens) != nullptr;
 }
 
 bool container_is_used(const struct container *container)

@@ -25,9 +25,9 @@ static const char *folder_of(struct arena *arena)
     const char *state = getenv("XDG_STATE_HOME");
     const char *home = getenv("HOME");
 
-    return state != NULL && state[0] == '/'
+    return state != nullptr && state[0] == '/'
                ? arena_printf(arena, "%s/bascule/hit", state)
-               : arena_printf(arena, "%s/.local/state/bascule/hit", home != NULL ? home : "");
+               : arena_printf(arena, "%s/.local/state/bascule/hit", home != nullptr ? home : "");
 }
 
 /* Whoever had the lock before may have removed the file. Returns its size, or -1. */
@@ -48,7 +48,7 @@ static int note(struct ledger_entry *ret, struct engine_api *api, const char *fi
     const char *path = arena_printf(api->arena, "%s/%s", folder, file);
     int status = 0;
 
-    (void)atomic_file_prepare_folder(folder, &(struct error){0});
+    (void)atomic_file_prepare_folder(folder, &(struct error){});
     json_object_set_new(record, "socket", json_string(api->socket));
     json_object_set_new(record, "pid", json_integer(getpid()));
     int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
@@ -64,7 +64,7 @@ static int note(struct ledger_entry *ret, struct engine_api *api, const char *fi
     if (status < 0 && fd >= 0) {
         (void)close(fd);
     }
-    *ret = (struct ledger_entry){.path = status == 0 ? path : NULL, .fd = fd};
+    *ret = (struct ledger_entry){.path = status == 0 ? path : nullptr, .fd = fd};
     json_decref(record);
     return status;
 }
@@ -74,11 +74,11 @@ int ledger_note_container(struct ledger_entry *ret, struct engine_api *api,
 {
     json_t *networks = networks_of(api, container->id, reterr);
 
-    return networks == NULL ? -1
-                            : note(ret, api, container->id,
-                                   json_pack("{s:s, s:s, s:o}", "name", container->name, "id",
-                                             container->id, "networks", networks),
-                                   reterr);
+    return networks == nullptr ? -1
+                               : note(ret, api, container->id,
+                                      json_pack("{s:s, s:s, s:o}", "name", container->name, "id",
+                                                container->id, "networks", networks),
+                                      reterr);
 }
 
 int ledger_note_project(struct ledger_entry *ret, struct engine_api *api, const char *project,
@@ -87,7 +87,7 @@ int ledger_note_project(struct ledger_entry *ret, struct engine_api *api, const 
     return note(ret, api, project, json_pack("{s:s}", "name", project), reterr);
 }
 
-/* Returns what was done, or NULL. */
+/* Returns what was done, or nullptr. */
 static const char *put_back(struct engine_api *api, const json_t *record, struct error *reterr)
 {
     const char *id = api_text(record, "id");
@@ -95,21 +95,22 @@ static const char *put_back(struct engine_api *api, const json_t *record, struct
     struct error error = {.text = ""};
 
     if (id[0] == '\0') {
-        return project_remove(api, api_text(record, "name"), reterr) < 0 ? NULL : "was taken down";
+        return project_remove(api, api_text(record, "name"), reterr) < 0 ? nullptr
+                                                                         : "was taken down";
     }
     if (container_inspect(api, id, &container, &error) < 0) {
         if (api->status == API_NOT_FOUND) {
             return "is there no more";
         }
         (void)error_plain(reterr, "%s", error.text);
-        return NULL;
+        return nullptr;
     }
     int joined = networks_join(api, id, api_get(record, "networks"), reterr);
     bool is_well = container.runs && !container.is_paused;
-    if ((!is_well && api_done(api_ask(api, NULL, reterr, "POST /containers/%s/%s", id,
+    if ((!is_well && api_done(api_ask(api, nullptr, reterr, "POST /containers/%s/%s", id,
                                       container.runs ? "unpause" : "start")) < 0) ||
         joined < 0) {
-        return NULL;
+        return nullptr;
     }
     return !is_well ? "runs again" : joined > 0 ? "is in its networks again" : "was as before";
 }
@@ -117,17 +118,17 @@ static const char *put_back(struct engine_api *api, const json_t *record, struct
 /* A file that is no JSON was cut short, and so nothing had been hit yet. */
 static int settle(const char *path, struct arena *arena, FILE *out, struct error *reterr)
 {
-    json_t *record = json_load_file(path, 0, NULL);
+    json_t *record = json_load_file(path, 0, nullptr);
     struct engine_api api = {.arena = arena, .socket = api_text(record, "socket")};
     struct error error = {.text = ""};
     const char *name = utf8_printable(arena, api_text(record, "name"));
     const char *done = name[0] == '\0' ? "" : put_back(&api, record, &error);
 
     json_decref(record);
-    if (done == NULL) {
+    if (done == nullptr) {
         return error_plain(reterr, "cannot put '%s' back: %s", name, error.text);
     }
-    if (out != NULL && done[0] != '\0') {
+    if (out != nullptr && done[0] != '\0') {
         (void)fprintf(out, "'%s', left by an earlier run, %s\n", name, done);
     }
     (void)unlink(path);
@@ -136,12 +137,12 @@ static int settle(const char *path, struct arena *arena, FILE *out, struct error
 
 int ledger_settle(struct ledger_entry *entry, struct arena *arena, struct error *reterr)
 {
-    if (entry->path == NULL) {
+    if (entry->path == nullptr) {
         return 0;
     }
-    int status = settle(entry->path, arena, NULL, reterr);
+    int status = settle(entry->path, arena, nullptr, reterr);
     (void)close(entry->fd);
-    entry->path = NULL;
+    entry->path = nullptr;
     return status;
 }
 
@@ -155,11 +156,11 @@ static int heal_file(const char *path, struct arena *arena, FILE *out, pid_t awa
     if (fd < 0) {
         return 0;
     }
-    json_t *record = json_loadfd(fd, 0, NULL);
+    json_t *record = json_loadfd(fd, 0, nullptr);
     if (lock(fd, awaited != 0 && json_integer_value(api_get(record, "pid")) == awaited) > 0) {
         status = settle(path, arena, out, &error) < 0 ? -1 : 1;
     }
-    if (status < 0 && out != NULL) {
+    if (status < 0 && out != nullptr) {
         (void)fprintf(out, "%s\n  'bascule heal' tries again; to give up, remove %s\n", error.text,
                       path);
     }
@@ -176,8 +177,8 @@ static int heal_all(FILE *out, pid_t awaited)
     arena_init(&arena, 0);
     const char *folder = folder_of(&arena);
     DIR *files = opendir(folder);
-    if (files != NULL) {
-        for (const struct dirent *file; (file = readdir(files)) != NULL;) {
+    if (files != nullptr) {
+        for (const struct dirent *file; (file = readdir(files)) != nullptr;) {
             int status = heal_file(arena_printf(&arena, "%s/%s", folder, file->d_name), &arena, out,
                                    awaited);
             count = count < 0 || status < 0 ? -1 : count + status;
@@ -195,5 +196,5 @@ int ledger_heal(FILE *out)
 
 void ledger_heal_after(pid_t harness)
 {
-    (void)heal_all(NULL, harness);
+    (void)heal_all(nullptr, harness);
 }

@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 struct ledger_entry {
-    const char *path; /* NULL: there is none */
+    const char *path; /* nullptr: there is none */
     int fd;
 };
 
@@ -21,8 +21,8 @@ int ledger_note_project(struct ledger_entry *ret, struct engine_api *api, const 
 /* Puts things back and gives the entry up. Its file stays if that fails. */
 int ledger_settle(struct ledger_entry *entry, struct arena *arena, struct error *reterr);
 
-/* Settles what dead runs have left, and says so on `out` (NULL: nowhere). Returns how many entries
-   there were, or -1 if one is left. */
+/* Settles what dead runs have left, and says so on `out` (nullptr: nowhere). Returns how many
+   entries there were, or -1 if one is left. */
 int ledger_heal(FILE *out);
 /* For the guardian of that process: it also waits until its agents have let go. */
 void ledger_heal_after(pid_t harness);

@@ -3,8 +3,8 @@
 
 json_t *networks_of(struct engine_api *api, const char *id, struct error *reterr)
 {
-    json_t *inspected = api_ask(api, NULL, reterr, "GET /containers/%s/json", id);
-    json_t *networks = inspected == NULL ? NULL : json_object();
+    json_t *inspected = api_ask(api, nullptr, reterr, "GET /containers/%s/json", id);
+    json_t *networks = inspected == nullptr ? nullptr : json_object();
 
     (void)json_object_update(networks, api_get(inspected, "NetworkSettings/Networks"));
     json_decref(inspected);
@@ -53,15 +53,15 @@ static int join(struct engine_api *api, const char *id, const char *name, json_t
 int networks_join(struct engine_api *api, const char *id, json_t *networks, struct error *reterr)
 {
     json_t *present = networks_of(api, id, reterr);
-    int count = present == NULL ? -1 : 0;
+    int count = present == nullptr ? -1 : 0;
     const char *name;
     json_t *endpoint;
 
     json_object_foreach(networks, name, endpoint)
     {
-        if (count >= 0 && json_object_get(present, name) == NULL) {
+        if (count >= 0 && json_object_get(present, name) == nullptr) {
             bool has_joined =
-                join(api, id, name, networks_wish(endpoint, true), &(struct error){0}) == 0 ||
+                join(api, id, name, networks_wish(endpoint, true), &(struct error){}) == 0 ||
                 join(api, id, name, networks_wish(endpoint, false), reterr) == 0;
             count = has_joined ? count + 1 : -1;
         }

@@ -5,7 +5,7 @@
 
 #include "world/container/api.h"
 
-/* Returns its endpoints by the names of their networks, or NULL. */
+/* Returns its endpoints by the names of their networks, or nullptr. */
 json_t *networks_of(struct engine_api *api, const char *id, struct error *reterr);
 
 /* Returns what asks for an endpoint like that one; is_pinned: with its very addresses. */

@@ -31,7 +31,7 @@ const char *project_name(struct arena *arena, const char *file)
 
     (void)gethostname(host, sizeof host - 1);
     const char *whose = arena_printf(arena, "%s %u %s", host, (unsigned)getuid(),
-                                     realpath(file, path) != NULL ? path : file);
+                                     realpath(file, path) != nullptr ? path : file);
     return arena_printf(arena, "bascule-%.8s", sha256_hex(whose, strlen(whose), digest));
 }
 
@@ -59,8 +59,8 @@ static bool run_compose(struct engine_api *api, const char *const *compose,
     pid_t pid = 0;
     int status = -1;
 
-    while (*compose != NULL || *arguments != NULL) {
-        words[count++] = *compose != NULL ? *compose++ : *arguments++;
+    while (*compose != nullptr || *arguments != nullptr) {
+        words[count++] = *compose != nullptr ? *compose++ : *arguments++;
     }
     if (spawn_program(&program, &pid) != 0) {
         return false;
@@ -70,7 +70,7 @@ static bool run_compose(struct engine_api *api, const char *const *compose,
         if (is_interrupted()) {
             (void)kill(-pid, SIGKILL);
         }
-        (void)poll(NULL, 0, STEP_MS);
+        (void)poll(nullptr, 0, STEP_MS);
     }
     guardian_ended(guardian, pid);
     return status == 0;
@@ -82,12 +82,12 @@ const char *const *project_find_compose(struct engine_api *api, struct error *re
         {"docker", "compose"}, {"docker-compose"}, {"podman-compose"}};
     static const char *const *found; /* Some take a second to start. */
 
-    for (size_t i = 0; found == NULL && i < sizeof programs / sizeof programs[0]; i++) {
-        if (run_compose(api, programs[i], (const char *[]){"version", NULL}, -1, NULL)) {
+    for (size_t i = 0; found == nullptr && i < sizeof programs / sizeof programs[0]; i++) {
+        if (run_compose(api, programs[i], (const char *[]){"version", nullptr}, -1, nullptr)) {
             found = programs[i];
         }
     }
-    if (found == NULL) {
+    if (found == nullptr) {
         (void)error_plain(
             reterr, "none of 'docker compose', 'docker-compose' and 'podman-compose' is on PATH");
     }
@@ -98,14 +98,14 @@ int project_up(struct engine_api *api, const struct project *project, struct err
 {
     const char *const *compose = project_find_compose(api, reterr);
     const char *const arguments[] = {"-p", project->name, "-f",      project->file,
-                                     "up", "-d",          "--build", NULL};
+                                     "up", "-d",          "--build", nullptr};
     int64_t from = 0;
 
-    if (compose == NULL) {
+    if (compose == nullptr) {
         return -1;
     }
-    int fd = spawn_lifted(project->log != NULL ? log_tail_open(project->log, &from)
-                                               : fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0));
+    int fd = spawn_lifted(project->log != nullptr ? log_tail_open(project->log, &from)
+                                                  : fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0));
     bool is_up = run_compose(api, compose, arguments, fd, project->guardian);
     (void)close(fd);
     if (is_interrupted()) {
@@ -115,7 +115,7 @@ int project_up(struct engine_api *api, const struct project *project, struct err
                ? 0
                : error_plain(reterr, "%s cannot bring %s up (if it is up already, take it down)%s",
                              compose[0], project->file,
-                             project->log == NULL
+                             project->log == nullptr
                                  ? ""
                                  : utf8_printable(api->arena,
                                                   log_tail_text(api->arena, project->log, from)));
@@ -124,16 +124,16 @@ int project_up(struct engine_api *api, const struct project *project, struct err
 static const char *name_of(const json_t *listed)
 {
     const char *name = json_string_value(json_array_get(api_get(listed, "Names"), 0));
-    return name != NULL ? name : "";
+    return name != nullptr ? name : "";
 }
 
 /* What is listed will be removed, so it is not left to the engine alone to mind the label. */
 static json_t *list(struct engine_api *api, const char *what, const char *name,
                     struct error *reterr)
 {
-    json_t *answer = api_ask(api, NULL, reterr, "GET /%s" OF_PROJECT, what, name);
+    json_t *answer = api_ask(api, nullptr, reterr, "GET /%s" OF_PROJECT, what, name);
     json_t *all = json_is_object(answer) ? api_get(answer, "Volumes") : answer;
-    json_t *sorted = answer == NULL ? NULL : json_array();
+    json_t *sorted = answer == nullptr ? nullptr : json_array();
 
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *item = json_array_get(all, i);
@@ -164,14 +164,14 @@ static void stop_all(struct engine_api *api, const json_t *containers)
         const char *id = api_text(json_array_get(containers, i), "Id");
         pids[i] = fork();
         if (pids[i] == 0) {
-            (void)api_ask(api, NULL, &(struct error){0}, "POST /containers/%s/unpause", id);
-            (void)api_ask(api, NULL, &(struct error){0}, "POST /containers/%s/stop", id);
+            (void)api_ask(api, nullptr, &(struct error){}, "POST /containers/%s/unpause", id);
+            (void)api_ask(api, nullptr, &(struct error){}, "POST /containers/%s/stop", id);
             _exit(0);
         }
     }
     for (size_t i = 0; i < json_array_size(containers); i++) {
         if (pids[i] > 0) {
-            (void)waitpid(pids[i], NULL, 0);
+            (void)waitpid(pids[i], nullptr, 0);
         }
     }
 }
@@ -186,7 +186,7 @@ static int remove_all(struct engine_api *api, const char *what, const char *key,
     for (size_t refused = 0; json_array_size(items) > 0; json_array_remove(items, 0)) {
         struct error error = {.text = ""};
         json_t *item = json_array_get(items, 0);
-        if (api_done(api_ask(api, NULL, &error, "DELETE /%s/%s%s", what, api_text(item, key),
+        if (api_done(api_ask(api, nullptr, &error, "DELETE /%s/%s%s", what, api_text(item, key),
                              how)) == 0 ||
             api->status == API_NOT_FOUND) {
             refused = 0;

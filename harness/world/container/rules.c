@@ -24,7 +24,7 @@ bool rules_are_needed(const struct scenario *scenario)
 /* The filter's socket stays in the network in which it was made. */
 struct packet_filter *rules_enter(const struct container *container, struct error *reterr)
 {
-    struct packet_filter *filter = NULL;
+    struct packet_filter *filter = nullptr;
     char path[64];
 
     if (container->pid == 0 || container->addresses[0] == 0) {
@@ -34,7 +34,7 @@ struct packet_filter *rules_enter(const struct container *container, struct erro
             : container->pid == 0
                 ? "is out of the reach of rules, as in a virtual machine: take 'disconnect'"
                 : "has no network of its own");
-        return NULL;
+        return nullptr;
     }
     (void)snprintf(path, sizeof path, "/proc/%d/ns/net", (int)container->pid);
     int home = open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC);
@@ -103,11 +103,11 @@ static void add_direction(FILE *out, uint32_t number, bool is_in, const struct r
 int rules_drop(struct packet_filter *filter, uint32_t number, const struct rules_way *way,
                const struct fault_parameters *parameters, struct error *reterr)
 {
-    char *commands = NULL;
+    char *commands = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&commands, &length);
 
-    CHECK_MEMORY(out != NULL);
+    CHECK_MEMORY(out != nullptr);
     (void)fprintf(out,
                   "add counter inet bascule n%u\n"
                   "add chain inet bascule c%u { type filter hook input priority 0; }\n"

@@ -19,10 +19,10 @@
 
 /* ---- its body ---- */
 
-/* Returns the text of the body, or NULL if it is not known. */
+/* Returns the text of the body, or nullptr if it is not known. */
 static const char *text_of(const struct exec_line *line)
 {
-    return line->body == NULL && line->has_length && line->length == 0 ? "" : line->body;
+    return line->body == nullptr && line->has_length && line->length == 0 ? "" : line->body;
 }
 
 /* If the end of a text is missing, what was not found may come in it. */
@@ -58,11 +58,11 @@ static bool may_have_body(const struct traffic_request *entry, uint16_t status)
 static void add_body(struct answer_facts *facts, const struct exec_line *line,
                      const struct traffic_request *entry)
 {
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
     const char *text = text_of(line);
     bool is_hollow = is_hash_of_nothing(line);
     uint64_t length = line->length;
-    if (text != NULL) {
+    if (text != nullptr) {
         answer_body_begin(&body, &entry->right);
         if (text[0] != '\0') {
             answer_body_add(&body, text, strlen(text));
@@ -79,7 +79,7 @@ static void add_body(struct answer_facts *facts, const struct exec_line *line,
         answer_body_done(&body);
     }
     facts->length = length < UINT32_MAX ? (uint32_t)length : UINT32_MAX;
-    if (line->type != NULL && (line->has_length || text != NULL)) {
+    if (line->type != nullptr && (line->has_length || text != nullptr)) {
         facts->flags |= ANSWER_TOLD;
     }
     if (is_hollow && may_have_body(entry, line->http_status)) {
@@ -91,7 +91,8 @@ const char *exec_answer_field(struct exec_client *client, const struct exec_line
 {
     const char *field = exec_entry_of(client, line->id)->field;
     const char *text = text_of(line);
-    return text == NULL ? NULL : answer_field(client->settings.arena, text, strlen(text), field);
+    return text == nullptr ? nullptr
+                           : answer_field(client->settings.arena, text, strlen(text), field);
 }
 
 /* ---- where it leads ---- */
@@ -106,7 +107,7 @@ static bool names_host(const char *location)
 static void add_location(struct answer_facts *facts, const struct exec_client *client,
                          const struct exec_line *line, uint16_t node)
 {
-    if (line->location == NULL || line->http_status < 300 || line->http_status >= 400) {
+    if (line->location == nullptr || line->http_status < 300 || line->http_status >= 400) {
         return;
     }
     if (line->location[0] == '\0') {
@@ -131,7 +132,7 @@ struct answer_facts exec_answer_facts(struct exec_client *client, const struct e
     };
     add_body(&facts, line, exec_entry_of(client, line->id));
     add_location(&facts, client, line, node);
-    if (line->encoding != NULL && line->encoding[0] != '\0' &&
+    if (line->encoding != nullptr && line->encoding[0] != '\0' &&
         !text_equal_caseless(line->encoding, "identity")) {
         facts.flags |= ANSWER_ENCODED;
     }

@@ -73,7 +73,7 @@ struct exec_client *exec_client_new(const struct exec_client_settings *settings)
         .media_types = {.arena = settings->arena},
     };
     /* If this fails, no redirect is known to lead to a node. */
-    (void)http_client_targets_init(&client->targets, scenario, NULL, settings->arena, &error);
+    (void)http_client_targets_init(&client->targets, scenario, nullptr, settings->arena, &error);
     for (size_t i = 0; i < scenario->traffic.request_count; i++) {
         client->requests[i] =
             exec_protocol_request(settings->arena, &scenario->traffic.requests[i], settings->run);
@@ -84,7 +84,7 @@ struct exec_client *exec_client_new(const struct exec_client_settings *settings)
     client->callers = ARENA_ARRAY(settings->arena, struct exec_caller, client->caller_count + 1);
     client->request_states = calloc(client->request_count + 1, sizeof *client->request_states);
     client->request_mixes = calloc(client->request_count + 1, sizeof *client->request_mixes);
-    CHECK_MEMORY(client->request_states != NULL && client->request_mixes != NULL);
+    CHECK_MEMORY(client->request_states != nullptr && client->request_mixes != nullptr);
     for (uint16_t i = 0; i < client->instance_count; i++) {
         client->instances[i] = (struct instance){
             .input = {.fd = -1},
@@ -100,17 +100,17 @@ struct exec_client *exec_client_new(const struct exec_client_settings *settings)
 
 struct exec_client *exec_client_free(struct exec_client *client)
 {
-    if (client == NULL) {
-        return NULL;
+    if (client == nullptr) {
+        return nullptr;
     }
     for (uint16_t i = 0; i < client->instance_count; i++) {
         instance_free(&client->instances[i]);
     }
     free(client->request_states);
     free(client->request_mixes);
-    client->request_states = NULL;
-    client->request_mixes = NULL;
-    return NULL;
+    client->request_states = nullptr;
+    client->request_mixes = nullptr;
+    return nullptr;
 }
 
 void exec_client_start(struct exec_client *client)
@@ -192,7 +192,7 @@ nanos exec_client_give(struct exec_client *client, const struct world_request *r
     size_t length = http_client_body_write(&client->requests[mix], request->request, client->line);
     client->request_states[request->request] = REQUEST_OUT;
     client->request_mixes[request->request] = (uint16_t)mix;
-    if (request->filled.path != NULL) {
+    if (request->filled.path != nullptr) {
         say_filled(client, request);
     } else {
         instance_say(&client->instances[request->client], client->line, length);
@@ -247,7 +247,7 @@ bool exec_client_order(struct exec_client *client, uint16_t index, enum client_o
     text_init(&text, line, sizeof line);
     exec_protocol_order(&text, order,
                         order == CLIENT_ORDER_SWITCH ? client->settings.scenario->nodes[node].name
-                                                     : NULL);
+                                                     : nullptr);
     instance_say(instance, line, text.length);
     return true;
 }

@@ -12,7 +12,6 @@
 #include "world/process/guardian.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define EXEC_CLIENT_READY_WITHIN (10 * NANOS_PER_S) /* from the order `start` */
@@ -27,14 +26,14 @@ struct exec_client_settings {
     struct loop *loop;
     struct arena *arena; /* outlives the client */
     const struct scenario *scenario;
-    struct guardian *guardian;      /* NULL: none is needed */
+    struct guardian *guardian;      /* nullptr: none is needed */
     const char *program;            /* absolute path */
-    const char *const *words;       /* its arguments, itself the first, and a NULL after them */
-    const char *const *environment; /* NAME=VALUE each, and a NULL after them */
+    const char *const *words;       /* its arguments, itself the first, and a nullptr after them */
+    const char *const *environment; /* NAME=VALUE each, and a nullptr after them */
     const char *folder;             /* where it runs */
     const char *options;            /* of `start`: a JSON object */
     const char *const *urls;        /* of the nodes, as the client is to ask them */
-    /* For what it writes to stderr, client-N.log from 1; NULL: it goes where ours goes. */
+    /* For what it writes to stderr, client-N.log from 1; nullptr: it goes where ours goes. */
     const char *logs_folder;
     uint32_t run;
     /* Called for SAID, STREAM_EVENT, STREAM_ENDED and PROBLEM; event->at is CLOCK_MONOTONIC. */
@@ -44,7 +43,7 @@ struct exec_client_settings {
 
 /* Starts nothing yet. */
 struct exec_client *exec_client_new(const struct exec_client_settings *settings);
-/* Kills and reaps what still lives; accepts NULL, returns NULL. */
+/* Kills and reaps what still lives; accepts nullptr, returns nullptr. */
 struct exec_client *exec_client_free(struct exec_client *client);
 
 /* Starts the processes; they may be slow to come up, so well before the nodes are ready. */
@@ -64,7 +63,7 @@ nanos exec_client_give(struct exec_client *client, const struct world_request *r
 /* Nothing more is reported of the request. The program hears `cancel` if it understands that. */
 void exec_client_withdraw(struct exec_client *client, uint16_t instance, uint32_t request);
 /* Returns false if the program cannot do that, or has left too many orders unanswered. */
-bool exec_client_order(struct exec_client *client, uint16_t instance, enum client_order_kind order,
+bool exec_client_order(struct exec_client *client, uint16_t index, enum client_order_kind order,
                        uint32_t fault, uint16_t node);
 /* Returns the CLOCK_MONOTONIC time. STREAM_EVENTs follow, with the node that the program names, and
    perhaps one STREAM_ENDED. The program must have the feature. */

@@ -31,7 +31,7 @@ static int node_of(const struct instance *instance, const char *name, uint16_t *
 {
     const struct scenario *scenario = instance->client->settings.scenario;
     *ret = NODE_NONE;
-    if (name == NULL || name[0] == '\0') {
+    if (name == nullptr || name[0] == '\0') {
         return 0;
     }
     for (uint16_t node = 0; node < scenario->node_count; node++) {
@@ -91,23 +91,23 @@ static int end_request(struct instance *instance, const struct exec_line *line,
         return -1;
     }
     client->request_states[id] = REQUEST_ANSWERED;
-    struct answer_facts answer = {.media_type = NULL};
+    struct answer_facts answer = {.media_type = nullptr};
     if (is_answer) {
         answer = exec_answer_facts(client, line, node);
     }
     const struct traffic_request *entry = exec_entry_of(client, id);
-    tell(instance,
-         (struct world_event){.node = node,
-                              .said = {.answer = answer,
-                                       .entry = entry,
-                                       .told = is_answer ? exec_answer_field(client, line) : NULL,
-                                       .kind = is_answer ? SAID_ANSWER : SAID_ERROR,
-                                       .why = is_answer ? NULL : kept_why(client, line->why),
-                                       .body_hash = line->body_hash,
-                                       .has_body_hash = line->has_body_hash,
-                                       .request = id,
-                                       .status = line->http_status,
-                                       .attempts = line->attempts}});
+    tell(instance, (struct world_event){
+                       .node = node,
+                       .said = {.answer = answer,
+                                .entry = entry,
+                                .told = is_answer ? exec_answer_field(client, line) : nullptr,
+                                .kind = is_answer ? SAID_ANSWER : SAID_ERROR,
+                                .why = is_answer ? nullptr : kept_why(client, line->why),
+                                .body_hash = line->body_hash,
+                                .has_body_hash = line->has_body_hash,
+                                .request = id,
+                                .status = line->http_status,
+                                .attempts = line->attempts}});
     return 0;
 }
 
@@ -136,7 +136,7 @@ static int believe(struct instance *instance, const struct exec_line *line, stru
         return wrong(reterr, "it names no node");
     }
     bool is_active = line->event == EXEC_EVENT_ACTIVE;
-    const char *why = is_active ? NULL : kept_why(instance->client, line->why);
+    const char *why = is_active ? nullptr : kept_why(instance->client, line->why);
     tell(instance, (struct world_event){.node = node,
                                         .said = {.kind = is_active ? SAID_ACTIVE : SAID_NODE,
                                                  .why = why,
@@ -271,7 +271,7 @@ void instance_hear(struct instance *instance, const char *line, size_t length)
         complain(instance, line, length, error.text);
         return;
     }
-    if (instance->client->watch != NULL) {
+    if (instance->client->watch != nullptr) {
         instance->client->watch(instance->client->watch_context, &read);
     }
     if (take(instance, &read, &error) < 0) {

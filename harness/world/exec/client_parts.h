@@ -82,7 +82,7 @@ struct exec_client {
     uint16_t *request_mixes;            /* indexes into traffic.requests */
     struct http_client_targets targets; /* the nodes, for redirects to them */
     struct http_client_media_types media_types;
-    void (*watch)(void *context, const struct exec_line *line); /* NULL: nobody does */
+    void (*watch)(void *context, const struct exec_line *line); /* nullptr: nobody does */
     void *watch_context;
     struct exec_caller *callers; /* long-lived ones, by number */
     uint32_t caller_count;

@@ -82,7 +82,7 @@ static void keep_unsent(struct instance *instance, const char *bytes, size_t len
             capacity *= 2;
         }
         char *grown = malloc(capacity);
-        CHECK_MEMORY(grown != NULL);
+        CHECK_MEMORY(grown != nullptr);
         if (instance->unsent_length > 0) {
             memcpy(grown, instance->unsent + instance->unsent_first, instance->unsent_length);
         }
@@ -172,7 +172,7 @@ static void take_lines(struct instance *instance, size_t fresh)
     size_t from = instance->heard_length - fresh;
     while (!instance->broken) {
         char *end = memchr(instance->heard + from, '\n', instance->heard_length - from);
-        if (end == NULL) {
+        if (end == nullptr) {
             break;
         }
         size_t length = (size_t)(end - instance->heard) - begin;
@@ -203,7 +203,7 @@ static void make_room(struct instance *instance)
     size_t capacity =
         instance->heard_capacity == 0 ? (size_t)2 * READ_BYTES : instance->heard_capacity * 2;
     char *grown = realloc(instance->heard, capacity);
-    CHECK_MEMORY(grown != NULL);
+    CHECK_MEMORY(grown != nullptr);
     instance->heard = grown;
     instance->heard_capacity = capacity;
 }
@@ -238,12 +238,12 @@ static void output_ready(struct loop_watch *watch, unsigned events)
 
 /* ---- its log ---- */
 
-/* Returns the path of its log, or NULL if it writes where the harness does. */
+/* Returns the path of its log, or nullptr if it writes where the harness does. */
 static const char *log_path(const struct instance *instance)
 {
     const struct exec_client_settings *settings = &instance->client->settings;
-    return settings->logs_folder == NULL
-               ? NULL
+    return settings->logs_folder == nullptr
+               ? nullptr
                : arena_printf(settings->arena, "%s/client-%u.log", settings->logs_folder,
                               instance->index + 1U);
 }
@@ -252,16 +252,17 @@ static const char *log_path(const struct instance *instance)
 static int open_log(struct instance *instance)
 {
     const char *path = log_path(instance);
-    return path == NULL ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)
-                        : log_tail_open(path, &instance->log_from);
+    return path == nullptr ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)
+                           : log_tail_open(path, &instance->log_from);
 }
 
 /* The last words of a program that was never ready tell why. */
 static const char *last_words(const struct instance *instance)
 {
     const char *path = log_path(instance);
-    return path == NULL ? ""
-                        : log_tail_text(instance->client->settings.arena, path, instance->log_from);
+    return path == nullptr
+               ? ""
+               : log_tail_text(instance->client->settings.arena, path, instance->log_from);
 }
 
 /* ---- its end ---- */
@@ -284,7 +285,7 @@ static void pidfd_ready(struct loop_watch *watch, unsigned events)
 {
     struct instance *instance =
         (struct instance *)(void *)((char *)watch - offsetof(struct instance, pidfd));
-    siginfo_t info = {0};
+    siginfo_t info = {};
     (void)events;
     if (waitid(P_PIDFD, (id_t)watch->fd, &info, WEXITED | WNOHANG | WNOWAIT) < 0 ||
         info.si_pid == 0) {
@@ -292,7 +293,7 @@ static void pidfd_ready(struct loop_watch *watch, unsigned events)
     }
     /* The whole group is killed. What it wrote last is read before its end is reported. */
     kill(-instance->pid, SIGKILL);
-    (void)waitpid(instance->pid, NULL, 0);
+    (void)waitpid(instance->pid, nullptr, 0);
     guardian_ended(instance->client->settings.guardian, instance->pid);
     while (instance->output.fd >= 0 && read_some(instance)) {
     }
@@ -392,7 +393,7 @@ void instance_free(struct instance *instance)
     close_watch(instance, &instance->pidfd);
     if (instance->state != INSTANCE_IDLE && instance->state != INSTANCE_GONE) {
         kill(-instance->pid, SIGKILL);
-        (void)waitpid(instance->pid, NULL, 0);
+        (void)waitpid(instance->pid, nullptr, 0);
         guardian_ended(instance->client->settings.guardian, instance->pid);
         instance->state = INSTANCE_GONE;
     }

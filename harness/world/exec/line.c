@@ -23,21 +23,21 @@ static int misses(struct error *reterr, const char *name, const char *what)
 static const json_t *member(const json_t *object, const char *name)
 {
     const json_t *value = json_object_get(object, name);
-    return json_is_null(value) ? NULL : value;
+    return json_is_null(value) ? nullptr : value;
 }
 
 static int take_text(const json_t *object, const char *name, const char **ret, struct error *reterr)
 {
     const json_t *value = member(object, name);
     *ret = json_string_value(value);
-    return *ret == NULL ? misses(reterr, name, "a string") : 0;
+    return *ret == nullptr ? misses(reterr, name, "a string") : 0;
 }
 
 /* Leaves *ret alone if the member is not there. */
 static int may_take_text(const json_t *object, const char *name, const char **ret,
                          struct error *reterr)
 {
-    return member(object, name) == NULL ? 0 : take_text(object, name, ret, reterr);
+    return member(object, name) == nullptr ? 0 : take_text(object, name, ret, reterr);
 }
 
 static int take_number(const json_t *object, const char *name, uint64_t most, uint64_t *ret,
@@ -117,7 +117,7 @@ static int belief_of(const char *word, enum belief *ret, struct error *reterr)
 
 static int take_belief(const json_t *object, enum belief *ret, struct error *reterr)
 {
-    const char *word = NULL;
+    const char *word = nullptr;
     if (take_text(object, "state", &word, reterr) < 0) {
         return -1;
     }
@@ -129,7 +129,7 @@ static int take_belief(const json_t *object, enum belief *ret, struct error *ret
 static int read_ready(struct exec_line *line, struct error *reterr)
 {
     const json_t *features = member(line->document, "features");
-    if (features == NULL) {
+    if (features == nullptr) {
         return 0;
     }
     if (!json_is_array(features)) {
@@ -137,7 +137,7 @@ static int read_ready(struct exec_line *line, struct error *reterr)
     }
     for (size_t i = 0; i < json_array_size(features); i++) {
         const char *word = json_string_value(json_array_get(features, i));
-        if (word == NULL) {
+        if (word == nullptr) {
             return misses(reterr, "features", "a list of strings");
         }
         for (unsigned bit = 0; bit < CLIENT_FEATURES; bit++) {
@@ -152,16 +152,16 @@ static int digit_of(char character)
 {
     static const char digits[] = "0123456789abcdef";
     const char *found = strchr(digits, character | 0x20);
-    return character == '\0' || found == NULL ? -1 : (int)(found - digits);
+    return character == '\0' || found == nullptr ? -1 : (int)(found - digits);
 }
 
 static int take_hash(struct exec_line *line, struct error *reterr)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
     if (may_take_text(line->document, "body_sha256", &text, reterr) < 0) {
         return -1;
     }
-    if (text == NULL) {
+    if (text == nullptr) {
         return 0;
     }
     bool good = strlen(text) == HASH_DIGITS;
@@ -179,7 +179,7 @@ static int take_hash(struct exec_line *line, struct error *reterr)
 static int take_attempts(struct exec_line *line, struct error *reterr)
 {
     uint64_t attempts = 0;
-    if (member(line->document, "attempts") != NULL &&
+    if (member(line->document, "attempts") != nullptr &&
         take_number(line->document, "attempts", UINT16_MAX, &attempts, reterr) < 0) {
         return -1;
     }
@@ -240,7 +240,7 @@ static int read_active(struct exec_line *line, struct error *reterr)
 
 static int take_order(struct exec_line *line, struct error *reterr)
 {
-    const char *word = NULL;
+    const char *word = nullptr;
     if (take_text(line->document, "op", &word, reterr) < 0) {
         return -1;
     }
@@ -259,7 +259,7 @@ static int read_refused(struct exec_line *line, struct error *reterr)
 
 static int check_status_node(const json_t *node, struct error *reterr)
 {
-    const char *name = NULL;
+    const char *name = nullptr;
     enum belief belief;
     const json_t *latency = member(node, "latency_ms");
     if (!json_is_object(node)) {
@@ -268,7 +268,7 @@ static int check_status_node(const json_t *node, struct error *reterr)
     if (take_text(node, "name", &name, reterr) < 0 || take_belief(node, &belief, reterr) < 0) {
         return -1;
     }
-    if (latency != NULL && (!json_is_number(latency) || json_number_value(latency) < 0)) {
+    if (latency != nullptr && (!json_is_number(latency) || json_number_value(latency) < 0)) {
         return misses(reterr, "latency_ms", "a number, not below 0");
     }
     return 0;
@@ -296,7 +296,7 @@ struct exec_status exec_line_status_node(const struct exec_line *line, size_t in
 {
     const json_t *node = json_array_get(json_object_get(line->document, "nodes"), index);
     const json_t *latency = member(node, "latency_ms");
-    double milliseconds = latency == NULL ? 0 : json_number_value(latency);
+    double milliseconds = latency == nullptr ? 0 : json_number_value(latency);
     struct exec_status status = {
         .node = json_string_value(json_object_get(node, "name")),
         /* An hour is long enough for any client. */
@@ -355,14 +355,14 @@ static const struct {
     [EXEC_EVENT_STATUS] = {"status", read_status},
     [EXEC_EVENT_EVENT] = {"event", read_stream_event},
     [EXEC_EVENT_CLOSED] = {"closed", read_closed},
-    [EXEC_EVENT_PAGE] = {"page", NULL},
+    [EXEC_EVENT_PAGE] = {"page", nullptr},
 };
 
 #define EVENTS (sizeof events / sizeof events[0])
 
 static int read_event(struct exec_line *line, struct error *reterr)
 {
-    const char *word = NULL;
+    const char *word = nullptr;
     if (!json_is_object(line->document)) {
         return error_plain(reterr, "the line is no JSON object");
     }
@@ -372,7 +372,7 @@ static int read_event(struct exec_line *line, struct error *reterr)
     for (size_t i = 0; i < EVENTS; i++) {
         if (text_equal(events[i].word, word)) {
             line->event = (enum exec_event)i;
-            return events[i].read != NULL ? events[i].read(line, reterr) : 0;
+            return events[i].read != nullptr ? events[i].read(line, reterr) : 0;
         }
     }
     return error_plain(reterr, "no event is called so");
@@ -381,7 +381,7 @@ static int read_event(struct exec_line *line, struct error *reterr)
 bool exec_line_is_blank(const char *bytes, size_t length)
 {
     size_t at = encoding_mark_length(bytes, length);
-    while (at < length && strchr(" \t\r", bytes[at]) != NULL && bytes[at] != '\0') {
+    while (at < length && strchr(" \t\r", bytes[at]) != nullptr && bytes[at] != '\0') {
         at++;
     }
     return at == length;
@@ -390,8 +390,8 @@ bool exec_line_is_blank(const char *bytes, size_t length)
 int exec_line_read(struct exec_line *ret, const char *bytes, size_t length, struct error *reterr)
 {
     *ret = (struct exec_line){.document = foreign_json_load(bytes, length)};
-    if (ret->document == NULL) {
-        return error_plain(reterr, length > 0 && memchr(bytes, '\0', length) != NULL
+    if (ret->document == nullptr) {
+        return error_plain(reterr, length > 0 && memchr(bytes, '\0', length) != nullptr
                                        ? "the line has NUL bytes: write UTF-8, not UTF-16"
                                        : "the line is no JSON object");
     }
@@ -405,7 +405,7 @@ int exec_line_read(struct exec_line *ret, const char *bytes, size_t length, stru
 void exec_line_done(struct exec_line *line)
 {
     json_decref(line->document);
-    line->document = NULL;
+    line->document = nullptr;
 }
 
 void exec_line_quote(struct text *text, const char *bytes, size_t length)

@@ -9,7 +9,6 @@
 #include "core/journal/journal.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -37,10 +36,10 @@ struct exec_line {
     enum exec_event event;
     struct json_t *document;
     const char *node; /* NODE and ACTIVE; STATUS: the active one; RESPONSE and EVENT: who served.
-                         NULL: not told */
+                         nullptr: not told */
     const char *type; /* RESPONSE: of the answer's Content-Type; "": it has none */
     const char *location, *encoding, *body; /* RESPONSE likewise, and its text */
-    const char *why;              /* ERROR, NODE, REFUSED, CLOSED: printable, never NULL */
+    const char *why;              /* ERROR, NODE, REFUSED, CLOSED: printable, never nullptr */
     size_t status_nodes;          /* STATUS: see exec_line_status_node */
     uint64_t body_hash;           /* RESPONSE, if has_body_hash: first 8 bytes of the SHA-256 */
     uint64_t length;              /* RESPONSE, if has_length: bytes of the body */

@@ -24,7 +24,7 @@ static json_t *entries_value(const struct page_entries *entries)
 static json_t *words_value(const char *const *words)
 {
     json_t *list = json_array();
-    for (const char *const *word = words; *word != NULL; word++) {
+    for (const char *const *word = words; *word != nullptr; word++) {
         json_array_append_new(list, json_string(*word));
     }
     return list;
@@ -60,7 +60,7 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
         "faults", (int)scenario->fault_count, "onsets", (json_int_t)onsets, "lasts",
         (json_int_t)((scenario->warmup + scenario->duration) / NANOS_PER_MS));
     char *text = json_dumps(options, JSON_COMPACT);
-    CHECK(text != NULL); /* every text of a scenario is UTF-8 */
+    CHECK(text != nullptr); /* every text of a scenario is UTF-8 */
     const char *kept = arena_copy(arena, text, strlen(text));
     free(text);
     json_decref(options);
@@ -70,7 +70,7 @@ const char *exec_page_options(struct arena *arena, const struct scenario *scenar
 static const char *text_of(const struct exec_line *line, const char *name)
 {
     const char *text = json_string_value(json_object_get(line->document, name));
-    return text != NULL ? text : "";
+    return text != nullptr ? text : "";
 }
 
 static nanos time_of(const struct exec_line *line, const char *name)

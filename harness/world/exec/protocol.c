@@ -14,8 +14,8 @@
 static const char *quoted(struct arena *arena, const char *string)
 {
     json_t *value = json_string(string);
-    CHECK(value != NULL); /* every text of a scenario is UTF-8 */
-    size_t length = json_dumpb(value, NULL, 0, JSON_ENCODE_ANY);
+    CHECK(value != nullptr); /* every text of a scenario is UTF-8 */
+    size_t length = json_dumpb(value, nullptr, 0, JSON_ENCODE_ANY);
     char *text = arena_alloc(arena, length + 1);
     (void)json_dumpb(value, text, length, JSON_ENCODE_ANY);
     json_decref(value);
@@ -31,7 +31,7 @@ const char *exec_protocol_start(struct arena *arena, const struct scenario *scen
         CHECK(json_array_append_new(nodes, node) == 0);
     }
     char *text = json_dumps(nodes, JSON_COMPACT);
-    CHECK(text != NULL);
+    CHECK(text != nullptr);
     /* The options as they are: numbers as the scenario spells them. */
     const char *line =
         arena_printf(arena, "{\"op\":\"start\",\"protocol\":%d,\"nodes\":%s,\"options\":%s}\n",
@@ -43,8 +43,8 @@ const char *exec_protocol_start(struct arena *arena, const struct scenario *scen
 
 static const char *headers_of(struct arena *arena, const struct traffic_request *request)
 {
-    bool is_json = request->body != NULL && (request->body[0] == '{' || request->body[0] == '[');
-    const char *text = is_json && scenario_header(request, "Content-Type") == NULL
+    bool is_json = request->body != nullptr && (request->body[0] == '{' || request->body[0] == '[');
+    const char *text = is_json && scenario_header(request, "Content-Type") == nullptr
                            ? ",\"Content-Type\":\"application/json\""
                            : "";
     for (size_t i = 0; i < request->header_count; i++) {
@@ -58,10 +58,10 @@ static const char *headers_of(struct arena *arena, const struct traffic_request 
 struct http_client_body exec_protocol_request(struct arena *arena,
                                               const struct traffic_request *request, uint32_t run)
 {
-    const char *body = request->body == NULL
+    const char *body = request->body == nullptr
                            ? ""
                            : arena_printf(arena, ",\"body\":%s", quoted(arena, request->body));
-    bool wants_body = scenario_right_reads_body(&request->right) || request->field != NULL;
+    bool wants_body = scenario_right_reads_body(&request->right) || request->field != nullptr;
     return http_client_body_cut(
         arena,
         arena_printf(arena,
@@ -77,7 +77,7 @@ const char *exec_protocol_stream(struct arena *arena, uint32_t stream,
 {
     char interval[NANOS_TEXT_MAX];
     const char *path = arena_printf(arena, "%s%cinterval=%s", what->path,
-                                    strchr(what->path, '?') != NULL ? '&' : '?',
+                                    strchr(what->path, '?') != nullptr ? '&' : '?',
                                     nanos_text(what->interval, interval));
     return arena_printf(arena, "{\"op\":\"stream\",\"id\":%u,\"kind\":\"%s\",\"path\":%s}\n",
                         stream, what->kind == STREAM_SSE ? "sse" : "websocket",

@@ -6,7 +6,6 @@
 #include "base/arena.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct event_queue {

@@ -66,7 +66,7 @@ static bool holds_down(const struct injector *injector, const struct injection *
 
 void injector_start_unless_held(struct injector *injector, struct injection *injection)
 {
-    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (const struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (holds_down(injector, i, injection->node)) {
             return;
         }
@@ -111,7 +111,7 @@ static void apply_restart(struct injector *injector, struct injection *injection
     if (injector->settings.scenario->faults[injection->fault].kind == FAULT_UPGRADE) {
         choose_version(injector, injection);
     }
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         i->wants_start |= holds_down(injector, i, injection->node);
     }
     if (is_down && injector->died[injection->node] && !node->may_end) {
@@ -148,17 +148,17 @@ static struct control_behaviour behaviour_of(const struct fault *fault, uint32_t
         .rate_bytes = parameters->rate_bytes,
         .after_commit = parameters->after_commit,
         .spares_preflight = parameters->spare_preflight,
-        .has_body = parameters->body.text != NULL,
+        .has_body = parameters->body.text != nullptr,
         .body_is_json = parameters->body.is_json,
     };
-    _Static_assert(CONTROL_STATUSES_MAX == SCENARIO_STATUSES_MAX, "one limit, two floors");
+    static_assert(CONTROL_STATUSES_MAX == SCENARIO_STATUSES_MAX, "one limit, two floors");
     memcpy(behaviour.statuses, parameters->statuses, sizeof behaviour.statuses);
-    if (parameters->path != NULL) {
+    if (parameters->path != nullptr) {
         size_t length = strlen(parameters->path);
         CHECK(length < sizeof behaviour.path);
         memcpy(behaviour.path, parameters->path, length + 1);
     }
-    if (parameters->body.text != NULL) {
+    if (parameters->body.text != nullptr) {
         size_t length = strlen(parameters->body.text);
         CHECK(length < sizeof behaviour.body);
         memcpy(behaviour.body, parameters->body.text, length + 1);
@@ -193,7 +193,7 @@ static void apply_answer(struct injector *injector, struct injection *injection)
 static bool is_used_service(const struct injector *injector, uint16_t node)
 {
     return node >= injector->settings.scenario->node_count &&
-           injector->settings.ops->is_used != NULL &&
+           injector->settings.ops->is_used != nullptr &&
            injector->settings.ops->is_used(injector->settings.context, node);
 }
 
@@ -280,7 +280,7 @@ static void clear(struct injector *injector, struct injection *injection)
 
 void injector_clear(struct injector *injector, uint32_t fault, uint16_t node)
 {
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->fault == fault && i->node == node && i->stage != STAGE_OVER) {
             clear(injector, i);
         }
@@ -290,7 +290,7 @@ void injector_clear(struct injector *injector, uint32_t fault, uint16_t node)
 nanos injector_deadline(const struct injector *injector)
 {
     nanos deadline = partition_is_due(injector) ? 0 : NANOS_NEVER;
-    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (const struct injection *i = injector->first; i != nullptr; i = i->next) {
         deadline = nanos_min(deadline, i->kill_at);
     }
     return deadline;
@@ -299,7 +299,7 @@ nanos injector_deadline(const struct injector *injector)
 void injector_poll(struct injector *injector, nanos now)
 {
     partition_poll(injector);
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->kill_at <= now) {
             i->kill_at = NANOS_NEVER;
             injector_node_signal(injector, i->node, SIGKILL);
@@ -331,7 +331,7 @@ static bool is_to_release(const struct injector *injector, const struct injectio
 
 void injector_release(struct injector *injector)
 {
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (is_to_release(injector, i)) {
             clear(injector, i);
         }
@@ -341,7 +341,7 @@ void injector_release(struct injector *injector)
 uint32_t injector_awaited(const struct injector *injector)
 {
     uint32_t awaited = 0;
-    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (const struct injection *i = injector->first; i != nullptr; i = i->next) {
         awaited += i->stage == STAGE_CLEAR || i->stage == STAGE_CONTINUE ||
                    (i->stage == STAGE_STOP && i->continue_when_stopped);
     }
@@ -350,7 +350,7 @@ uint32_t injector_awaited(const struct injector *injector)
 
 bool injector_is_restarting(const struct injector *injector)
 {
-    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (const struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->stage == STAGE_EXIT || i->stage == STAGE_START) {
             return true;
         }

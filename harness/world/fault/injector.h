@@ -11,7 +11,6 @@
 #include "world/process/supervisor.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A stub that was asked to terminate and has not ended by then is killed; a command has its own
@@ -27,25 +26,25 @@ struct injector_ops {
     enum process_state (*state)(void *context, uint16_t node);
     void (*start)(void *context, uint16_t node);
     /* From its next start on the node runs the version of that upgrade, with FAULT_NONE its own.
-       NULL: nodes have no versions. */
+       nullptr: nodes have no versions. */
     void (*choose_version)(void *context, uint16_t node, uint32_t fault);
     bool (*signal)(void *context, uint16_t node, int signal);
     /* Both: the order's sequence, 0 if it cannot be taken. */
     uint64_t (*order)(void *context, uint16_t node, struct control_order *order);
     uint64_t (*order_proxy)(void *context, struct proxy_order *order);
     uint64_t (*hits)(void *context, uint16_t node, uint32_t fault); /* of a fault of the answer */
-    /* Returns whether a connection to the service had carried bytes. NULL: there are no
+    /* Returns whether a connection to the service had carried bytes. nullptr: there are no
        services. */
     bool (*is_used)(void *context, uint16_t service);
     int (*drop)(void *context, uint32_t rule, uint16_t node,
                 const struct fault_parameters *parameters, struct error *reterr);
-    /* As resolver_move. NULL: there are no names. */
+    /* As resolver_move. nullptr: there are no names. */
     uint64_t (*move_name)(void *context, const struct host *host, uint16_t node);
     /* groups: one a node. */
     int (*part)(void *context, uint32_t rule, const uint8_t *groups, enum direction direction,
                 struct error *reterr);
     int (*pass)(void *context, uint32_t rule, uint64_t *ret_packets, struct error *reterr);
-    /* As disks.h and private_folder.h tell. NULL: no node is a program. */
+    /* As disks.h and private_folder.h tell. nullptr: no node is a program. */
     void (*spoil_disk)(void *context, uint32_t fault, uint16_t node);
     uint64_t (*mend_disk)(void *context, uint32_t fault, uint16_t node, uint64_t *ret_hidden);
     int (*empty_folder)(void *context, uint16_t node, struct error *reterr);

@@ -46,7 +46,7 @@ static bool ends_with_process(const struct injector *injector, const struct inje
    was ended by something else than SIGKILL. */
 static bool is_planned(const struct injector *injector, const struct process_event *event)
 {
-    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (const struct injection *i = injector->first; i != nullptr; i = i->next) {
         bool ends_it = i->node == event->node && i->stage == STAGE_EXIT;
         if (ends_it && (event->signal == SIGKILL || injection_kind(injector, i) != FAULT_KILL)) {
             return true;
@@ -60,7 +60,7 @@ static void injection_saw_exit(struct injector *injector, struct injection *inje
 {
     if (injection->stage == STAGE_EXIT && !planned) {
         injection_failed(injector, injection, "the process had ended by itself before");
-    } else if (injection->stage == STAGE_EXIT && event->escaped != NULL) {
+    } else if (injection->stage == STAGE_EXIT && event->escaped != nullptr) {
         injection_failed(
             injector, injection,
             arena_printf(injector->settings.arena, "the process ended, but %s", event->escaped));
@@ -90,8 +90,8 @@ static void tell_death(struct injector *injector, const struct process_event *ev
 static void saw_exit(struct injector *injector, const struct process_event *event)
 {
     bool planned = is_planned(injector, event);
-    struct injection *restart = NULL;
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    struct injection *restart = nullptr;
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->node != event->node || i->stage == STAGE_OVER || injection_is_between(injector, i)) {
             continue;
         }
@@ -105,7 +105,7 @@ static void saw_exit(struct injector *injector, const struct process_event *even
     if (!planned && event->was_ready) {
         tell_death(injector, event);
     }
-    if (restart != NULL) {
+    if (restart != nullptr) {
         injector_start_unless_held(injector, restart);
     }
 }
@@ -134,10 +134,10 @@ static void injection_saw_ready(struct injector *injector, struct injection *inj
 static bool ends_while_starting(struct injector *injector, uint16_t node)
 {
     bool ends = false;
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         ends = ends || (i->node == node && i->stage == STAGE_EXIT);
     }
-    for (struct injection *i = injector->first; ends && i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; ends && i != nullptr; i = i->next) {
         if (i->node == node && i->stage == STAGE_START) {
             i->stage = STAGE_HOLDS;
         }
@@ -150,7 +150,7 @@ static void saw_not_ready(struct injector *injector, const struct process_event 
     if (ends_while_starting(injector, event->node)) {
         return;
     }
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->node == event->node && i->stage == STAGE_START) {
             injection_failed(injector, i, event->text);
         }
@@ -162,7 +162,7 @@ static void saw_not_ready(struct injector *injector, const struct process_event 
 static void saw_stop(struct injector *injector, struct injection *injection,
                      const struct process_event *event)
 {
-    if (event->escaped != NULL) {
+    if (event->escaped != nullptr) {
         injector_node_signal(injector, injection->node, SIGCONT);
         injection_failed(injector, injection,
                          arena_printf(injector->settings.arena,
@@ -211,7 +211,7 @@ void injector_see(struct injector *injector, const struct process_event *event)
         saw_not_ready(injector, event);
         return;
     }
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->node == event->node && i->stage != STAGE_OVER &&
             !injection_is_between(injector, i)) {
             injection_saw(injector, i, event);

@@ -34,12 +34,12 @@ void injector_see_connected(struct injector *injector, uint16_t node, nanos at, 
 {
     struct injection *oldest = injector->first;
 
-    while (oldest != NULL && !is_on(injector, oldest, node)) {
+    while (oldest != nullptr && !is_on(injector, oldest, node)) {
         oldest = oldest->next;
     }
-    if (oldest != NULL && is_connected) {
+    if (oldest != nullptr && is_connected) {
         injection_over(injector, oldest, at, CONFIRMED_BY_INSPECT, 0);
-    } else if (oldest != NULL) {
+    } else if (oldest != nullptr) {
         oldest->stage = oldest->stage == STAGE_ACK ? STAGE_HOLDS : oldest->stage;
         injection_effective(injector, oldest, at, CONFIRMED_BY_INSPECT);
     }

@@ -18,7 +18,7 @@ void disk_apply(struct injector *injector, struct injection *injection)
 
 void injector_see_disk(struct injector *injector, uint32_t fault, uint16_t node)
 {
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->fault == fault && i->node == node) {
             i->stage = STAGE_HOLDS;
             injection_effective(injector, i, injector_now(injector), CONFIRMED_BY_CALL);

@@ -10,8 +10,8 @@ static const struct fault *fault_of(const struct injector *injector,
 
 static struct injection *latest_move(const struct injector *injector, const struct host *host)
 {
-    struct injection *latest = NULL;
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    struct injection *latest = nullptr;
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->stage == STAGE_HOLDS && fault_of(injector, i)->parameters.host == host) {
             latest = i;
         }
@@ -29,8 +29,8 @@ static void set_stage(struct injector *injector, struct injection *injection,
     const struct injection *after = latest_move(injector, host);
     uint64_t asked = injector->settings.ops->move_name(
         injector->settings.context, host,
-        after != NULL ? fault_of(injector, after)->parameters.to : host->node);
-    if (before != NULL && !injector->are_callers_gone) {
+        after != nullptr ? fault_of(injector, after)->parameters.to : host->node);
+    if (before != nullptr && !injector->are_callers_gone) {
         before->look_ups += asked;
     }
 }
@@ -41,7 +41,7 @@ void name_apply(struct injector *injector, struct injection *injection)
     struct injection *earlier;
     /* A move for good is the end of all before it. */
     while (fault->hold == NANOS_NEVER &&
-           (earlier = latest_move(injector, fault->parameters.host)) != NULL) {
+           (earlier = latest_move(injector, fault->parameters.host)) != nullptr) {
         name_clear(injector, earlier);
     }
     injection->was_up = true;
@@ -63,7 +63,7 @@ void injector_end_callers(struct injector *injector)
 
     for (size_t i = 0; i < scenario->host_count; i++) {
         struct injection *move = latest_move(injector, &scenario->hosts[i]);
-        if (move != NULL) {
+        if (move != nullptr) {
             set_stage(injector, move, STAGE_HOLDS);
         }
     }

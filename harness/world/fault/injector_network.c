@@ -68,7 +68,7 @@ void wire_clear(struct injector *injector, struct injection *injection)
 
 void injector_see_proxy(struct injector *injector, const struct proxy_event *event)
 {
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         bool of_wire = fault_kind_class(injection_kind(injector, i)) == FAULT_CLASS_WIRE;
         bool of_order = i->sequence == event->sequence || i->set_sequence == event->sequence;
         if (!of_wire || event->kind != PROXY_EVENT_ACK || !of_order) {

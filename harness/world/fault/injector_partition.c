@@ -23,12 +23,12 @@ void partition_apply(struct injector *injector, struct injection *injection)
 static const uint8_t *groups_of(struct injector *injector, uint32_t fault)
 {
     const struct scenario *scenario = injector->settings.scenario;
-    if (scenario->faults[fault].parameters.groups != NULL) {
+    if (scenario->faults[fault].parameters.groups != nullptr) {
         return scenario->faults[fault].parameters.groups;
     }
     uint8_t *groups = ARENA_ARRAY(injector->settings.arena, uint8_t, scenario->node_count);
     memset(groups, 1, scenario->node_count);
-    for (const struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (const struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->fault == fault && i->stage == STAGE_GATHER) {
             groups[i->node] = 0;
         }
@@ -51,13 +51,13 @@ static void begin(struct injector *injector, struct injection *first)
     first->has_rule = part(injector, first, &error) == 0;
     nanos at = injector_now(injector);
     const char *why = first->has_rule
-                          ? NULL
+                          ? nullptr
                           : arena_copy(injector->settings.arena, error.text, strlen(error.text));
-    for (struct injection *i = first; i != NULL; i = i->next) {
+    for (struct injection *i = first; i != nullptr; i = i->next) {
         if (i->fault != first->fault || i->stage != STAGE_GATHER) {
             continue;
         }
-        if (why != NULL) {
+        if (why != nullptr) {
             injection_failed(injector, i, why);
             continue;
         }
@@ -69,15 +69,15 @@ static void begin(struct injector *injector, struct injection *first)
 bool partition_is_due(const struct injector *injector)
 {
     const struct injection *i = injector->first;
-    while (i != NULL && i->stage != STAGE_GATHER) {
+    while (i != nullptr && i->stage != STAGE_GATHER) {
         i = i->next;
     }
-    return i != NULL;
+    return i != nullptr;
 }
 
 void partition_poll(struct injector *injector)
 {
-    for (struct injection *i = injector->first; i != NULL; i = i->next) {
+    for (struct injection *i = injector->first; i != nullptr; i = i->next) {
         if (i->stage == STAGE_GATHER) {
             begin(injector, i);
         }
@@ -93,10 +93,10 @@ void partition_clear(struct injector *injector, struct injection *injection)
     uint64_t packets = 0;
     struct injection *holder = injector->first;
     partition_poll(injector);
-    while (holder != NULL && !(holder->fault == injection->fault && holder->has_rule)) {
+    while (holder != nullptr && !(holder->fault == injection->fault && holder->has_rule)) {
         holder = holder->next;
     }
-    if (holder != NULL) {
+    if (holder != nullptr) {
         holder->has_rule = false;
         if (injector->settings.ops->pass(injector->settings.context, packets_rule(injector, holder),
                                          &packets, &error) < 0) {

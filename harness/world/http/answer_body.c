@@ -4,7 +4,6 @@
 #include "base/text.h"
 #include "world/http/json_field.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,9 +16,9 @@ enum {
 
 void answer_body_begin(struct answer_body *body, const struct right_answer *right)
 {
-    bool is_asked_for = right != NULL && scenario_right_reads_body(right);
+    bool is_asked_for = right != nullptr && scenario_right_reads_body(right);
 
-    body->right = is_asked_for ? right : NULL;
+    body->right = is_asked_for ? right : nullptr;
     body->length = 0;
     body->sign_count = 0;
     body->ends_as_asked = false;
@@ -37,7 +36,7 @@ static void keep(struct answer_body *body, const char *bytes, size_t length)
             room *= 2;
         }
         body->kept = realloc(body->kept, room);
-        CHECK_MEMORY(body->kept != NULL);
+        CHECK_MEMORY(body->kept != nullptr);
         body->kept_max = room;
     }
     memcpy(body->kept + body->length, bytes, length);
@@ -74,7 +73,7 @@ static void sniff(struct answer_body *body, const char *bytes, size_t length)
 
 void answer_body_add(struct answer_body *body, const char *bytes, size_t length)
 {
-    if ((body->right != NULL || body->field != NULL) &&
+    if ((body->right != nullptr || body->field != nullptr) &&
         body->length + length <= ANSWER_BODY_KEPT_MAX) {
         keep(body, bytes, length);
     }
@@ -107,10 +106,10 @@ bool answer_body_shows_end(const struct answer_body *body, uint16_t status, cons
 
 static bool is_text(const char *media_type)
 {
-    return media_type != NULL &&
+    return media_type != nullptr &&
            (strncmp(media_type, "text/", strlen("text/")) == 0 ||
-            strstr(media_type, "/xml") != NULL || strstr(media_type, "+xml") != NULL ||
-            strstr(media_type, "/javascript") != NULL);
+            strstr(media_type, "/xml") != nullptr || strstr(media_type, "+xml") != nullptr ||
+            strstr(media_type, "/javascript") != nullptr);
 }
 
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,
@@ -132,15 +131,15 @@ static bool find_text(struct answer_body *body, const char *text)
     while (end > body->kept && text_is_json_blank(end[-1])) {
         end--;
     }
-    body->ends_as_asked = found != NULL && found + strlen(text) >= end;
-    return found != NULL;
+    body->ends_as_asked = found != nullptr && found + strlen(text) >= end;
+    return found != nullptr;
 }
 
 static bool has_field(const struct answer_body *body, const char *path)
 {
     bool holds = false;
 
-    (void)json_field(NULL, body->kept, (size_t)body->length, path, &holds);
+    (void)json_field(nullptr, body->kept, (size_t)body->length, path, &holds);
     return holds;
 }
 
@@ -149,9 +148,10 @@ enum body_judgement answer_body_judge(struct answer_body *body)
     const struct right_answer *right = body->right;
     enum body_judgement judgement = BODY_UNJUDGED;
 
-    if (right != NULL && body->length <= ANSWER_BODY_KEPT_MAX) {
-        bool is_right = body->length > 0 && (right->has == NULL || find_text(body, right->has)) &&
-                        (right->field == NULL || has_field(body, right->field));
+    if (right != nullptr && body->length <= ANSWER_BODY_KEPT_MAX) {
+        bool is_right = body->length > 0 &&
+                        (right->has == nullptr || find_text(body, right->has)) &&
+                        (right->field == nullptr || has_field(body, right->field));
         judgement = is_right ? BODY_RIGHT : BODY_WRONG;
     }
     if (body->kept_max > LASTING_BYTES) {
@@ -163,6 +163,6 @@ enum body_judgement answer_body_judge(struct answer_body *body)
 void answer_body_done(struct answer_body *body)
 {
     free(body->kept);
-    body->kept = NULL;
+    body->kept = nullptr;
     body->kept_max = 0;
 }

@@ -7,7 +7,6 @@
 #include "scenario/scenario.h"
 #include "world/http/json_syntax.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -19,8 +18,8 @@ enum {
 
 /* All zero before the first use. */
 struct answer_body {
-    const struct right_answer *right; /* NULL: nobody asks what it holds, and it is not kept */
-    const char *field;                /* not NULL: it is kept for a register */
+    const struct right_answer *right; /* nullptr: nobody asks what it holds, and it is not kept */
+    const char *field;                /* not nullptr: it is kept for a register */
     uint64_t length;
     char signs[ANSWER_BODY_SIGNS]; /* its first characters, blanks apart */
     uint8_t sign_count;
@@ -31,7 +30,7 @@ struct answer_body {
     size_t kept_max; /* bytes that there is room for */
 };
 
-/* right NULL, or without `has` and `field`: it will not be judged. */
+/* right nullptr, or without `has` and `field`: it will not be judged. */
 void answer_body_begin(struct answer_body *body, const struct right_answer *right);
 void answer_body_add(struct answer_body *body, const char *bytes, size_t length);
 /* Returns whether the body is empty, or JSON that holds nothing: [], {} or null. Blanks do not

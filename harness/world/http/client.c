@@ -51,12 +51,12 @@ static void make_messages(struct http_client *client)
     for (size_t i = 0; i < client->message_count; i++) {
         struct http_client_message *message = &client->messages[i];
         bool is_probe = i == traffic->request_count;
-        const struct traffic_request *request = is_probe ? NULL : &traffic->requests[i];
+        const struct traffic_request *request = is_probe ? nullptr : &traffic->requests[i];
         http_client_message_init(message, arena, request,
                                  scenario_keeps_connection(client->settings.scenario, request));
         message->keyed = !is_probe && client->settings.scenario->client.idempotency_key &&
                          traffic->requests[i].method == METHOD_POST &&
-                         scenario_header(&traffic->requests[i], "Idempotency-Key") == NULL;
+                         scenario_header(&traffic->requests[i], "Idempotency-Key") == nullptr;
         message->list = http_client_attempt_lines(arena, message);
         if (message->body.length_max > client->ground.body_max) {
             client->ground.body_max = message->body.length_max;
@@ -91,7 +91,7 @@ static struct http_client_message make_question(struct arena *arena,
         headers[question.header_count++] = like->headers[i];
     }
     for (size_t i = 0; i < (method == METHOD_POST ? 3U : 2U); i++) {
-        if (scenario_header(like, ours[i].name) == NULL) {
+        if (scenario_header(like, ours[i].name) == nullptr) {
             headers[question.header_count++] = ours[i];
         }
     }
@@ -104,8 +104,8 @@ static void make_questions(struct http_client *client, struct http_client_messag
                            const struct traffic_request *like)
 {
     for (int fresh = 0; fresh < 2; fresh++) {
-        messages[0][fresh] = make_question(&client->arena, like, METHOD_GET, NULL, fresh);
-        messages[1][fresh] = make_question(&client->arena, like, METHOD_POST, NULL, fresh);
+        messages[0][fresh] = make_question(&client->arena, like, METHOD_GET, nullptr, fresh);
+        messages[1][fresh] = make_question(&client->arena, like, METHOD_POST, nullptr, fresh);
     }
 }
 
@@ -159,13 +159,13 @@ struct http_client *http_client_new(const struct http_client_settings *settings,
 {
     const struct scenario *scenario = settings->scenario;
     /* TLS costs milliseconds to set up. */
-    if (curl_global_init(settings->tls != NULL ? CURL_GLOBAL_SSL : CURL_GLOBAL_NOTHING) !=
+    if (curl_global_init(settings->tls != nullptr ? CURL_GLOBAL_SSL : CURL_GLOBAL_NOTHING) !=
         CURLE_OK) {
         (void)error_plain(reterr, "cannot start libcurl");
-        return NULL;
+        return nullptr;
     }
     struct http_client *client = calloc(1, sizeof *client);
-    CHECK_MEMORY(client != NULL);
+    CHECK_MEMORY(client != nullptr);
     client->settings = *settings;
     arena_init(&client->arena, 0);
     client->process_count = scenario->process_count;
@@ -173,9 +173,9 @@ struct http_client *http_client_new(const struct http_client_settings *settings,
                            (scenario->client.instances + 1U) * (client->process_count + 1));
     client->handshakes = (struct http_client_handshakes){
         .pools = &client->pools,
-        .queues = settings->tls == NULL ? NULL
-                                        : ARENA_ARRAY(&client->arena, struct http_client_queue,
-                                                      client->pools.pair_count),
+        .queues = settings->tls == nullptr ? nullptr
+                                           : ARENA_ARRAY(&client->arena, struct http_client_queue,
+                                                         client->pools.pair_count),
         .deadline = NANOS_NEVER,
     };
     client->had_caller = ARENA_ARRAY(&client->arena, bool, client->pools.pair_count);
@@ -188,10 +188,10 @@ struct http_client *http_client_new(const struct http_client_settings *settings,
         .run = settings->run,
         .began = (uint64_t)(today.tv_sec * NANOS_PER_S + today.tv_nsec),
         .tls = settings->tls,
-        .sha256 = EVP_MD_fetch(NULL, "SHA256", NULL),
+        .sha256 = EVP_MD_fetch(nullptr, "SHA256", nullptr),
         .targets = &client->targets,
     };
-    CHECK(client->ground.sha256 != NULL);
+    CHECK(client->ground.sha256 != nullptr);
     make_messages(client);
     make_events_message(client);
     make_all_questions(client);
@@ -208,12 +208,12 @@ void http_client_tell_media_types(struct http_client *client, struct arena *aren
 
 struct http_client *http_client_free(struct http_client *client)
 {
-    if (client == NULL) {
-        return NULL;
+    if (client == nullptr) {
+        return nullptr;
     }
-    for (struct http_client_attempt *attempt = client->newest; attempt != NULL;
+    for (struct http_client_attempt *attempt = client->newest; attempt != nullptr;
          attempt = attempt->older) {
-        if (attempt->pool != NULL) {
+        if (attempt->pool != nullptr) {
             http_client_pools_abandon(attempt);
         }
         http_client_attempt_free(attempt);
@@ -223,13 +223,13 @@ struct http_client *http_client_free(struct http_client *client)
     arena_done(&client->arena);
     free(client);
     curl_global_cleanup();
-    return NULL;
+    return nullptr;
 }
 
 static struct http_client_attempt *take_attempt(struct http_client *client)
 {
     struct http_client_attempt *attempt = client->ground.idle.first;
-    if (attempt != NULL) {
+    if (attempt != nullptr) {
         http_client_list_remove(attempt);
         return attempt;
     }
@@ -241,18 +241,18 @@ static struct http_client_attempt *take_attempt(struct http_client *client)
 
 static void give_back(struct http_client *client, struct http_client_attempt *attempt)
 {
-    if (attempt->sink == NULL) {
+    if (attempt->sink == nullptr) {
         id_map_remove(&client->under_way, attempt->what.ref.id);
     }
     http_client_list_remove(attempt);
-    http_client_list_insert(&client->ground.idle, NULL, attempt);
+    http_client_list_insert(&client->ground.idle, nullptr, attempt);
     client->in_flight--;
 }
 
 static const struct http_client_message *message_of(const struct http_client *client,
                                                     const struct traffic_request *what)
 {
-    if (what == NULL) {
+    if (what == nullptr) {
         return &client->messages[client->message_count - 1];
     }
     ptrdiff_t index = what - client->settings.scenario->traffic.requests;
@@ -287,7 +287,7 @@ static void await_connection(struct http_client *client, struct http_client_atte
         return;
     }
     struct http_client_attempt *after = client->connecting.last;
-    while (after != NULL && after->what.connect_limit > attempt->what.connect_limit) {
+    while (after != nullptr && after->what.connect_limit > attempt->what.connect_limit) {
         after = after->previous;
     }
     http_client_list_insert(&client->connecting, after, attempt);
@@ -299,7 +299,7 @@ static void close_what_probes_opened(struct http_client *client, const struct wo
 {
     size_t pair = pair_of(client, what->client, what->node);
 
-    if (what->what != NULL && what->node != NODE_NONE && !client->had_caller[pair] &&
+    if (what->what != nullptr && what->node != NODE_NONE && !client->had_caller[pair] &&
         client->settings.scenario->nodes[what->node].kind != NODE_STUB) {
         client->had_caller[pair] = true;
         http_client_pools_drop(&client->pools, pair);
@@ -311,10 +311,10 @@ nanos http_client_start(struct http_client *client, const struct world_attempt *
     struct http_client_attempt *attempt = take_attempt(client);
 
     close_what_probes_opened(client, what);
-    attempt->sink = NULL;
+    attempt->sink = nullptr;
     attempt->is_question = false;
-    attempt->own_body = NULL;
-    attempt->last_id_line = NULL;
+    attempt->own_body = nullptr;
+    attempt->last_id_line = nullptr;
     http_client_attempt_prepare(attempt, what, message_of(client, what->what),
                                 http_client_targets_seen(&client->targets, what->node));
     id_map_add(&client->under_way, what->ref.id, attempt);
@@ -345,7 +345,8 @@ static void start_held(struct http_client *client, nanos now)
     struct http_client_attempt *attempt;
     client->handshakes.deadline = NANOS_NEVER;
     for (size_t pair = 0; pair < client->pools.pair_count; pair++) {
-        while ((attempt = http_client_handshakes_release(&client->handshakes, pair, now)) != NULL) {
+        while ((attempt = http_client_handshakes_release(&client->handshakes, pair, now)) !=
+               nullptr) {
             end_hold(client, attempt);
             await_connection(client, attempt);
             (void)http_client_pools_start(&client->pools, pair, attempt);
@@ -356,13 +357,13 @@ static void start_held(struct http_client *client, nanos now)
 bool http_client_cancel(struct http_client *client, struct attempt_ref ref)
 {
     struct http_client_attempt *attempt = id_map_find(&client->under_way, ref.id);
-    CHECK(attempt != NULL);
+    CHECK(attempt != nullptr);
     bool sent = attempt->sent;
 
     if (attempt->held_since != 0) {
         end_hold(client, attempt);
     }
-    if (attempt->pool != NULL) {
+    if (attempt->pool != nullptr) {
         http_client_pools_abandon(attempt);
     }
     give_back(client, attempt);
@@ -384,19 +385,19 @@ struct http_client_attempt *http_client_open(struct http_client *client,
     struct http_client_attempt *attempt = take_attempt(client);
 
     attempt->sink = opening->sink;
-    attempt->is_question = question != NULL;
+    attempt->is_question = question != nullptr;
     attempt->last_id_line = opening->last_id_line;
-    attempt->own_body = question != NULL ? question->body : NULL;
-    if (question == NULL) {
+    attempt->own_body = question != nullptr ? question->body : nullptr;
+    if (question == nullptr) {
         http_client_attempt_prepare(attempt, &what, &client->events,
                                     http_client_targets_seen(&client->targets, what.node));
     } else {
         bool posts = question->method == METHOD_POST;
         const struct http_client_message *message =
-            question->get != NULL
+            question->get != nullptr
                 ? &client->gets[question->get - client->settings.scenario->traffic.requests]
                 : &client->questions[question->headers][posts][question->fresh];
-        attempt->path = NULL; /* another one may stand where the last one stood */
+        attempt->path = nullptr; /* another one may stand where the last one stood */
         http_client_attempt_prepare(attempt, &what, message,
                                     http_client_targets_own(&client->targets, what.node));
     }
@@ -404,8 +405,8 @@ struct http_client_attempt *http_client_open(struct http_client *client,
     await_connection(client, attempt);
     *ret_started =
         http_client_pools_start(&client->pools,
-                                question == NULL ? pair_of(client, what.client, what.node)
-                                                 : pair_of_questions(client, what.node),
+                                question == nullptr ? pair_of(client, what.client, what.node)
+                                                    : pair_of_questions(client, what.node),
                                 attempt);
     return attempt;
 }
@@ -417,8 +418,8 @@ const char *http_client_refusal(const struct http_client_attempt *attempt)
 
 void http_client_close(struct http_client *client, struct http_client_attempt *attempt)
 {
-    CHECK(attempt->sink != NULL);
-    if (attempt->pool != NULL) {
+    CHECK(attempt->sink != nullptr);
+    if (attempt->pool != nullptr) {
         http_client_pools_abandon(attempt);
     }
     give_back(client, attempt);
@@ -431,11 +432,11 @@ void http_client_drop(struct http_client *client, uint16_t client_index, uint16_
 
 nanos http_client_deadline(const struct http_client *client)
 {
-    if (client->ground.told.first != NULL || client->pools.sockets.resting != NULL) {
+    if (client->ground.told.first != nullptr || client->pools.sockets.resting != nullptr) {
         return 0;
     }
     nanos timer = nanos_min(client->pools.timer, client->handshakes.deadline);
-    if (client->connecting.first == NULL) {
+    if (client->connecting.first == nullptr) {
         return timer;
     }
     return nanos_min(timer, client->connecting.first->what.connect_limit);
@@ -458,7 +459,7 @@ static void report_first(struct http_client *client)
     if (attempt->headers_untold) {
         struct world_event headers = http_client_attempt_headers(attempt);
         attempt->headers_untold = false;
-        if (attempt->pool != NULL) {
+        if (attempt->pool != nullptr) {
             http_client_list_remove(attempt);
         }
         settings->report(settings->context, &headers);
@@ -466,12 +467,12 @@ static void report_first(struct http_client *client)
     }
     struct world_event end = attempt->end;
     const struct http_client_sink *sink = attempt->sink;
-    if (sink == NULL && attempt->target->place->is_tls && !attempt->sent) {
+    if (sink == nullptr && attempt->target->place->is_tls && !attempt->sent) {
         http_client_handshakes_failed(&client->handshakes,
                                       pair_of(client, attempt->what.client, attempt->what.node));
     }
     give_back(client, attempt);
-    if (sink != NULL) {
+    if (sink != nullptr) {
         sink->ended(sink->context, end.attempt.outcome, end.at);
         return;
     }
@@ -482,14 +483,14 @@ void http_client_poll(struct http_client *client, nanos now)
 {
     http_client_sockets_go_on(&client->pools.sockets);
     http_client_pools_run(&client->pools, now);
-    while (client->connecting.first != NULL &&
+    while (client->connecting.first != nullptr &&
            client->connecting.first->what.connect_limit <= now) {
         judge_connection(client, client->connecting.first);
     }
     if (client->handshakes.deadline != NANOS_NEVER) {
         start_held(client, now);
     }
-    while (client->ground.told.first != NULL) {
+    while (client->ground.told.first != nullptr) {
         report_first(client);
     }
 }

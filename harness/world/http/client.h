@@ -26,7 +26,6 @@
 #include "world/network/node_places.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct http_client;
@@ -36,8 +35,8 @@ struct tls_client;
 /* Takes an answer piece by piece, as it comes. It may have no end. */
 struct http_client_sink {
     /* These two are called from inside the loop's wait and may only write down what came. If one
-       returns false, that was enough, and the answer ends as TRUNCATED. content_type is NULL if the
-       answer names none. */
+       returns false, that was enough, and the answer ends as TRUNCATED. content_type is nullptr if
+       the answer names none. */
     bool (*headers)(void *context, uint16_t status, const char *content_type);
     bool (*body)(void *context, const char *bytes, size_t length);
     /* Called from http_client_poll, as for attempts. Nothing follows. */
@@ -65,25 +64,25 @@ struct http_client_question {
     const char *body;        /* POST: stays where it is until it has ended */
     bool fresh;              /* not over a connection that was used before */
     enum question_headers headers;
-    /* A GET of the mix, or NULL. It goes with its own headers and body, on a new connection. */
+    /* A GET of the mix, or nullptr. It goes with its own headers and body, on a new connection. */
     const struct traffic_request *get;
 };
 
 struct http_client_opening {
     const char *path;    /* stays where it is until it has ended */
-    char *last_id_line;  /* "Last-Event-ID: ...", which stays too; NULL: none */
+    char *last_id_line;  /* "Last-Event-ID: ...", which stays too; nullptr: none */
     nanos connect_limit; /* CLOCK_MONOTONIC; NANOS_NEVER: none */
     uint16_t client;
     uint16_t node;
-    const struct http_client_question *question; /* to the process itself; NULL: a stream */
+    const struct http_client_question *question; /* to the process itself; nullptr: a stream */
     const struct http_client_sink *sink;         /* stays, too */
 };
 
 struct http_client_settings {
     struct loop *loop;
     const struct scenario *scenario;  /* client.instances, client.keepalive */
-    const struct node_places *places; /* NULL: just as the scenario says */
-    struct tls_client *tls;           /* NULL: no address has https */
+    const struct node_places *places; /* nullptr: just as the scenario says */
+    struct tls_client *tls;           /* nullptr: no address has https */
     uint32_t run;                     /* the RUN of X-Request-Id "RUN-NUMBER" */
     /* Called for HEADERS and ATTEMPT_ENDED; event->at is CLOCK_MONOTONIC. Never called from
        inside http_client_start, _cancel or _drop: what is known at once is reported by the next
@@ -114,7 +113,7 @@ void http_client_drop(struct http_client *client, uint16_t client_index, uint16_
 struct http_client_attempt *http_client_open(struct http_client *client,
                                              const struct http_client_opening *opening,
                                              nanos *ret_started);
-/* For the sink's `ended`: why the TLS handshake failed, or NULL. */
+/* For the sink's `ended`: why the TLS handshake failed, or nullptr. */
 const char *http_client_refusal(const struct http_client_attempt *attempt);
 void http_client_close(struct http_client *client, struct http_client_attempt *attempt);
 

@@ -95,7 +95,7 @@ static void headers_end(struct http_client_attempt *attempt)
 
 static bool sink_wants(const struct http_client_attempt *attempt)
 {
-    const char *type = NULL;
+    const char *type = nullptr;
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_CONTENT_TYPE, &type) == CURLE_OK);
     return attempt->sink->headers(attempt->sink->context, status_of(attempt), type);
 }
@@ -112,7 +112,7 @@ static size_t take_header(char *bytes, size_t size, size_t count, void *context)
     bool last = bytes[0] == '\r' || bytes[0] == '\n';
     if (last && !attempt->headers_done && status_of(attempt) >= 200) {
         headers_end(attempt);
-        return attempt->sink == NULL || sink_wants(attempt) ? length : CURL_WRITEFUNC_ERROR;
+        return attempt->sink == nullptr || sink_wants(attempt) ? length : CURL_WRITEFUNC_ERROR;
     }
     return length;
 }
@@ -122,7 +122,7 @@ static size_t take_body(char *bytes, size_t size, size_t count, void *context)
     struct http_client_attempt *attempt = context;
     size_t length = size * count;
 
-    if (attempt->sink != NULL) {
+    if (attempt->sink != nullptr) {
         bool wants = attempt->sink->body(attempt->sink->context, bytes, length);
         return wants ? length : CURL_WRITEFUNC_ERROR;
     }
@@ -168,9 +168,9 @@ struct http_client_attempt *http_client_attempt_new(struct http_client_ground *g
     attempt->ground = ground;
     attempt->easy = curl_easy_init();
     attempt->digest = EVP_MD_CTX_new();
-    CHECK(attempt->easy != NULL && attempt->digest != NULL);
+    CHECK(attempt->easy != nullptr && attempt->digest != nullptr);
     set_lasting_options(attempt);
-    if (ground->tls != NULL) {
+    if (ground->tls != nullptr) {
         http_client_attempt_allow_tls(attempt);
     }
     return attempt;
@@ -215,7 +215,7 @@ enum outcome http_client_attempt_outcome(struct http_client_attempt *attempt, CU
         return code == CURLE_OK ? OUTCOME_ANSWER : OUTCOME_TRUNCATED;
     }
     attempt->refusal = http_client_attempt_refusal(attempt, code);
-    if (attempt->refusal != NULL) {
+    if (attempt->refusal != nullptr) {
         attempt->sent = false;
         return OUTCOME_REFUSED;
     }
@@ -233,7 +233,7 @@ static uint64_t body_hash_of(const struct http_client_attempt *attempt)
     unsigned char hash[EVP_MAX_MD_SIZE];
     uint64_t first_bytes = 0;
 
-    CHECK(EVP_DigestFinal_ex(attempt->digest, hash, NULL) == 1);
+    CHECK(EVP_DigestFinal_ex(attempt->digest, hash, nullptr) == 1);
     for (size_t i = 0; i < sizeof first_bytes; i++) {
         first_bytes = first_bytes << 8 | hash[i];
     }
@@ -282,7 +282,7 @@ void http_client_attempt_finish(struct http_client_attempt *attempt, enum outcom
         end->attempt.status = status_of(attempt);
         end->attempt.retry_after = retry_after_of(attempt);
         end->attempt.body_hash = body_hash_of(attempt);
-        if (attempt->sink == NULL) {
+        if (attempt->sink == nullptr) {
             const struct answer_body *body = &attempt->answer;
             if (body->length <= ANSWER_BODY_KEPT_MAX) {
                 end->attempt.told = answer_field(attempt->ground->arena, body->kept,

@@ -16,7 +16,6 @@
 
 #include <curl/curl.h>
 #include <openssl/types.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The most bytes of headers in an answer; a longer one is TRUNCATED. libcurl takes lines of 100 KiB
@@ -31,7 +30,7 @@ struct http_client_sink;
 struct http_client_ground {
     struct arena *arena;
     struct http_client_sockets *sockets;
-    struct tls_client *tls; /* NULL: no address has https */
+    struct tls_client *tls; /* nullptr: no address has https */
     uint32_t run;
     uint64_t began;  /* in each Idempotency-Key, since servers remember those of earlier runs */
     size_t body_max; /* bytes of the longest body that is written for each request */
@@ -48,7 +47,7 @@ struct http_client_ground {
 /* Used again and again; whoever it is under way for is in `what`. */
 struct http_client_attempt {
     struct http_client_ground *ground;
-    struct http_client_list *list; /* the one list that it is on, NULL: none */
+    struct http_client_list *list; /* the one list that it is on, nullptr: none */
     struct http_client_attempt *next;
     struct http_client_attempt *previous;
     struct http_client_attempt *older; /* all that were ever made */
@@ -64,19 +63,19 @@ struct http_client_attempt {
     char *body; /* body_max bytes once they are needed */
 
     const struct http_client_message
-        *message;     /* what the handle is set up for, NULL: nothing yet */
-    const char *path; /* NULL: it is to be set */
+        *message;     /* what the handle is set up for, nullptr: nothing yet */
+    const char *path; /* nullptr: it is to be set */
     const struct http_client_target *target;
 
-    struct http_client_pool *pool;         /* NULL: not under way */
+    struct http_client_pool *pool;         /* nullptr: not under way */
     struct http_client_socket **connected; /* chain for the connection it opens */
     struct world_attempt what;
-    const struct http_client_sink *sink; /* NULL: the body is only hashed */
-    const char *own_body;                /* instead of the message's, NULL: none */
-    char *last_id_line;                  /* of a stream that is resumed, NULL: none */
+    const struct http_client_sink *sink; /* nullptr: the body is only hashed */
+    const char *own_body;                /* instead of the message's, nullptr: none */
+    char *last_id_line;                  /* of a stream that is resumed, nullptr: none */
     int fd;                              /* of the connection that it opened, -1: none */
     bool sent;                           /* the request may have left */
-    const char *refusal;                 /* why its handshake failed, or NULL */
+    const char *refusal;                 /* why its handshake failed, or nullptr */
     bool is_question;                    /* of the harness's own */
     bool headers_done;
     bool headers_untold;
@@ -85,7 +84,7 @@ struct http_client_attempt {
     uint16_t headers_status;
     nanos headers_at;
     nanos held_since;       /* it waits for a connection (client_handshakes.h); 0: it does not */
-    struct world_event end; /* once pool is NULL */
+    struct world_event end; /* once pool is nullptr */
 };
 
 /* Memory from the ground's arena, handles until http_client_attempt_free. */
@@ -103,7 +102,7 @@ void http_client_attempt_prepare(struct http_client_attempt *attempt,
 
 /* http_client_attempt_tls.c: the options that last. */
 void http_client_attempt_allow_tls(struct http_client_attempt *attempt);
-/* Returns why the handshake failed, or NULL if the attempt ended otherwise. */
+/* Returns why the handshake failed, or nullptr if the attempt ended otherwise. */
 const char *http_client_attempt_refusal(const struct http_client_attempt *attempt, CURLcode code);
 
 /* What libcurl's verdict means here. */

@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* NULL: there is none. Good until the next call. */
+/* nullptr: there is none. Good until the next call. */
 static const char *header(const struct http_client_attempt *attempt, const char *name)
 {
-    struct curl_header *found = NULL;
+    struct curl_header *found = nullptr;
     return curl_easy_header(attempt->easy, name, 0, CURLH_HEADER, -1, &found) == CURLHE_OK
                ? found->value
-               : NULL;
+               : nullptr;
 }
 
 /* RFC 9110: answers to HEAD and those of these statuses end with their headers. */
@@ -25,8 +25,9 @@ static bool may_have_body(const struct http_client_attempt *attempt, uint16_t st
 /* Only an answer that was compressed unasked stays so. */
 static bool is_encoded(const struct http_client_attempt *attempt)
 {
-    const char *encoding = attempt->message->unpacks ? NULL : header(attempt, "Content-Encoding");
-    return encoding != NULL && encoding[0] != '\0' && !text_equal_caseless(encoding, "identity");
+    const char *encoding =
+        attempt->message->unpacks ? nullptr : header(attempt, "Content-Encoding");
+    return encoding != nullptr && encoding[0] != '\0' && !text_equal_caseless(encoding, "identity");
 }
 
 static bool is_open_ended(const struct http_client_attempt *attempt)
@@ -38,19 +39,19 @@ static bool is_open_ended(const struct http_client_attempt *attempt)
         return false;
     }
     const char *coding = header(attempt, "Transfer-Encoding");
-    return coding == NULL || strcasestr(coding, "chunked") == NULL;
+    return coding == nullptr || strcasestr(coding, "chunked") == nullptr;
 }
 
 bool http_client_attempt_has_two_lengths(const struct http_client_attempt *attempt)
 {
-    struct curl_header *found = NULL;
+    struct curl_header *found = nullptr;
     unsigned long long first = 0;
 
     for (size_t i = 0; curl_easy_header(attempt->easy, "Content-Length", i, CURLH_HEADER, -1,
                                         &found) == CURLHE_OK &&
                        found->amount > 1;
          i++) {
-        unsigned long long length = strtoull(found->value, NULL, 10);
+        unsigned long long length = strtoull(found->value, nullptr, 10);
         if (i > 0 && length != first) {
             return true;
         }
@@ -74,11 +75,11 @@ static const char *host_of(const struct http_client_attempt *attempt)
 /* libcurl makes one address of a relative one and the request's. */
 static void add_location(const struct http_client_attempt *attempt, struct answer_facts *facts)
 {
-    const char *address = NULL;
-    const char *asked = NULL;
+    const char *address = nullptr;
+    const char *asked = nullptr;
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_REDIRECT_URL, &address) == CURLE_OK);
     CHECK(curl_easy_getinfo(attempt->easy, CURLINFO_EFFECTIVE_URL, &asked) == CURLE_OK);
-    if (address != NULL) {
+    if (address != nullptr) {
         http_client_targets_follow(attempt->ground->targets, address, facts);
         http_client_mark_circle(asked, host_of(attempt),
                                 (uint16_t)(attempt->target - attempt->ground->targets->items),
@@ -89,7 +90,7 @@ static void add_location(const struct http_client_attempt *attempt, struct answe
 struct answer_facts http_client_attempt_facts(struct http_client_attempt *attempt, uint16_t status)
 {
     struct answer_body *body = &attempt->answer;
-    const char *content_type = NULL;
+    const char *content_type = nullptr;
     uint8_t flags = ANSWER_TOLD;
     enum body_judgement judgement = answer_body_judge(body);
 

@@ -23,7 +23,7 @@ static void set_method(const struct http_client_attempt *attempt)
     }
     SET(easy, CURLOPT_CUSTOMREQUEST, message->method);
     /* libcurl then unpacks all that it can; the scenario's header takes the place of its own. */
-    SET(easy, CURLOPT_ACCEPT_ENCODING, message->unpacks ? "" : NULL);
+    SET(easy, CURLOPT_ACCEPT_ENCODING, message->unpacks ? "" : nullptr);
     SET(easy, CURLOPT_FRESH_CONNECT, message->own_connection ? 1L : 0L);
     SET(easy, CURLOPT_FORBID_REUSE, message->own_connection ? 1L : 0L);
 }
@@ -44,7 +44,8 @@ static void set_address(const struct http_client_attempt *attempt)
                  place->authority, place->prefix, attempt->path);
     CHECK(length > 0 && (size_t)length < ground->address_size);
     SET(attempt->easy, CURLOPT_URL, ground->address);
-    SET(attempt->easy, CURLOPT_CONNECT_TO, place->is_direct ? NULL : attempt->target->connect_to);
+    SET(attempt->easy, CURLOPT_CONNECT_TO,
+        place->is_direct ? nullptr : attempt->target->connect_to);
     bool is_ipv6 = place->address == SOCKET_PLACE_IPV6_LOOPBACK;
     SET(attempt->easy, CURLOPT_IPRESOLVE,
         is_ipv6 ? (long)CURL_IPRESOLVE_V6 : (long)CURL_IPRESOLVE_V4);
@@ -56,17 +57,17 @@ static void set_body(struct http_client_attempt *attempt, uint32_t number)
     const char *bytes = body->pieces[0];
     size_t length = body->lengths[0];
 
-    if (attempt->what.filled.body != NULL) {
+    if (attempt->what.filled.body != nullptr) {
         SET(attempt->easy, CURLOPT_POSTFIELDSIZE_LARGE,
             (curl_off_t)strlen(attempt->what.filled.body));
         SET(attempt->easy, CURLOPT_COPYPOSTFIELDS, attempt->what.filled.body);
         return;
     }
-    if (attempt->own_body != NULL) {
+    if (attempt->own_body != nullptr) {
         bytes = attempt->own_body;
         length = strlen(bytes);
     } else if (body->piece_count > 1) {
-        if (attempt->body == NULL) {
+        if (attempt->body == nullptr) {
             attempt->body = arena_alloc(attempt->ground->arena, attempt->ground->body_max);
         }
         CHECK(body->length_max <= attempt->ground->body_max);
@@ -80,7 +81,7 @@ static void set_body(struct http_client_attempt *attempt, uint32_t number)
 struct curl_slist *http_client_attempt_lines(struct arena *arena,
                                              const struct http_client_message *message)
 {
-    struct curl_slist *first = NULL;
+    struct curl_slist *first = nullptr;
     struct curl_slist **end = &first;
     for (size_t i = 0; i < message->line_count; i++) {
         *end = ARENA_NEW(arena, struct curl_slist);
@@ -94,7 +95,7 @@ struct curl_slist *http_client_attempt_lines(struct arena *arena,
 static void set_lines(struct http_client_attempt *attempt)
 {
     struct curl_slist *lines = attempt->message->list;
-    if (attempt->last_id_line != NULL) {
+    if (attempt->last_id_line != nullptr) {
         attempt->key_line = (struct curl_slist){.data = attempt->last_id_line, .next = lines};
         lines = &attempt->key_line;
     }
@@ -123,11 +124,11 @@ static void forget_last_use(struct http_client_attempt *attempt)
 {
     attempt->fd = -1;
     attempt->sent = false;
-    attempt->refusal = NULL;
+    attempt->refusal = nullptr;
     attempt->headers_done = false;
     attempt->headers_untold = false;
     attempt->header_bytes = 0;
-    CHECK(EVP_DigestInit_ex(attempt->digest, attempt->ground->sha256, NULL) == 1);
+    CHECK(EVP_DigestInit_ex(attempt->digest, attempt->ground->sha256, nullptr) == 1);
 }
 
 void http_client_attempt_prepare(struct http_client_attempt *attempt,
@@ -135,15 +136,15 @@ void http_client_attempt_prepare(struct http_client_attempt *attempt,
                                  const struct http_client_message *message,
                                  const struct http_client_target *target)
 {
-    const char *path = message->path != NULL ? message->path : what->probe_path;
+    const char *path = message->path != nullptr ? message->path : what->probe_path;
 
     forget_last_use(attempt);
     attempt->what = *what;
-    answer_body_begin(&attempt->answer, what->what != NULL ? &what->what->right : NULL);
-    attempt->answer.field = what->what != NULL ? what->what->field : NULL;
-    if (what->filled.path != NULL) {
+    answer_body_begin(&attempt->answer, what->what != nullptr ? &what->what->right : nullptr);
+    attempt->answer.field = what->what != nullptr ? what->what->field : nullptr;
+    if (what->filled.path != nullptr) {
         path = what->filled.path;
-        attempt->path = NULL; /* The last one stood in the same place. */
+        attempt->path = nullptr; /* The last one stood in the same place. */
     }
     if (attempt->message != message) {
         attempt->message = message;

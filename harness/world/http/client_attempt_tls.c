@@ -24,8 +24,8 @@ void http_client_attempt_allow_tls(struct http_client_attempt *attempt)
     attempt->complaint = arena_alloc(attempt->ground->arena, CURL_ERROR_SIZE);
     SET(easy, CURLOPT_ERRORBUFFER, attempt->complaint);
     SET(easy, CURLOPT_PROTOCOLS_STR, "http,https");
-    SET(easy, CURLOPT_CAINFO, NULL);
-    SET(easy, CURLOPT_CAPATH, NULL);
+    SET(easy, CURLOPT_CAINFO, nullptr);
+    SET(easy, CURLOPT_CAPATH, nullptr);
     SET(easy, CURLOPT_SSL_CTX_FUNCTION, prepare_context);
     SET(easy, CURLOPT_SSL_CTX_DATA, attempt->ground->tls);
     SET(easy, CURLOPT_SSL_VERIFYPEER, verifies ? 1L : 0L);
@@ -39,13 +39,13 @@ static unsigned long error_in(const char *complaint)
 {
     static const char mark[] = "error:0";
     const char *found = strstr(complaint, mark);
-    return found != NULL ? strtoul(found + strlen(mark), NULL, 16) : 0;
+    return found != nullptr ? strtoul(found + strlen(mark), nullptr, 16) : 0;
 }
 
 const char *http_client_attempt_refusal(const struct http_client_attempt *attempt, CURLcode code)
 {
     if (!attempt->target->place->is_tls || attempt->fd < 0 || attempt->header_bytes > 0) {
-        return NULL;
+        return nullptr;
     }
     struct tls_ending ending = {
         .error = error_in(attempt->complaint),

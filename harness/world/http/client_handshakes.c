@@ -26,7 +26,7 @@ bool http_client_handshakes_hold(struct http_client_handshakes *handshakes, size
     }
     struct http_client_list *waiting = &handshakes->queues[pair].waiting;
     nanos now = loop_clock();
-    if (waiting->first == NULL && admits(handshakes, pair, now)) {
+    if (waiting->first == nullptr && admits(handshakes, pair, now)) {
         return false;
     }
     attempt->held_since = now;
@@ -39,8 +39,8 @@ http_client_handshakes_release(struct http_client_handshakes *handshakes, size_t
 {
     struct http_client_attempt *first = handshakes->queues[pair].waiting.first;
 
-    if (first == NULL || !admits(handshakes, pair, now)) {
-        return NULL;
+    if (first == nullptr || !admits(handshakes, pair, now)) {
+        return nullptr;
     }
     http_client_list_remove(first);
     return first;
@@ -49,7 +49,7 @@ http_client_handshakes_release(struct http_client_handshakes *handshakes, size_t
 void http_client_handshakes_failed(struct http_client_handshakes *handshakes, size_t pair)
 {
     handshakes->queues[pair].turn = 0;
-    if (handshakes->queues[pair].waiting.first != NULL) {
+    if (handshakes->queues[pair].waiting.first != nullptr) {
         handshakes->deadline = 0;
     }
 }

@@ -21,7 +21,7 @@ struct http_client_handshakes {
 /* Returns whether the prepared attempt has to wait; then it is on a list here. */
 bool http_client_handshakes_hold(struct http_client_handshakes *handshakes, size_t pair,
                                  struct http_client_attempt *attempt);
-/* Returns an attempt of the pair that is to be started now, or NULL. */
+/* Returns an attempt of the pair that is to be started now, or nullptr. */
 struct http_client_attempt *
 http_client_handshakes_release(struct http_client_handshakes *handshakes, size_t pair, nanos now);
 /* An attempt failed before it was sent. Those behind it shall learn that as soon as callers

@@ -11,7 +11,7 @@ struct http_client_list {
 
 /* Takes the attempt from the list that it is on, if any. */
 void http_client_list_remove(struct http_client_attempt *attempt);
-/* Behind `after`, NULL: in front. */
+/* Behind `after`, nullptr: in front. */
 void http_client_list_insert(struct http_client_list *list, struct http_client_attempt *after,
                              struct http_client_attempt *attempt);
 

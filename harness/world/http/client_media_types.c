@@ -19,8 +19,8 @@ static const char *add(struct http_client_media_types *types, const char *name, 
 
 const char *http_client_media_type(struct http_client_media_types *types, const char *content_type)
 {
-    if (types->arena == NULL || content_type == NULL) {
-        return NULL;
+    if (types->arena == nullptr || content_type == nullptr) {
+        return nullptr;
     }
     size_t length = strcspn(content_type, ";, \t");
     length = length < MEDIA_TYPE_BYTES_MAX ? length : MEDIA_TYPE_BYTES_MAX;
@@ -30,5 +30,5 @@ const char *http_client_media_type(struct http_client_media_types *types, const 
             return known;
         }
     }
-    return length == 0 ? NULL : add(types, content_type, length);
+    return length == 0 ? nullptr : add(types, content_type, length);
 }

@@ -14,13 +14,13 @@ enum {
 };
 
 struct http_client_media_types {
-    struct arena *arena; /* NULL: none is told */
+    struct arena *arena; /* nullptr: none is told */
     const char *items[MEDIA_TYPES_MAX];
     size_t count;
 };
 
-/* Of "Text/HTML; charset=utf-8" it is "text/html", the same text each time; NULL if there is none.
-   content_type may be NULL. */
+/* Of "Text/HTML; charset=utf-8" it is "text/html", the same text each time; nullptr if there is
+   none. content_type may be nullptr. */
 const char *http_client_media_type(struct http_client_media_types *types, const char *content_type);
 
 #endif

@@ -14,7 +14,7 @@ enum {
 static size_t marks_in(const char *text)
 {
     size_t count = 0;
-    for (const char *at = strstr(text, NUMBER_MARK); at != NULL;
+    for (const char *at = strstr(text, NUMBER_MARK); at != nullptr;
          at = strstr(at + strlen(NUMBER_MARK), NUMBER_MARK)) {
         count++;
     }
@@ -31,9 +31,9 @@ struct http_client_body http_client_body_cut(struct arena *arena, const char *te
     for (size_t i = 0; i < count; i++) {
         const char *mark = strstr(text, NUMBER_MARK);
         pieces[i] = text;
-        lengths[i] = mark != NULL ? (size_t)(mark - text) : strlen(text);
+        lengths[i] = mark != nullptr ? (size_t)(mark - text) : strlen(text);
         total += lengths[i];
-        text += lengths[i] + (mark != NULL ? strlen(NUMBER_MARK) : 0);
+        text += lengths[i] + (mark != nullptr ? strlen(NUMBER_MARK) : 0);
     }
     return (struct http_client_body){
         .pieces = pieces,
@@ -63,19 +63,19 @@ size_t http_client_body_write(const struct http_client_body *body, uint32_t numb
 
 static bool has_header(const struct traffic_request *request, const char *name)
 {
-    return request != NULL && scenario_header(request, name) != NULL;
+    return request != nullptr && scenario_header(request, name) != nullptr;
 }
 
 static bool looks_like_json(const char *body)
 {
-    return body != NULL && (body[0] == '{' || body[0] == '[');
+    return body != nullptr && (body[0] == '{' || body[0] == '[');
 }
 
 /* libcurl calls every body a form unless told otherwise. */
 static const char *content_type_line(const struct traffic_request *request)
 {
-    return request != NULL && looks_like_json(request->body) ? "Content-Type: application/json"
-                                                             : "Content-Type:";
+    return request != nullptr && looks_like_json(request->body) ? "Content-Type: application/json"
+                                                                : "Content-Type:";
 }
 
 static bool is_blank(const char *text)
@@ -86,7 +86,7 @@ static bool is_blank(const char *text)
 static void add_lines(struct http_client_message *message, struct arena *arena,
                       const struct traffic_request *request)
 {
-    size_t own = request != NULL ? request->header_count : 0;
+    size_t own = request != nullptr ? request->header_count : 0;
     const char **lines = ARENA_ARRAY(arena, const char *, own + LINES_OF_OURS_MAX);
     size_t count = 0;
 
@@ -121,14 +121,14 @@ void http_client_message_init(struct http_client_message *message, struct arena 
                               const struct traffic_request *request, bool keepalive)
 {
     *message = (struct http_client_message){.method = "GET", .own_connection = !keepalive};
-    if (request != NULL) {
+    if (request != nullptr) {
         message->method = http_method_word(request->method);
         message->path = request->path;
         message->is_head = request->method == METHOD_HEAD;
         message->unpacks = has_header(request, "Accept-Encoding");
         message->sends_body =
-            !message->is_head && (request->body != NULL || method_has_body(request->method));
-        message->body = http_client_body_cut(arena, request->body != NULL ? request->body : "");
+            !message->is_head && (request->body != nullptr || method_has_body(request->method));
+        message->body = http_client_body_cut(arena, request->body != nullptr ? request->body : "");
     }
     add_lines(message, arena, request);
 }

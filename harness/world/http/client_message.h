@@ -5,7 +5,6 @@
 #include "base/arena.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -23,7 +22,7 @@ struct curl_slist;
 
 struct http_client_message {
     const char *method;
-    const char *path; /* NULL: of the attempt (a probe) */
+    const char *path; /* nullptr: of the attempt (a probe) */
     struct http_client_body body;
     const char *const
         *lines; /* header lines "Name: value"; "Name:" keeps libcurl from adding its own */
@@ -36,7 +35,7 @@ struct http_client_message {
     bool keyed;          /* the attempt adds an Idempotency-Key */
 };
 
-/* request NULL: a probe. Texts belong to the scenario and the arena. */
+/* request nullptr: a probe. Texts belong to the scenario and the arena. */
 void http_client_message_init(struct http_client_message *message, struct arena *arena,
                               const struct traffic_request *request, bool keepalive);
 

@@ -5,7 +5,6 @@
 #include "base/check.h"
 
 #include <poll.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 
@@ -56,11 +55,11 @@ static int timer_wants(CURLM *multi, long wait_ms, void *context)
 static struct http_client_pool *pool_new(struct http_client_pools *pools)
 {
     struct http_client_pool *pool = calloc(1, sizeof *pool);
-    CHECK_MEMORY(pool != NULL);
+    CHECK_MEMORY(pool != nullptr);
     pool->pools = pools;
     pool->timer = NANOS_NEVER;
     pool->multi = curl_multi_init();
-    CHECK(pool->multi != NULL);
+    CHECK(pool->multi != nullptr);
     SET(pool->multi, CURLMOPT_SOCKETFUNCTION, socket_wants);
     SET(pool->multi, CURLMOPT_SOCKETDATA, pool);
     SET(pool->multi, CURLMOPT_TIMERFUNCTION, timer_wants);
@@ -74,7 +73,7 @@ static struct http_client_pool *pool_free(struct http_client_pool *pool)
     struct http_client_pool *next = pool->next;
     CHECK(pool->running == 0);
     CHECK(curl_multi_cleanup(pool->multi) == CURLM_OK);
-    CHECK(pool->connected == NULL);
+    CHECK(pool->connected == nullptr);
     free(pool);
     return next;
 }
@@ -84,10 +83,10 @@ static struct http_client_pool *pool_of(struct http_client_pools *pools, size_t 
 {
     CHECK(pair < pools->pair_count);
     struct http_client_pool **place = &pools->pairs[pair];
-    while (*place != NULL && (*place)->running == POOL_ATTEMPTS_MAX) {
+    while (*place != nullptr && (*place)->running == POOL_ATTEMPTS_MAX) {
         place = &(*place)->next;
     }
-    if (*place == NULL) {
+    if (*place == nullptr) {
         *place = pool_new(pools);
     }
     return *place;
@@ -98,7 +97,7 @@ static void leave(struct http_client_attempt *attempt)
     struct http_client_pool *pool = attempt->pool;
     CHECK(curl_multi_remove_handle(pool->multi, attempt->easy) == CURLM_OK);
     pool->running--;
-    attempt->pool = NULL;
+    attempt->pool = nullptr;
 }
 
 static void end_attempt(struct http_client_attempt *attempt, enum outcome outcome)
@@ -116,9 +115,9 @@ static void end_attempt(struct http_client_attempt *attempt, enum outcome outcom
 static void take_ended(struct http_client_pool *pool)
 {
     int left = 0;
-    for (CURLMsg *message = curl_multi_info_read(pool->multi, &left); message != NULL;
+    for (CURLMsg *message = curl_multi_info_read(pool->multi, &left); message != nullptr;
          message = curl_multi_info_read(pool->multi, &left)) {
-        struct http_client_attempt *attempt = NULL;
+        struct http_client_attempt *attempt = nullptr;
         CURLcode code = message->data.result;
         CHECK(message->msg == CURLMSG_DONE);
         CHECK(curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &attempt) == CURLE_OK);
@@ -186,11 +185,11 @@ void http_client_pools_init(struct http_client_pools *pools, struct arena *arena
 void http_client_pools_done(struct http_client_pools *pools)
 {
     for (size_t i = 0; i < pools->pair_count; i++) {
-        while (pools->pairs[i] != NULL) {
+        while (pools->pairs[i] != nullptr) {
             pools->pairs[i] = pool_free(pools->pairs[i]);
         }
     }
-    while (pools->retired != NULL) {
+    while (pools->retired != nullptr) {
         pools->retired = pool_free(pools->retired);
     }
 }
@@ -212,10 +211,10 @@ nanos http_client_pools_start(struct http_client_pools *pools, size_t pair,
 bool http_client_pools_have_idle(struct http_client_pools *pools, size_t pair)
 {
     const struct http_client_socket *socket = pool_of(pools, pair)->connected;
-    while (socket != NULL && !(socket->idle && socket->watch.watched != 0)) {
+    while (socket != nullptr && !(socket->idle && socket->watch.watched != 0)) {
         socket = socket->next;
     }
-    return socket != NULL;
+    return socket != nullptr;
 }
 
 void http_client_pools_abandon(struct http_client_attempt *attempt)
@@ -245,8 +244,8 @@ void http_client_pools_drop(struct http_client_pools *pools, size_t pair)
 {
     CHECK(pair < pools->pair_count);
     struct http_client_pool *pool = pools->pairs[pair];
-    pools->pairs[pair] = NULL;
-    while (pool != NULL) {
+    pools->pairs[pair] = nullptr;
+    while (pool != nullptr) {
         struct http_client_pool *next = pool->next;
         pool->retired = true;
         pool->next = pools->retired;
@@ -258,7 +257,7 @@ void http_client_pools_drop(struct http_client_pools *pools, size_t pair)
 
 static void run_chain(struct http_client_pool *pool, nanos now)
 {
-    while (pool != NULL) {
+    while (pool != nullptr) {
         struct http_client_pool *next = pool->next;
         struct http_client_pools *pools = pool->pools;
         if (pool->timer <= now) {

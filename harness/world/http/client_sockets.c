@@ -36,7 +36,7 @@ static struct http_client_socket *socket_at(struct http_client_sockets *sockets,
 {
     CHECK(fd >= 0 && fd < SOCKETS_PER_CHUNK * CHUNKS_MAX);
     struct http_client_socket **chunk = &sockets->chunks[fd / SOCKETS_PER_CHUNK];
-    if (*chunk == NULL) {
+    if (*chunk == nullptr) {
         *chunk = ARENA_ARRAY(sockets->arena, struct http_client_socket, SOCKETS_PER_CHUNK);
     }
     return &(*chunk)[fd % SOCKETS_PER_CHUNK];
@@ -44,7 +44,7 @@ static struct http_client_socket *socket_at(struct http_client_sockets *sockets,
 
 static void watch(struct http_client_socket *socket, unsigned interest)
 {
-    struct error error = {0};
+    struct error error = {};
     CHECK(loop_watch(socket->sockets->loop, &socket->watch, interest, &error) == 0);
 }
 
@@ -91,8 +91,8 @@ void http_client_sockets_go_on(struct http_client_sockets *sockets)
     struct http_client_socket *socket = sockets->resting;
 
     sockets->turn++;
-    sockets->resting = NULL;
-    for (; socket != NULL; socket = socket->next_rested) {
+    sockets->resting = nullptr;
+    for (; socket != nullptr; socket = socket->next_rested) {
         socket->has_rested = false;
         if (socket->rests_from != 0) {
             watch(socket, socket->rests_from);
@@ -130,20 +130,20 @@ void http_client_sockets_watch(struct http_client_sockets *sockets, int fd, unsi
     socket->rests_from = 0;
     /* An idle connection goes on waiting for something to read, which saves two system calls a
        request. */
-    socket->idle = interest == 0 && socket->link != NULL;
+    socket->idle = interest == 0 && socket->link != nullptr;
     watch(socket, socket->idle ? LOOP_READ : interest);
 }
 
 static void unchain(struct http_client_socket *socket)
 {
-    if (socket->link == NULL) {
+    if (socket->link == nullptr) {
         return;
     }
     *socket->link = socket->next;
-    if (socket->next != NULL) {
+    if (socket->next != nullptr) {
         socket->next->link = socket->link;
     }
-    socket->link = NULL;
+    socket->link = nullptr;
 }
 
 void http_client_sockets_connected(struct http_client_sockets *sockets, int fd,
@@ -155,7 +155,7 @@ void http_client_sockets_connected(struct http_client_sockets *sockets, int fd,
     socket->watch.fd = fd;
     socket->next = *chain;
     socket->link = chain;
-    if (socket->next != NULL) {
+    if (socket->next != nullptr) {
         socket->next->link = &socket->next;
     }
     *chain = socket;
@@ -163,7 +163,7 @@ void http_client_sockets_connected(struct http_client_sockets *sockets, int fd,
 
 void http_client_sockets_end_idle(struct http_client_socket *chain)
 {
-    for (struct http_client_socket *socket = chain; socket != NULL; socket = socket->next) {
+    for (struct http_client_socket *socket = chain; socket != nullptr; socket = socket->next) {
         if (socket->idle) {
             socket->idle = false;
             end_idle(socket);
@@ -174,6 +174,6 @@ void http_client_sockets_end_idle(struct http_client_socket *chain)
 void http_client_sockets_close(struct http_client_sockets *sockets, int fd)
 {
     unchain(socket_at(sockets, fd));
-    http_client_sockets_watch(sockets, fd, 0, NULL);
+    http_client_sockets_watch(sockets, fd, 0, nullptr);
     close(fd);
 }

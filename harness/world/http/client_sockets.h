@@ -5,7 +5,6 @@
 #include "base/arena.h"
 #include "ipc/loop.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct http_client_sockets;
@@ -15,7 +14,7 @@ struct http_client_socket {
     struct http_client_sockets *sockets;
     void *owner;
     struct http_client_socket *next;  /* in the chain of connected ones */
-    struct http_client_socket **link; /* what points here; NULL: in no chain */
+    struct http_client_socket **link; /* what points here; nullptr: in no chain */
     bool idle;                        /* connected, and nobody waits for anything */
     uint64_t turn;                    /* in which it was ready last ... */
     unsigned served;                  /* ... and how often */

@@ -5,7 +5,6 @@
 
 #include <arpa/inet.h>
 #include <curl/curl.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -29,8 +28,8 @@ int http_client_targets_init(struct http_client_targets *targets, const struct s
 {
     struct node_places plain;
     size_t count = scenario->process_count;
-    if (places == NULL) {
-        if (node_places_init(&plain, scenario, NULL, false, arena, reterr) < 0) {
+    if (places == nullptr) {
+        if (node_places_init(&plain, scenario, nullptr, false, arena, reterr) < 0) {
             return -1;
         }
         places = &plain;
@@ -69,7 +68,8 @@ static bool is_here(const char *host)
 {
     const char *dot = strrchr(host, '.');
 
-    return strcasecmp(dot == NULL ? host : dot + 1, "localhost") == 0 || strcmp(host, "[::1]") == 0;
+    return strcasecmp(dot == nullptr ? host : dot + 1, "localhost") == 0 ||
+           strcmp(host, "[::1]") == 0;
 }
 
 static uint32_t address_of(const char *host)
@@ -85,7 +85,7 @@ static bool is_at(const struct node_place *place, const char *host, unsigned lon
     size_t length = strlen(host);
     const char *colon = place->authority + length;
     bool is_named = strncasecmp(place->authority, host, length) == 0 && *colon == ':' &&
-                    strtoul(colon + 1, NULL, 10) == port;
+                    strtoul(colon + 1, nullptr, 10) == port;
     uint32_t address =
         place->address == SOCKET_PLACE_IPV6_LOOPBACK ? INADDR_LOOPBACK : place->address;
     return is_named || (address == address_of(host) && place->port == port);
@@ -118,8 +118,8 @@ static bool has_other_scheme(const char *url, const struct node_place *place)
 static bool is_inward(const char *host)
 {
     return address_of(host) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET || strcmp(host, "0.0.0.0") == 0 ||
-           strncmp(host, "[::", 3) == 0 || strpbrk(host, ".:") == NULL || host[0] == '.' ||
-           strstr(host, "..") != NULL;
+           strncmp(host, "[::", 3) == 0 || strpbrk(host, ".:") == nullptr || host[0] == '.' ||
+           strstr(host, "..") != nullptr;
 }
 
 static void follow(const struct http_client_targets *targets, const char *host, unsigned long port,
@@ -133,7 +133,7 @@ static void follow(const struct http_client_targets *targets, const char *host, 
         node++;
     }
     node = node < targets->process_count ? node : find_by_port(targets, port);
-    if (node >= targets->node_count && direct->authority != NULL && is_at(direct, host, port)) {
+    if (node >= targets->node_count && direct->authority != nullptr && is_at(direct, host, port)) {
         facts->flags |= ANSWER_LEADS_BACK | (has_other_scheme(url, direct) ? ANSWER_LEADS_AWAY : 0);
     } else if (node == NODE_NONE) {
         facts->flags |= ANSWER_LEADS_AWAY | (is_inward(host) ? ANSWER_LEADS_INWARD : 0);
@@ -152,15 +152,15 @@ void http_client_targets_follow(const struct http_client_targets *targets, const
                                 struct answer_facts *facts)
 {
     CURLU *parts = curl_url();
-    char *host = NULL;
-    char *port = NULL;
-    CHECK_MEMORY(parts != NULL);
+    char *host = nullptr;
+    char *port = nullptr;
+    CHECK_MEMORY(parts != nullptr);
     /* "//host/path" takes its scheme from the request. */
     CHECK_MEMORY(curl_url_set(parts, CURLUPART_URL, "http://localhost/", 0) == CURLUE_OK);
-    if (strstr(url, "//") != NULL && curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
+    if (strstr(url, "//") != nullptr && curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
         curl_url_get(parts, CURLUPART_PORT, &port, CURLU_DEFAULT_PORT) == CURLUE_OK) {
-        follow(targets, host, strtoul(port, NULL, 10), url, facts);
+        follow(targets, host, strtoul(port, nullptr, 10), url, facts);
     } else {
         facts->flags |= ANSWER_LEADS_AWAY | ANSWER_LEADS_INWARD;
     }
@@ -180,7 +180,7 @@ static const char *path_of(const char *url)
 static bool has_authority(const char *url, const char *authority)
 {
     const char *slashes = strstr(url, "//");
-    return slashes != NULL && strcspn(slashes + 2, "/") == strlen(authority) &&
+    return slashes != nullptr && strcspn(slashes + 2, "/") == strlen(authority) &&
            strncasecmp(slashes + 2, authority, strlen(authority)) == 0;
 }
 
@@ -188,7 +188,7 @@ void http_client_mark_circle(const char *asked, const char *host, uint16_t node,
                              const char *location, struct answer_facts *facts)
 {
     bool stays = path_of(location) == location || (facts->flags & ANSWER_LEADS_BACK) != 0 ||
-                 (host != NULL && has_authority(location, host)) ||
+                 (host != nullptr && has_authority(location, host)) ||
                  ((facts->flags & ANSWER_LEADS_ON) != 0 && facts->leads_to == node);
     size_t length = strcspn(path_of(location), "#");
     if (stays && strlen(path_of(asked)) == length &&

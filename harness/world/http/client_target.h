@@ -15,7 +15,7 @@ struct curl_slist;
 
 struct http_client_target {
     const struct node_place *place;
-    struct curl_slist *connect_to; /* NULL: where the URL says */
+    struct curl_slist *connect_to; /* nullptr: where the URL says */
 };
 
 struct http_client_targets {
@@ -25,7 +25,7 @@ struct http_client_targets {
     size_t process_count;
 };
 
-/* places NULL: just as the scenario says. */
+/* places nullptr: just as the scenario says. */
 int http_client_targets_init(struct http_client_targets *targets, const struct scenario *scenario,
                              const struct node_places *places, struct arena *arena,
                              struct error *reterr);
@@ -38,7 +38,7 @@ const struct http_client_target *http_client_targets_seen(const struct http_clie
 void http_client_targets_follow(const struct http_client_targets *targets, const char *url,
                                 struct answer_facts *facts);
 /* Adds then whether it leads to just what that node was asked, under whichever of its names. `host`
-   is that of the request, or NULL. */
+   is that of the request, or nullptr. */
 void http_client_mark_circle(const char *asked, const char *host, uint16_t node,
                              const char *location, struct answer_facts *facts);
 /* Where the process listens. NODE_NONE: client.direct. */

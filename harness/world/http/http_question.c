@@ -27,7 +27,7 @@ static void grow(struct http_question *question, size_t needed)
     }
     if (capacity > question->capacity) {
         question->bytes = realloc(question->bytes, capacity);
-        CHECK_MEMORY(question->bytes != NULL);
+        CHECK_MEMORY(question->bytes != nullptr);
         question->capacity = capacity;
     }
 }
@@ -50,7 +50,7 @@ static void take_end(void *context, enum outcome outcome, nanos at)
     struct http_question *question = context;
     (void)at;
     question->refusal = http_client_refusal(question->attempt);
-    question->attempt = NULL;
+    question->attempt = nullptr;
     question->over = true;
     question->outcome =
         question->what.status_only && question->status != 0 ? OUTCOME_ANSWER : outcome;
@@ -60,12 +60,12 @@ void http_question_ask(struct http_question *question, struct http_client *http,
                        const struct http_question_what *what)
 {
     nanos started;
-    CHECK(question->attempt == NULL);
+    CHECK(question->attempt == nullptr);
     char *bytes = question->bytes;
     size_t capacity = question->capacity;
     *question = (struct http_question){
         .http = http,
-        .how = {.method = what->body != NULL ? METHOD_POST : METHOD_GET,
+        .how = {.method = what->body != nullptr ? METHOD_POST : METHOD_GET,
                 .body = what->body,
                 .headers = what->headers,
                 .get = what->get,
@@ -88,9 +88,9 @@ void http_question_ask(struct http_question *question, struct http_client *http,
 
 bool http_question_poll(struct http_question *question, nanos now)
 {
-    if (question->attempt != NULL && question->what.limit <= now) {
+    if (question->attempt != nullptr && question->what.limit <= now) {
         http_client_close(question->http, question->attempt);
-        question->attempt = NULL;
+        question->attempt = nullptr;
         question->over = true;
         question->outcome = OUTCOME_TIMEOUT;
     }
@@ -102,14 +102,14 @@ nanos http_question_deadline(const struct http_question *question)
     if (question->over) {
         return 0;
     }
-    return question->attempt == NULL ? NANOS_NEVER : question->what.limit;
+    return question->attempt == nullptr ? NANOS_NEVER : question->what.limit;
 }
 
 void http_question_done(struct http_question *question)
 {
-    if (question->attempt != NULL) {
+    if (question->attempt != nullptr) {
         http_client_close(question->http, question->attempt);
     }
     free(question->bytes);
-    *question = (struct http_question){.attempt = NULL};
+    *question = (struct http_question){.attempt = nullptr};
 }

@@ -7,7 +7,6 @@
 #include "core/journal/journal.h"
 #include "world/http/client.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -15,7 +14,7 @@
 
 struct http_question_what {
     const char *path; /* these stay where they are until the question is over */
-    const char *body; /* NULL: GET, else POST */
+    const char *body; /* nullptr: GET, else POST */
     nanos limit;      /* CLOCK_MONOTONIC; no answer later than that */
     uint16_t node;    /* or service */
     bool fresh;       /* over a connection of its own */
@@ -27,16 +26,16 @@ struct http_question_what {
 /* It must stay where it is in memory while it is under way. All zero before the first use. */
 struct http_question {
     struct http_client *http;
-    struct http_client_attempt *attempt; /* NULL: not under way */
+    struct http_client_attempt *attempt; /* nullptr: not under way */
     struct http_client_question how;
     struct http_client_sink sink;
     struct http_question_what what;
-    char *bytes; /* of the answer, a NUL after them; NULL: none */
+    char *bytes; /* of the answer, a NUL after them; nullptr: none */
     size_t length;
     size_t capacity;
     uint16_t status; /* 0: none yet */
     enum outcome outcome;
-    const char *refusal; /* why the TLS handshake failed, or NULL */
+    const char *refusal; /* why the TLS handshake failed, or nullptr */
     bool over;
     bool claims_json;
     bool allows_several; /* values of JSON */

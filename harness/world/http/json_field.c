@@ -22,14 +22,14 @@ static bool is_index(const char *name, size_t length)
 static const json_t *step(const json_t *value, const char *name, size_t length)
 {
     if (json_is_array(value)) {
-        return is_index(name, length) ? json_array_get(value, strtoul(name, NULL, 10)) : NULL;
+        return is_index(name, length) ? json_array_get(value, strtoul(name, nullptr, 10)) : nullptr;
     }
     return json_object_getn(value, name, length);
 }
 
 static const json_t *find(const json_t *value, const char *path)
 {
-    while (value != NULL && path[0] != '\0') {
+    while (value != nullptr && path[0] != '\0') {
         size_t length = strcspn(path, ".");
         value = step(value, path, length);
         path += length;
@@ -46,14 +46,14 @@ static const char *kept(struct arena *arena, const char *text)
 
 static const char *text_of(struct arena *arena, const json_t *value)
 {
-    if (value == NULL || json_is_null(value)) {
-        return NULL;
+    if (value == nullptr || json_is_null(value)) {
+        return nullptr;
     }
     if (json_is_string(value)) {
         return kept(arena, json_string_value(value));
     }
     char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | REAL_DIGITS);
-    const char *result = text == NULL ? NULL : kept(arena, text);
+    const char *result = text == nullptr ? nullptr : kept(arena, text);
     free(text);
     return result;
 }
@@ -73,10 +73,10 @@ const char *json_field_of(struct arena *arena, const json_t *root, const char *p
                           bool *ret_holds)
 {
     const json_t *value = find(root, path);
-    if (ret_holds != NULL) {
+    if (ret_holds != nullptr) {
         *ret_holds = holds(value);
     }
-    return arena == NULL ? NULL : text_of(arena, value);
+    return arena == nullptr ? nullptr : text_of(arena, value);
 }
 
 const char *json_field(struct arena *arena, const char *bytes, size_t length, const char *path,

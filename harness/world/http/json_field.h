@@ -4,7 +4,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define JSON_FIELD_TEXT_MAX 4096 /* a longer value is cut off */
@@ -13,13 +12,13 @@ struct json_t;
 
 /* path: names of members and indexes of arrays with dots between them: "kvs.0.value". Gives text as
    it is, whole numbers as written, others to 15 digits, true and false, objects and arrays without
-   blanks, from the arena. NULL if the text is no JSON, there is no such field, or it is null.
-   *ret_holds, if not NULL: whether it is there and neither null, false, 0, nor empty, as JSON has
-   it: the texts "0" and "false" hold something. arena NULL: only that is wanted, and NULL comes
-   back. */
+   blanks, from the arena. nullptr if the text is no JSON, there is no such field, or it is null.
+   *ret_holds, if not nullptr: whether it is there and neither null, false, 0, nor empty, as JSON
+   has it: the texts "0" and "false" hold something. arena nullptr: only that is wanted, and nullptr
+   comes back. */
 const char *json_field(struct arena *arena, const char *bytes, size_t length, const char *path,
                        bool *ret_holds);
-/* The same for a text that foreign_json_load has read; NULL holds nothing. */
+/* The same for a text that foreign_json_load has read; nullptr holds nothing. */
 const char *json_field_of(struct arena *arena, const struct json_t *root, const char *path,
                           bool *ret_holds);
 

@@ -53,7 +53,7 @@ static bool is_space(uint8_t byte)
 /* Some servers put )]}', before JSON, so that no page can run it as a script. */
 static bool may_precede(uint8_t byte)
 {
-    return text_is_json_blank((char)byte) || (byte != 0 && strchr(")]}',", byte) != NULL);
+    return text_is_json_blank((char)byte) || (byte != 0 && strchr(")]}',", byte) != nullptr);
 }
 
 static enum syntax_state begin_number(uint8_t byte)
@@ -162,7 +162,7 @@ static enum syntax_state in_letter(struct json_syntax *syntax, enum syntax_state
         return HEX;
     }
     if (state == ESCAPE) {
-        return byte != 0 && strchr("\"\\/bfnrt", byte) != NULL ? STRING : WRONG;
+        return byte != 0 && strchr("\"\\/bfnrt", byte) != nullptr ? STRING : WRONG;
     }
     if (state == HEX ? !isxdigit(byte) : (byte & 0xc0) != 0x80) {
         return WRONG;
@@ -257,7 +257,7 @@ static bool is_foreign(enum syntax_state state, uint8_t byte)
     if (byte < ' ') {
         return is_in_string(state) || !is_space(byte);
     }
-    return !is_in_string(state) && strchr("\",:{}[] 0123456789.+-Eaeflnrstu", byte) == NULL;
+    return !is_in_string(state) && strchr("\",:{}[] 0123456789.+-Eaeflnrstu", byte) == nullptr;
 }
 
 /* After a mistake only brackets and strings are followed, since such a text may break off, too. */
@@ -305,16 +305,16 @@ void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t lengt
 
 bool json_is_claimed(uint16_t status, const char *media_type)
 {
-    return status != HTTP_PARTIAL_CONTENT && media_type != NULL &&
-           strcasestr(media_type, "json") != NULL;
+    return status != HTTP_PARTIAL_CONTENT && media_type != nullptr &&
+           strcasestr(media_type, "json") != nullptr;
 }
 
 bool json_allows_several(const char *media_type)
 {
     static const char *const parts[] = {"ndjson", "jsonl", "lines", "stream"};
 
-    for (size_t i = 0; media_type != NULL && i < sizeof parts / sizeof *parts; i++) {
-        if (strcasestr(media_type, parts[i]) != NULL) {
+    for (size_t i = 0; media_type != nullptr && i < sizeof parts / sizeof *parts; i++) {
+        if (strcasestr(media_type, parts[i]) != nullptr) {
             return true;
         }
     }

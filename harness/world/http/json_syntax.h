@@ -3,7 +3,6 @@
 #ifndef BASCULE_WORLD_HTTP_JSON_SYNTAX_H
 #define BASCULE_WORLD_HTTP_JSON_SYNTAX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -23,9 +22,9 @@ struct json_syntax {
     bool has_several; /* another value follows the first */
 };
 
-/* Returns whether an answer says that it is a whole text of JSON. The type may be NULL. */
+/* Returns whether an answer says that it is a whole text of JSON. The type may be nullptr. */
 bool json_is_claimed(uint16_t status, const char *media_type);
-/* Returns whether the type, which may be NULL, is one like application/x-ndjson. */
+/* Returns whether the type, which may be nullptr, is one like application/x-ndjson. */
 bool json_allows_several(const char *media_type);
 void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t length);
 /* Returns a bit for each json_flaw so far. To break off is none. */

@@ -34,22 +34,25 @@ struct look_ups {
     struct look_up *idle;
 };
 
-/* Returns a copy with the request's number in the place of each "$(request)"; NULL of NULL. */
+/* Returns a copy with the request's number in the place of each "$(request)"; nullptr of nullptr.
+ */
 static char *with_number(const char *text, uint32_t request)
 {
     size_t marks = 0;
-    if (text == NULL) {
-        return NULL;
+    if (text == nullptr) {
+        return nullptr;
     }
-    for (const char *at = strstr(text, NUMBER_MARK); at != NULL; at = strstr(at + 1, NUMBER_MARK)) {
+    for (const char *at = strstr(text, NUMBER_MARK); at != nullptr;
+         at = strstr(at + 1, NUMBER_MARK)) {
         marks++;
     }
     size_t capacity = strlen(text) + marks * NUMBER_DIGITS + 1;
     char *copy = malloc(capacity);
     struct text result;
-    CHECK_MEMORY(copy != NULL);
+    CHECK_MEMORY(copy != nullptr);
     text_init(&result, copy, capacity);
-    for (const char *at = strstr(text, NUMBER_MARK); at != NULL; at = strstr(text, NUMBER_MARK)) {
+    for (const char *at = strstr(text, NUMBER_MARK); at != nullptr;
+         at = strstr(text, NUMBER_MARK)) {
         text_add_bytes(&result, text, (size_t)(at - text));
         text_printf(&result, "%u", request);
         text = at + strlen(NUMBER_MARK);
@@ -71,17 +74,17 @@ static void forget(struct look_up *look_up)
     http_question_done(&look_up->question);
     free(look_up->path);
     free(look_up->body);
-    look_up->path = NULL;
-    look_up->body = NULL;
+    look_up->path = nullptr;
+    look_up->body = nullptr;
 }
 
 struct look_ups *look_ups_free(struct look_ups *look_ups)
 {
-    for (struct look_up *i = look_ups != NULL ? look_ups->under_way : NULL; i != NULL;
+    for (struct look_up *i = look_ups != nullptr ? look_ups->under_way : nullptr; i != nullptr;
          i = i->next) {
         forget(i);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* fresh: a new connection, since an idle one may die at the moment when it is used again. */
@@ -105,7 +108,7 @@ void look_ups_ask(struct look_ups *look_ups, const struct world_lookup *what)
 {
     const struct question *question = what->question;
     struct look_up *look_up = look_ups->idle;
-    if (look_up != NULL) {
+    if (look_up != nullptr) {
         look_ups->idle = look_up->next;
     } else {
         look_up = ARENA_NEW(look_ups->settings.arena, struct look_up);
@@ -114,7 +117,7 @@ void look_ups_ask(struct look_ups *look_ups, const struct world_lookup *what)
     look_up->what = *what;
     look_up->path = with_number(question->path, what->request);
     look_up->body =
-        with_number(question->body == NULL && posts ? "" : question->body, what->request);
+        with_number(question->body == nullptr && posts ? "" : question->body, what->request);
     look_up->next = look_ups->under_way;
     look_ups->under_way = look_up;
     ask(look_ups, look_up, false);
@@ -123,7 +126,7 @@ void look_ups_ask(struct look_ups *look_ups, const struct world_lookup *what)
 nanos look_ups_deadline(const struct look_ups *look_ups)
 {
     nanos deadline = NANOS_NEVER;
-    for (const struct look_up *i = look_ups->under_way; i != NULL; i = i->next) {
+    for (const struct look_up *i = look_ups->under_way; i != nullptr; i = i->next) {
         deadline = nanos_min(deadline, http_question_deadline(&i->question));
     }
     return deadline;
@@ -134,7 +137,7 @@ nanos look_ups_deadline(const struct look_ups *look_ups)
 static bool is_unreadable(const struct http_question *question, const json_t *root)
 {
     return question->status >= 200 && question->status < 300 && question->length > 0 &&
-           root == NULL;
+           root == nullptr;
 }
 
 static void report(struct look_ups *look_ups, struct look_up *look_up, nanos now)
@@ -157,7 +160,7 @@ static void report(struct look_ups *look_ups, struct look_up *look_up, nanos now
         event.looked_up.value =
             json_field_of(arena, root, what->question->field, &event.looked_up.holds);
         event.looked_up.other =
-            what->also == NULL ? NULL : json_field_of(arena, root, what->also, NULL);
+            what->also == nullptr ? nullptr : json_field_of(arena, root, what->also, nullptr);
         event.looked_up.status = is_unreadable(question, root) ? 0 : question->status;
         json_decref(root);
     }
@@ -168,7 +171,7 @@ static void report(struct look_ups *look_ups, struct look_up *look_up, nanos now
 void look_ups_poll(struct look_ups *look_ups, nanos now)
 {
     struct look_up **place = &look_ups->under_way;
-    while (*place != NULL) {
+    while (*place != nullptr) {
         struct look_up *look_up = *place;
         if (!http_question_poll(&look_up->question, now)) {
             place = &look_up->next;

@@ -20,7 +20,7 @@ struct look_ups_settings {
 };
 
 struct look_ups *look_ups_new(const struct look_ups_settings *settings);
-/* To be called before the HTTP client is freed. Accepts NULL, returns NULL. */
+/* To be called before the HTTP client is freed. Accepts nullptr, returns nullptr. */
 struct look_ups *look_ups_free(struct look_ups *look_ups);
 
 /* what->limit is CLOCK_MONOTONIC here. */

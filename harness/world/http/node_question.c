@@ -14,7 +14,7 @@
 static void close_connection(struct node_question *question)
 {
     if (question->connection.fd >= 0) {
-        (void)loop_watch(question->what.loop, &question->connection, 0, NULL);
+        (void)loop_watch(question->what.loop, &question->connection, 0, nullptr);
         close(question->connection.fd);
         question->connection.fd = -1;
     }
@@ -75,8 +75,8 @@ void node_question_ask(struct node_question *question, const struct node_questio
     question->flaws = 0;
     question->length = SIZE_MAX;
     question->os_errno = 0;
-    question->refusal = NULL;
-    if (what->path == NULL) {
+    question->refusal = nullptr;
+    if (what->path == nullptr) {
         connect_there(question);
         return;
     }
@@ -86,14 +86,14 @@ void node_question_ask(struct node_question *question, const struct node_questio
         .limit = what->limit,
         .node = what->is_direct ? NODE_NONE : what->node,
         .fresh = true,
-        .status_only = what->judged_by == NULL,
+        .status_only = what->judged_by == nullptr,
     };
     http_question_ask(&question->http, what->http, &asked);
 }
 
 static void judge_body(struct node_question *question)
 {
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
 
     answer_body_begin(&body, question->what.judged_by);
     if (question->http.length > 0) {
@@ -102,7 +102,7 @@ static void judge_body(struct node_question *question)
     question->is_hollow = answer_body_is_hollow(&body);
     question->length = question->http.length;
     question->is_no_json = question->length > 0 && !question->http.claims_json;
-    bool must_be_strict = question->http.claims_json && question->what.judged_by->has == NULL;
+    bool must_be_strict = question->http.claims_json && question->what.judged_by->has == nullptr;
     question->flaws =
         must_be_strict ? json_syntax_flaws(&body.syntax, question->http.allows_several) : 0;
     bool is_unclosed = question->http.claims_json && json_syntax_is_unclosed(&body.syntax);
@@ -116,7 +116,7 @@ static void take_answer(struct node_question *question, nanos now)
     question->outcome = question->http.outcome;
     question->status = question->http.status;
     question->refusal = question->http.refusal;
-    if (question->what.judged_by != NULL && question->outcome == OUTCOME_ANSWER) {
+    if (question->what.judged_by != nullptr && question->outcome == OUTCOME_ANSWER) {
         judge_body(question);
     }
     http_question_done(&question->http);
@@ -127,7 +127,7 @@ bool node_question_poll(struct node_question *question, nanos now)
     if (!question->is_on) {
         return false;
     }
-    if (question->what.path != NULL && http_question_poll(&question->http, now)) {
+    if (question->what.path != nullptr && http_question_poll(&question->http, now)) {
         take_answer(question, now);
     } else if (question->end == NANOS_NEVER && question->what.limit <= now) {
         close_connection(question);
@@ -145,8 +145,8 @@ nanos node_question_deadline(const struct node_question *question)
     if (question->end != NANOS_NEVER) {
         return 0;
     }
-    return question->what.path == NULL ? question->what.limit
-                                       : http_question_deadline(&question->http);
+    return question->what.path == nullptr ? question->what.limit
+                                          : http_question_deadline(&question->http);
 }
 
 void node_question_drop(struct node_question *question)

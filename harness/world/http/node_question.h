@@ -9,16 +9,15 @@
 #include "world/http/http_question.h"
 #include "world/network/node_places.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct node_question_what {
     struct loop *loop;
     struct http_client *http;             /* with a path */
     const struct node_place *place;       /* where the process listens */
-    const char *path;                     /* NULL: a connection is enough */
-    const struct traffic_request *get;    /* whose path that is; NULL: of no caller */
-    const struct right_answer *judged_by; /* NULL: the status is enough */
+    const char *path;                     /* nullptr: a connection is enough */
+    const struct traffic_request *get;    /* whose path that is; nullptr: of no caller */
+    const struct right_answer *judged_by; /* nullptr: the status is enough */
     uint16_t node;                        /* whose place it is */
     bool is_direct; /* The path is asked at client.direct, which leads to that node. */
     nanos limit;    /* CLOCK_MONOTONIC; no answer later than that */
@@ -41,7 +40,7 @@ struct node_question {
     bool is_no_json;     /* it has a body of another type */
     unsigned flaws;      /* a bit for each json_flaw */
     size_t length;       /* of the body; SIZE_MAX: not looked at */
-    const char *refusal; /* why the TLS handshake failed, or NULL */
+    const char *refusal; /* why the TLS handshake failed, or nullptr */
     int os_errno;        /* of the connection; 0: none */
 };
 

@@ -19,7 +19,7 @@ static struct overheard_body body_of(const char *bytes, size_t size, bool may_go
 /* A NUL stands at `end`. */
 static struct overheard_body read_first_chunk(const char *at, const char *end)
 {
-    char *line_end = NULL;
+    char *line_end = nullptr;
     unsigned long long length = strtoull(at, &line_end, 16);
 
     if (!text_has_prefix(line_end, "\r\n") || length > (size_t)(end - line_end - 2)) {
@@ -35,18 +35,18 @@ static struct overheard_body read_behind_head(const char *head, const char *body
     static const char name[] = "\nContent-Length:";
     const char *told = strcasestr(head, name);
 
-    if (strcasestr(head, "\nContent-Encoding:") != NULL) {
+    if (strcasestr(head, "\nContent-Encoding:") != nullptr) {
         return (struct overheard_body){.length = 0};
     }
-    if (strcasestr(head, "\nTransfer-Encoding:") != NULL) {
+    if (strcasestr(head, "\nTransfer-Encoding:") != nullptr) {
         return read_first_chunk(body, body + seen);
     }
-    if (told == NULL) {
+    if (told == nullptr) {
         struct overheard_body beginning = body_of(body, seen, true);
         beginning.is_open_ended = true;
         return beginning;
     }
-    unsigned long long length = strtoull(told + sizeof name - 1, NULL, 10);
+    unsigned long long length = strtoull(told + sizeof name - 1, nullptr, 10);
     return length <= seen
                ? body_of(body, length, false)
                : (struct overheard_body){.length = length < UINT32_MAX ? (uint32_t)length : 0};
@@ -62,7 +62,7 @@ struct overheard_body overheard_read_body(const char *bytes, size_t size)
     head[size] = '\0';
 
     char *head_end = strstr(head, "\r\n\r\n");
-    if (head_end == NULL) {
+    if (head_end == nullptr) {
         return (struct overheard_body){.length = 0};
     }
     *head_end = '\0';
@@ -71,7 +71,7 @@ struct overheard_body overheard_read_body(const char *bytes, size_t size)
     const char *type = strcasestr(head, name);
     struct overheard_body found = read_behind_head(head, body, seen);
 
-    if (type != NULL) {
+    if (type != nullptr) {
         type += sizeof name - 1;
         found.is_html =
             strncasecmp(type + strspn(type, " \t"), MEDIA_TYPE_HTML, strlen(MEDIA_TYPE_HTML)) == 0;
@@ -83,13 +83,13 @@ bool overheard_is_bare_head(const char *bytes, size_t size)
 {
     const char *blank = memmem(bytes, size, "\r\n\r\n", 4);
 
-    if (blank == NULL || blank + 4 != bytes + size || size > ANSWER_START_MAX) {
+    if (blank == nullptr || blank + 4 != bytes + size || size > ANSWER_START_MAX) {
         return false;
     }
     char head[ANSWER_START_MAX + 1];
     memcpy(head, bytes, size);
     head[size] = '\0';
 
-    return strcasestr(head, "\nTransfer-Encoding:") != NULL ||
+    return strcasestr(head, "\nTransfer-Encoding:") != nullptr ||
            overheard_read_body(bytes, size).length > 1;
 }

@@ -19,7 +19,7 @@
 #define STATUS_OK      200
 #define LAST_ID_HEADER "Last-Event-ID: "
 
-_Static_assert(BUFFER_BYTES >= WEBSOCKET_MESSAGE_MAX, "one buffer does for either kind");
+static_assert(BUFFER_BYTES >= WEBSOCKET_MESSAGE_MAX, "one buffer does for either kind");
 
 /* One opening of a stream. Its memory is used again and again. */
 struct channel {
@@ -52,7 +52,7 @@ struct novelty {
 struct stream_client {
     struct stream_client_settings settings;
     const char **targets;             /* by entry of the traffic: path with the interval */
-    struct channel **channels;        /* by the stream's number; NULL: not open */
+    struct channel **channels;        /* by the stream's number; nullptr: not open */
     char (*last_ids)[SSE_ID_MAX + 1]; /* likewise: the last `id` of a server of the user's */
     struct novelty *novelties;        /* likewise */
     struct channel *in_use;
@@ -88,9 +88,9 @@ static void report(const struct channel *channel, nanos at, enum world_event_kin
 static void give_back(struct channel *channel)
 {
     struct stream_client *client = channel->client;
-    client->channels[channel->what.ref.stream] = NULL;
-    *(channel->previous != NULL ? &channel->previous->next : &client->in_use) = channel->next;
-    if (channel->next != NULL) {
+    client->channels[channel->what.ref.stream] = nullptr;
+    *(channel->previous != nullptr ? &channel->previous->next : &client->in_use) = channel->next;
+    if (channel->next != nullptr) {
         channel->next->previous = channel->previous;
     }
     channel->next = client->free;
@@ -122,7 +122,7 @@ static bool is_event_stream(const char *type)
 {
     static const char wanted[] = "text/event-stream";
     size_t length = sizeof wanted - 1;
-    return type != NULL && strncasecmp(type, wanted, length) == 0 &&
+    return type != nullptr && strncasecmp(type, wanted, length) == 0 &&
            (type[length] == '\0' || type[length] == ';' || type[length] == ' ');
 }
 
@@ -131,7 +131,7 @@ static bool has_foreign_charset(const char *type)
 {
     const char *name = strcasestr(type, "charset=");
 
-    if (name == NULL) {
+    if (name == nullptr) {
         return false;
     }
     name += strlen("charset=");
@@ -167,7 +167,7 @@ static bool is_stub(const struct channel *channel)
 /* Returns the number of an event, or 0 if it has none. */
 static uint64_t number_of(const char *id)
 {
-    char *end = NULL;
+    char *end = nullptr;
     if (id[0] < '0' || id[0] > '9') {
         return 0;
     }
@@ -242,12 +242,12 @@ static void sse_ended(void *context, enum outcome outcome, nanos at)
 {
     struct channel *channel = context;
     bool refused = channel->status != 0 && channel->status != STATUS_OK;
-    channel->attempt = NULL;
+    channel->attempt = nullptr;
     report_end(channel, at, refused ? OUTCOME_ANSWER : outcome, channel->why);
 }
 
 /* A server gets its `id` back as it came. Where it gave none a browser sends none, and only
-   `resilient` makes one of the event's number. Returns NULL if there is none to send. */
+   `resilient` makes one of the event's number. Returns nullptr if there is none to send. */
 static char *last_id_line(struct channel *channel)
 {
     const struct stream_client *client = channel->client;
@@ -261,7 +261,7 @@ static char *last_id_line(struct channel *channel)
                 client->settings.scenario->client.profile == PROFILE_RESILIENT)) {
         (void)snprintf(value, SSE_ID_MAX, "%llu", (unsigned long long)channel->what.last_event);
     } else {
-        return NULL;
+        return nullptr;
     }
     return channel->last_id_line;
 }
@@ -346,11 +346,11 @@ static nanos open_websocket(struct channel *channel, const char *target)
         .address = place->address,
         .port = place->port,
         .host = place->authority,
-        .tls = place->is_tls ? client->settings.tls : NULL,
+        .tls = place->is_tls ? client->settings.tls : nullptr,
         .tls_host = place->host,
         .node = channel->what.node,
         .path = target,
-        .greeting = resumes ? channel->greeting : NULL,
+        .greeting = resumes ? channel->greeting : nullptr,
         .connect_limit = channel->what.connect_limit,
         .seed = client->settings.seed + client->opened,
         .buffer = channel->buffer,
@@ -383,7 +383,7 @@ struct stream_client *stream_client_new(const struct stream_client_settings *set
         const struct traffic_stream *stream = &traffic->streams[i];
         char interval[NANOS_TEXT_MAX];
         client->targets[i] = arena_printf(arena, "%s%cinterval=%s", stream->path,
-                                          strchr(stream->path, '?') != NULL ? '&' : '?',
+                                          strchr(stream->path, '?') != nullptr ? '&' : '?',
                                           nanos_text(stream->interval, interval));
     }
     return client;
@@ -391,50 +391,50 @@ struct stream_client *stream_client_new(const struct stream_client_settings *set
 
 static void shut(struct channel *channel)
 {
-    if (channel->attempt != NULL) {
+    if (channel->attempt != nullptr) {
         http_client_close(channel->client->settings.http, channel->attempt);
-        channel->attempt = NULL;
+        channel->attempt = nullptr;
     }
     channel->link = websocket_link_free(channel->link);
 }
 
 struct stream_client *stream_client_free(struct stream_client *client)
 {
-    if (client == NULL) {
-        return NULL;
+    if (client == nullptr) {
+        return nullptr;
     }
-    for (struct channel *channel = client->in_use; channel != NULL; channel = channel->next) {
+    for (struct channel *channel = client->in_use; channel != nullptr; channel = channel->next) {
         shut(channel);
         free(channel->buffer);
     }
-    for (struct channel *channel = client->free; channel != NULL; channel = channel->next) {
+    for (struct channel *channel = client->free; channel != nullptr; channel = channel->next) {
         shut(channel);
         free(channel->buffer);
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct channel *take_channel(struct stream_client *client)
 {
     struct channel *channel = client->free;
-    if (channel != NULL) {
+    if (channel != nullptr) {
         client->free = channel->next;
         shut(channel); /* of a WebSocket that has ended */
     } else {
         channel = ARENA_NEW(client->settings.arena, struct channel);
         channel->buffer = malloc(BUFFER_BYTES);
-        CHECK_MEMORY(channel->buffer != NULL);
+        CHECK_MEMORY(channel->buffer != nullptr);
     }
     channel->next = client->in_use;
-    channel->previous = NULL;
-    if (channel->next != NULL) {
+    channel->previous = nullptr;
+    if (channel->next != nullptr) {
         channel->next->previous = channel;
     }
     client->in_use = channel;
     channel->client = client;
     channel->status = 0;
     channel->has_erred = false;
-    channel->why = NULL;
+    channel->why = nullptr;
     return channel;
 }
 
@@ -445,7 +445,7 @@ nanos stream_client_start(struct stream_client *client, const struct world_strea
         client->targets[scenario_stream(traffic, what->ref.stream) - traffic->streams];
     struct channel *channel = take_channel(client);
 
-    CHECK(client->channels[what->ref.stream] == NULL);
+    CHECK(client->channels[what->ref.stream] == nullptr);
     client->channels[what->ref.stream] = channel;
     client->opened++;
     channel->what = *what;
@@ -455,7 +455,7 @@ nanos stream_client_start(struct stream_client *client, const struct world_strea
 void stream_client_close(struct stream_client *client, struct stream_ref ref)
 {
     struct channel *channel = client->channels[ref.stream];
-    CHECK(channel != NULL && channel->what.ref.id == ref.id);
+    CHECK(channel != nullptr && channel->what.ref.id == ref.id);
     shut(channel);
     give_back(channel);
 }
@@ -465,8 +465,9 @@ void stream_client_close(struct stream_client *client, struct stream_ref ref)
 nanos stream_client_deadline(const struct stream_client *client)
 {
     nanos deadline = NANOS_NEVER;
-    for (const struct channel *channel = client->in_use; channel != NULL; channel = channel->next) {
-        if (channel->link != NULL) {
+    for (const struct channel *channel = client->in_use; channel != nullptr;
+         channel = channel->next) {
+        if (channel->link != nullptr) {
             deadline = nanos_min(deadline, websocket_link_deadline(channel->link));
         }
     }
@@ -475,9 +476,10 @@ nanos stream_client_deadline(const struct stream_client *client)
 
 void stream_client_poll(struct stream_client *client, nanos now)
 {
-    for (struct channel *channel = client->in_use, *next = NULL; channel != NULL; channel = next) {
+    for (struct channel *channel = client->in_use, *next = nullptr; channel != nullptr;
+         channel = next) {
         next = channel->next;
-        if (channel->link != NULL) {
+        if (channel->link != nullptr) {
             websocket_link_poll(channel->link, now);
         }
     }

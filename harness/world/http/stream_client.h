@@ -19,7 +19,7 @@ struct stream_client_settings {
     struct arena *arena;
     struct loop *loop;
     struct http_client *http;
-    struct tls_client *tls; /* NULL: no address has https */
+    struct tls_client *tls; /* nullptr: no address has https */
     const struct scenario *scenario;
     const struct node_places *places;
     uint64_t seed; /* of the keys and masks of WebSockets */
@@ -29,7 +29,7 @@ struct stream_client_settings {
 };
 
 struct stream_client *stream_client_new(const struct stream_client_settings *settings);
-/* Closes every connection, before the HTTP client and the loop are gone. Accepts NULL. */
+/* Closes every connection, before the HTTP client and the loop are gone. Accepts nullptr. */
 struct stream_client *stream_client_free(struct stream_client *client);
 
 /* Starts at once; returns the CLOCK_MONOTONIC time of it. what->connect_limit is CLOCK_MONOTONIC

@@ -16,14 +16,14 @@ enum {
 };
 
 const char *const stream_message_heartbeats[] = {
-    "ping", "pong", "heartbeat", "keepalive", "keep-alive", "hb", "ka", "error", NULL};
+    "ping", "pong", "heartbeat", "keepalive", "keep-alive", "hb", "ka", "error", nullptr};
 
 const char *const stream_message_type_members[] = {"type",  "event", "op",     "action", "Type",
-                                                   "Event", "Op",    "Action", NULL};
+                                                   "Event", "Op",    "Action", nullptr};
 
 static bool is_heartbeat(const char *text, size_t length)
 {
-    for (const char *const *word = stream_message_heartbeats; *word != NULL; word++) {
+    for (const char *const *word = stream_message_heartbeats; *word != nullptr; word++) {
         if (length == strlen(*word) && strncasecmp(text, *word, length) == 0) {
             return true;
         }
@@ -54,7 +54,7 @@ static bool has_digit(const char *bytes, size_t length)
 
 static bool names_a_type(const char *name)
 {
-    for (const char *const *member = stream_message_type_members; *member != NULL; member++) {
+    for (const char *const *member = stream_message_type_members; *member != nullptr; member++) {
         if (text_equal(name, *member)) {
             return true;
         }
@@ -67,7 +67,7 @@ static const json_t *either_member(const json_t *value, const char *name, const 
 {
     const json_t *member = json_object_get(value, name);
 
-    return member != NULL ? member : json_object_get(value, other);
+    return member != nullptr ? member : json_object_get(value, other);
 }
 
 static bool is_word_error(const json_t *word)
@@ -98,7 +98,7 @@ static bool tells_an_error(const json_t *value)
 
     return has_error(value) || has_error(either_member(value, "payload", "Payload")) ||
            (json_is_string(json_array_get(value, 0)) && has_error(json_array_get(value, 1))) ||
-           (of_phoenix != NULL && text_equal(of_phoenix, "phx_error"));
+           (of_phoenix != nullptr && text_equal(of_phoenix, "phx_error"));
 }
 
 enum { HEALTH_ERROR = 'E', HEALTH_FAILED = 'F', HEALTH_DOUBTFUL = '?', HEALTH_WELL = '-' };
@@ -128,9 +128,9 @@ static uint16_t family_of(const char *type, const json_t *value)
     const char shape[] = {health_of(value), json_is_array(value) ? 'L' : '-'};
     uint64_t hash = fnv_add(fnv_add(FNV_START, shape, sizeof shape), type, strlen(type) + 1);
 
-    for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
+    for (const char *const *name = stream_message_type_members; *name != nullptr; name++) {
         const char *word = json_string_value(json_object_get(value, *name));
-        hash = word == NULL ? hash : fnv_add(hash, word, strlen(word) + 1);
+        hash = word == nullptr ? hash : fnv_add(hash, word, strlen(word) + 1);
         /* Some protocols number their types. The number in "event" is that of the event. */
         json_int_t code =
             strcasecmp(*name, "event") == 0 ? 0 : json_integer_value(json_object_get(value, *name));
@@ -146,8 +146,8 @@ static void set_traits(struct stream_message *message, const char *type, json_t 
 {
     uint64_t types = 0;
     uint64_t members = json_is_object(value) || !has_digit(bytes, length) ? 0 : trait_of("0", "");
-    const char *name = NULL;
-    json_t *member = NULL;
+    const char *name = nullptr;
+    json_t *member = nullptr;
 
     json_object_foreach(value, name, member)
     {
@@ -165,13 +165,13 @@ static void set_traits(struct stream_message *message, const char *type, json_t 
 }
 
 /* An event of Socket.IO is 42["price",{...}], with a namespace and a number before the list if it
-   has such. This gives the list, or NULL for any other text. */
+   has such. This gives the list, or nullptr for any other text. */
 static json_t *load_socket_io(const char *bytes, size_t length)
 {
     const char *list =
-        length > 2 && memcmp(bytes, "42", 2) == 0 ? memchr(bytes, '[', length) : NULL;
+        length > 2 && memcmp(bytes, "42", 2) == 0 ? memchr(bytes, '[', length) : nullptr;
 
-    return list == NULL ? NULL : foreign_json_load(list, length - (size_t)(list - bytes));
+    return list == nullptr ? nullptr : foreign_json_load(list, length - (size_t)(list - bytes));
 }
 
 static bool is_heartbeat_word(const json_t *value)
@@ -181,7 +181,7 @@ static bool is_heartbeat_word(const json_t *value)
 
 static bool has_type(const json_t *value, bool (*is_meant)(const json_t *word))
 {
-    for (const char *const *name = stream_message_type_members; *name != NULL; name++) {
+    for (const char *const *name = stream_message_type_members; *name != nullptr; name++) {
         if (is_meant(json_object_get(value, *name))) {
             return true;
         }
@@ -229,14 +229,15 @@ static bool holds_for_all(json_t *value, bool (*holds)(json_t *message))
 struct stream_message stream_message_read(const char *type, const char *bytes, size_t length)
 {
     /* SignalR ends each message with a record separator, and may send several at once. */
-    const char *separator = length > 0 ? memchr(bytes, '\x1e', length) : NULL;
+    const char *separator = length > 0 ? memchr(bytes, '\x1e', length) : nullptr;
     json_t *value =
-        foreign_json_load(bytes, separator != NULL ? (size_t)(separator - bytes) : length);
-    if (value == NULL && (value = load_socket_io(bytes, length)) != NULL) {
+        foreign_json_load(bytes, separator != nullptr ? (size_t)(separator - bytes) : length);
+    if (value == nullptr) {
+        value = load_socket_io(bytes, length);
         const char *name = json_string_value(json_array_get(value, 0));
-        type = name != NULL ? name : type;
+        type = name != nullptr ? name : type;
     }
-    struct stream_message message = {.has_resumed = json_object_get(value, "resumed") != NULL};
+    struct stream_message message = {.has_resumed = json_object_get(value, "resumed") != nullptr};
 
     if (!foreign_json_count(json_object_get(value, "event"), &message.number)) {
         message.number = 0;

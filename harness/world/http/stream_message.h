@@ -2,7 +2,6 @@
 #ifndef BASCULE_WORLD_HTTP_STREAM_MESSAGE_H
 #define BASCULE_WORLD_HTTP_STREAM_MESSAGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -24,9 +23,9 @@ struct stream_message stream_message_read(const char *type, const char *bytes, s
    only a heartbeat is known. */
 struct stream_message stream_message_read_binary(const char *bytes, size_t length);
 
-/* The words by which a message says no more than that its server lives, and a NULL. */
+/* The words by which a message says no more than that its server lives, and a nullptr. */
 extern const char *const stream_message_heartbeats[];
-/* The members by which protocols tell what a message is, and a NULL. */
+/* The members by which protocols tell what a message is, and a nullptr. */
 extern const char *const stream_message_type_members[];
 
 #endif

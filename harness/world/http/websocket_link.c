@@ -38,12 +38,12 @@ struct websocket_link {
     struct loop_watch watch; /* first */
     struct websocket_link_settings settings;
     enum link_stage stage;
-    SSL *session; /* NULL: without TLS */
+    SSL *session; /* nullptr: without TLS */
     char request[REQUEST_MAX];
     size_t request_length;
     size_t request_sent;
     struct websocket_answer answer;
-    struct websocket_frames *frames; /* NULL before it is open */
+    struct websocket_frames *frames; /* nullptr before it is open */
     bool said_goodbye;               /* the node did */
     struct websocket_link_end end;
 };
@@ -85,7 +85,7 @@ static void lose(struct websocket_link *link)
     if (link->said_goodbye) {
         finish(link, OUTCOME_ANSWER, "closed");
     } else {
-        finish(link, link->frames != NULL ? OUTCOME_TRUNCATED : OUTCOME_RESET, NULL);
+        finish(link, link->frames != nullptr ? OUTCOME_TRUNCATED : OUTCOME_RESET, nullptr);
     }
 }
 
@@ -130,7 +130,7 @@ static void dial(struct websocket_link *link)
     if (connect(link->watch.fd, &where.any, length) == 0 || errno == EINPROGRESS) {
         watch_for(link, LOOP_WRITE);
     } else {
-        finish(link, errno == ECONNRESET ? OUTCOME_RESET : OUTCOME_REFUSED, NULL);
+        finish(link, errno == ECONNRESET ? OUTCOME_RESET : OUTCOME_REFUSED, nullptr);
     }
 }
 
@@ -139,7 +139,7 @@ struct websocket_link *websocket_link_new(const struct websocket_link_settings *
     struct websocket_link *link = calloc(1, sizeof *link);
     struct prng prng;
 
-    CHECK_MEMORY(link != NULL);
+    CHECK_MEMORY(link != nullptr);
     link->settings = *settings;
     link->watch = (struct loop_watch){.fd = -1, .ready = ready};
     prng_init(&prng, settings->seed, PRNG_STREAM_LINKS);
@@ -150,13 +150,13 @@ struct websocket_link *websocket_link_new(const struct websocket_link_settings *
 
 struct websocket_link *websocket_link_free(struct websocket_link *link)
 {
-    if (link != NULL) {
+    if (link != nullptr) {
         close_socket(link);
         websocket_frames_free(link->frames);
         SSL_free(link->session);
         free(link);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- TLS ---- */
@@ -178,8 +178,8 @@ static ssize_t tls_result(struct websocket_link *link, int result)
         .node = link->settings.node,
         .has_sent = link->stage != STAGE_HANDSHAKE,
     };
-    if (link->stage < STAGE_OPEN && tls_client_refusal(link->settings.tls, ending) != NULL) {
-        finish(link, OUTCOME_REFUSED, NULL);
+    if (link->stage < STAGE_OPEN && tls_client_refusal(link->settings.tls, ending) != nullptr) {
+        finish(link, OUTCOME_REFUSED, nullptr);
     }
     return -1;
 }
@@ -189,7 +189,7 @@ static ssize_t tls_result(struct websocket_link *link, int result)
 /* Returns the number of bytes sent, or -1 if the connection is gone. */
 static ssize_t send_some(struct websocket_link *link, const char *bytes, size_t length)
 {
-    if (link->session != NULL) {
+    if (link->session != nullptr) {
         ERR_clear_error();
         return tls_result(link, SSL_write(link->session, bytes, (int)length));
     }
@@ -215,7 +215,7 @@ static void send_request(struct websocket_link *link)
 /* Sends what the frames have to say, and waits for what they need next. */
 static void send_frames(struct websocket_link *link)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = websocket_frames_output(link->frames, &bytes);
 
     while (length > 0) {
@@ -274,7 +274,7 @@ static void begin_frames(struct websocket_link *link)
     link->frames = websocket_frames_new(&frames);
     link->stage = STAGE_OPEN;
     link->settings.opened(link->settings.context, link->answer.status);
-    if (link->settings.greeting != NULL) {
+    if (link->settings.greeting != nullptr) {
         CHECK(websocket_frames_text(link->frames, link->settings.greeting,
                                     strlen(link->settings.greeting)) == 0);
     }
@@ -288,7 +288,7 @@ static void take_answer(struct websocket_link *link, const char *bytes, size_t l
     case WEBSOCKET_MORE:
         return;
     case WEBSOCKET_REFUSED:
-        finish(link, OUTCOME_ANSWER, NULL);
+        finish(link, OUTCOME_ANSWER, nullptr);
         return;
     case WEBSOCKET_BROKEN:
         finish(link, OUTCOME_TRUNCATED, link->answer.why);
@@ -303,7 +303,7 @@ static void take_answer(struct websocket_link *link, const char *bytes, size_t l
 /* Returns the number of bytes that came, or -1 if the connection is gone. */
 static ssize_t receive_some(struct websocket_link *link, char bytes[static RECEIVE_BYTES])
 {
-    if (link->session != NULL) {
+    if (link->session != nullptr) {
         ERR_clear_error();
         return tls_result(link, SSL_read(link->session, bytes, RECEIVE_BYTES));
     }
@@ -353,10 +353,10 @@ static void connected(struct websocket_link *link)
 
     CHECK(getsockopt(link->watch.fd, SOL_SOCKET, SO_ERROR, &failure, &length) == 0);
     if (failure != 0) {
-        finish(link, failure == ECONNRESET ? OUTCOME_RESET : OUTCOME_REFUSED, NULL);
+        finish(link, failure == ECONNRESET ? OUTCOME_RESET : OUTCOME_REFUSED, nullptr);
         return;
     }
-    if (link->settings.tls != NULL) {
+    if (link->settings.tls != nullptr) {
         link->session =
             tls_client_session(link->settings.tls, link->watch.fd, link->settings.tls_host);
         link->stage = STAGE_HANDSHAKE;
@@ -402,7 +402,7 @@ nanos websocket_link_deadline(const struct websocket_link *link)
 void websocket_link_poll(struct websocket_link *link, nanos now)
 {
     if (link->stage < STAGE_ASKING && link->settings.connect_limit <= now) {
-        finish(link, OUTCOME_CONNECT_TIMEOUT, NULL);
+        finish(link, OUTCOME_CONNECT_TIMEOUT, nullptr);
     }
     if (link->stage == STAGE_OVER) {
         link->stage = STAGE_TOLD;

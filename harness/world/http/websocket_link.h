@@ -16,7 +16,7 @@ struct websocket_link;
 
 struct websocket_link_end {
     nanos at;
-    const char *why; /* lives for ever; NULL: the outcome says all */
+    const char *why; /* lives for ever; nullptr: the outcome says all */
     uint16_t status; /* of the answer, 0 without one */
     enum outcome outcome;
 };
@@ -26,11 +26,11 @@ struct websocket_link_settings {
     uint32_t address; /* IPv4, host byte order */
     uint16_t port;
     const char *host;       /* as the node is to hear it: "127.0.0.1:8080" */
-    struct tls_client *tls; /* NULL: without TLS */
+    struct tls_client *tls; /* nullptr: without TLS */
     const char *tls_host;   /* whom the certificate has to be for */
     uint16_t node;          /* of whom a failed handshake is told */
     const char *path;       /* with the query */
-    const char *greeting;   /* the first message that is sent; NULL: none */
+    const char *greeting;   /* the first message that is sent; nullptr: none */
     nanos connect_limit;    /* CLOCK_MONOTONIC; NANOS_NEVER: none */
     uint64_t seed;          /* of key and masks */
     char *buffer;           /* of one message; the caller's, for as long as the link lives */
@@ -46,7 +46,7 @@ struct websocket_link_settings {
 
 /* Begins at once. What is known before it returns is told by the next websocket_link_poll. */
 struct websocket_link *websocket_link_new(const struct websocket_link_settings *settings);
-/* Closes what is open without another word to the caller; gives NULL. */
+/* Closes what is open without another word to the caller; gives nullptr. */
 struct websocket_link *websocket_link_free(struct websocket_link *link);
 
 /* Earliest time at which poll must be called; NANOS_NEVER if none. */

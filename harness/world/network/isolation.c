@@ -7,7 +7,6 @@
 #include <net/if.h>
 #include <sched.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
@@ -91,24 +90,24 @@ static const char *settle(uid_t user, gid_t group)
     if (raise_loopback() < 0) {
         return "raise the loopback interface of a namespace";
     }
-    if (mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) < 0) {
+    if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) < 0) {
         return "make mounts private in a namespace";
     }
     /* This serves only messages (who holds a port), and some containers forbid it, so a failure is
        ignored. */
-    (void)mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL);
+    (void)mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr);
     /* So that a node's `backlog` is what the scenario says. Some kernels do not let us. */
     (void)write_file("/proc/sys/net/core/somaxconn", "65535");
-    return NULL;
+    return nullptr;
 }
 
 /* Runs in the child: makes the namespaces fit to live in, and tells the parent how that went. */
 static void begin_child(int report_fd, uid_t user, gid_t group)
 {
-    struct fork_failure failure = {0};
+    struct fork_failure failure = {};
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     const char *what = settle(user, group);
-    if (what != NULL) {
+    if (what != nullptr) {
         failure.os_errno = errno;
         (void)snprintf(failure.what, sizeof failure.what, "%s", what);
     }
@@ -162,7 +161,7 @@ static int hear_child(pid_t child, int report_fd, struct error *reterr)
         return 0;
     }
     kill(child, SIGKILL);
-    waitpid(child, NULL, 0);
+    waitpid(child, nullptr, 0);
     if (length == (ssize_t)sizeof failure && failure.os_errno != 0) {
         return give_up(reterr, failure.os_errno, failure.what);
     }
@@ -198,7 +197,7 @@ bool isolation_is_permitted(struct error *reterr)
         _exit(0);
     }
     if (child > 0) {
-        waitpid(child, NULL, 0);
+        waitpid(child, nullptr, 0);
     }
     return child > 0;
 }

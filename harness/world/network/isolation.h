@@ -7,7 +7,6 @@
 
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Like fork: the child runs as the first process (PID 1) of fresh namespaces, under its own user

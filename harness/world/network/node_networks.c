@@ -36,12 +36,12 @@ static uint32_t home_address(size_t node)
 
 uint32_t node_networks_address(const struct node_networks *networks, uint16_t node)
 {
-    return networks == NULL ? INADDR_LOOPBACK : home_address(node) + 1;
+    return networks == nullptr ? INADDR_LOOPBACK : home_address(node) + 1;
 }
 
 uint32_t node_networks_home_address(const struct node_networks *networks, uint16_t node)
 {
-    return networks == NULL ? INADDR_LOOPBACK : home_address(node);
+    return networks == nullptr ? INADDR_LOOPBACK : home_address(node);
 }
 
 /* The caller is in the node's namespace already, and node_end speaks there. */
@@ -107,9 +107,9 @@ struct node_networks *node_networks_new(size_t node_count, struct error *reterr)
     CHECK(node_count <= NODES_MAX);
     struct node_networks *networks =
         calloc(1, sizeof *networks + node_count * sizeof networks->node_fds[0]);
-    if (networks == NULL) {
+    if (networks == nullptr) {
         (void)error_plain(reterr, "out of memory");
-        return NULL;
+        return nullptr;
     }
     networks->count = node_count;
     networks->home_fd = -1;
@@ -133,8 +133,8 @@ struct node_networks *node_networks_new(size_t node_count, struct error *reterr)
 
 struct node_networks *node_networks_free(struct node_networks *networks)
 {
-    if (networks == NULL) {
-        return NULL;
+    if (networks == nullptr) {
+        return nullptr;
     }
     if (networks->home_fd >= 0) {
         /* Wires are removed by hand, since the next run wants the same numbers before the kernel
@@ -149,12 +149,12 @@ struct node_networks *node_networks_free(struct node_networks *networks)
     }
     rtnetlink_close(&networks->home);
     free(networks);
-    return NULL;
+    return nullptr;
 }
 
 int node_networks_enter(const struct node_networks *networks, uint16_t node)
 {
-    if (networks == NULL) {
+    if (networks == nullptr) {
         return 0;
     }
     CHECK(node < networks->count);
@@ -164,5 +164,5 @@ int node_networks_enter(const struct node_networks *networks, uint16_t node)
 void node_networks_leave(const struct node_networks *networks)
 {
     /* Returning to our own namespace cannot fail. */
-    CHECK(networks == NULL || setns(networks->home_fd, CLONE_NEWNET) == 0);
+    CHECK(networks == nullptr || setns(networks->home_fd, CLONE_NEWNET) == 0);
 }

@@ -13,23 +13,23 @@
 
 struct node_networks;
 
-/* There can be one at a time. Takes 1 to 2 ms a node. Returns NULL and the reason if the kernel
+/* There can be one at a time. Takes 1 to 2 ms a node. Returns nullptr and the reason if the kernel
    does not permit it; nothing is left behind then. */
 struct node_networks *node_networks_new(size_t node_count, struct error *reterr);
 /* The namespaces vanish as soon as nobody lives in them; the wires are gone on return. Accepts
-   NULL, returns NULL. */
+   nullptr, returns nullptr. */
 struct node_networks *node_networks_free(struct node_networks *networks);
 
 /* Returns the address where the node is reached and has to listen: 127.0.0.1 if networks is
-   NULL. */
+   nullptr. */
 uint32_t node_networks_address(const struct node_networks *networks, uint16_t node);
 
 /* Returns the address where the node reaches the caller's namespace: 127.0.0.1 if networks is
-   NULL. */
+   nullptr. */
 uint32_t node_networks_home_address(const struct node_networks *networks, uint16_t node);
 
-/* What the caller starts between enter and leave lives in the node's network. Both accept NULL and
-   then do nothing. Return 0 or an errno. */
+/* What the caller starts between enter and leave lives in the node's network. Both accept nullptr
+   and then do nothing. Return 0 or an errno. */
 int node_networks_enter(const struct node_networks *networks, uint16_t node);
 void node_networks_leave(const struct node_networks *networks);
 

@@ -12,13 +12,13 @@
 
 static const char *host_of(const struct scenario_url *url)
 {
-    return url->host != NULL && url->host[0] != '\0' ? url->host : "127.0.0.1";
+    return url->host != nullptr && url->host[0] != '\0' ? url->host : "127.0.0.1";
 }
 
 static int find_address(const char *host, uint32_t *ret_address, struct error *reterr)
 {
     const struct addrinfo hints = {.ai_family = AF_INET, .ai_socktype = SOCK_STREAM};
-    struct addrinfo *found = NULL;
+    struct addrinfo *found = nullptr;
     if (strcmp(host, "localhost") == 0) { /* whatever /etc/hosts of a namespace says */
         *ret_address = INADDR_LOOPBACK;
         return 0;
@@ -27,7 +27,7 @@ static int find_address(const char *host, uint32_t *ret_address, struct error *r
         *ret_address = SOCKET_PLACE_IPV6_LOOPBACK;
         return 0;
     }
-    int failure = getaddrinfo(host, NULL, &hints, &found);
+    int failure = getaddrinfo(host, nullptr, &hints, &found);
     if (failure != 0) {
         return error_plain(reterr, "cannot find an IPv4 address of '%s': %s", host,
                            gai_strerror(failure));
@@ -66,7 +66,7 @@ static int place_of(struct node_place *place, const struct scenario_url *url, ui
                     struct arena *arena, struct error *reterr)
 {
     *place = (struct node_place){
-        .prefix = url->prefix != NULL ? url->prefix : "",
+        .prefix = url->prefix != nullptr ? url->prefix : "",
         .host = host_of(url),
         .port = port,
         .is_tls = url->is_tls,
@@ -180,11 +180,11 @@ int node_places_init(struct node_places *places, const struct scenario *scenario
         return -1;
     }
     memcpy(own, seen, count * sizeof *own);
-    for (size_t i = 0; networks != NULL && i < scenario->node_count; i++) {
+    for (size_t i = 0; networks != nullptr && i < scenario->node_count; i++) {
         own[i].address = node_networks_address(networks, (uint16_t)i);
         seen[i].address = INADDR_LOOPBACK;
     }
-    if (networks == NULL && behind_proxy && hide_nodes(seen, own, scenario, arena, reterr) < 0) {
+    if (networks == nullptr && behind_proxy && hide_nodes(seen, own, scenario, arena, reterr) < 0) {
         return -1;
     }
     for (size_t i = 0; i < count; i++) {
@@ -219,8 +219,8 @@ bool node_places_follow(const struct node_places *places, uint16_t process)
     struct node_place *own = &places->own[process];
     bool is_one = seen->address == own->address && seen->port == own->port;
 
-    if (own->ipv6_url == NULL || seen->ipv6_url == NULL || !is_one || places->networks != NULL ||
-        port_ask(INADDR_LOOPBACK, own->port) != PORT_REFUSES ||
+    if (own->ipv6_url == nullptr || seen->ipv6_url == nullptr || !is_one ||
+        places->networks != nullptr || port_ask(INADDR_LOOPBACK, own->port) != PORT_REFUSES ||
         port_ask(SOCKET_PLACE_IPV6_LOOPBACK, own->port) != PORT_ACCEPTS) {
         return false;
     }
@@ -233,7 +233,7 @@ uint32_t node_places_listening(const struct node_places *places, uint16_t proces
 {
     bool is_service = process >= places->node_count;
 
-    return is_service && places->networks != NULL ? INADDR_ANY : places->own[process].address;
+    return is_service && places->networks != nullptr ? INADDR_ANY : places->own[process].address;
 }
 
 /* Services live in our namespace, at the other end of every node's wire. */
@@ -241,7 +241,7 @@ uint32_t node_places_reached(const struct node_places *places, uint16_t from, ui
 {
     bool is_way_home = from < places->node_count && to >= places->node_count;
 
-    return is_way_home && places->networks != NULL
+    return is_way_home && places->networks != nullptr
                ? node_networks_home_address(places->networks, from)
                : places->own[to].address;
 }

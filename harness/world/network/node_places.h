@@ -9,7 +9,6 @@
 #include "scenario/scenario.h"
 #include "world/network/node_networks.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -22,22 +21,22 @@ struct node_place {
     uint16_t port; /* 0: a service that listens nowhere */
     bool is_tls;
     bool is_direct; /* authority is address and port, so that connections go there by themselves */
-    const char *ipv6_authority; /* of "localhost", which may turn out to be [::1]; else NULL */
+    const char *ipv6_authority; /* of "localhost", which may turn out to be [::1]; else nullptr */
     const char *ipv6_url;
-    const uint32_t *inner_addresses; /* of a container, and a 0 after them; NULL: not known */
+    const uint32_t *inner_addresses; /* of a container, and a 0 after them; nullptr: not known */
     uint16_t inner_port;             /* there; 0: any */
 };
 
 struct node_places {
     struct node_place *seen;              /* by clients: nodes, services, and then client.direct */
     struct node_place *own;               /* nodes and services: where the process listens */
-    const struct node_networks *networks; /* NULL: none */
+    const struct node_networks *networks; /* nullptr: none */
     size_t node_count;
     size_t process_count;
 };
 
 /* Names are looked up here and never again. Behind the proxy nodes hide on ports that are free now,
-   unless they have networks of their own (networks, NULL: none, must live on); an external node,
+   unless they have networks of their own (networks, nullptr: none, must live on); an external node,
    which has its port already, is seen on such a port instead. -1 and the reason if a name is
    unknown or no port is free. */
 int node_places_init(struct node_places *places, const struct scenario *scenario,

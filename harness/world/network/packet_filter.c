@@ -51,15 +51,15 @@ static int find_kernel_part(struct error *reterr)
 static struct packet_filter *filter_new(const char *table, struct error *reterr)
 {
     if (find_kernel_part(reterr) < 0) {
-        return NULL;
+        return nullptr;
     }
     struct packet_filter *filter = calloc(1, sizeof *filter);
-    if (filter == NULL) {
+    if (filter == nullptr) {
         (void)error_plain(reterr, "out of memory");
-        return NULL;
+        return nullptr;
     }
     filter->context = nft_ctx_new(NFT_CTX_DEFAULT);
-    if (filter->context == NULL) {
+    if (filter->context == nullptr) {
         (void)error_plain(reterr, "libnftables cannot be used");
         return packet_filter_free(filter);
     }
@@ -81,14 +81,14 @@ struct packet_filter *packet_filter_new_owned(struct error *reterr)
 
 struct packet_filter *packet_filter_free(struct packet_filter *filter)
 {
-    if (filter == NULL) {
-        return NULL;
+    if (filter == nullptr) {
+        return nullptr;
     }
-    if (filter->context != NULL) { /* the rules themselves vanish with the namespace */
+    if (filter->context != nullptr) { /* the rules themselves vanish with the namespace */
         nft_ctx_free(filter->context);
     }
     free(filter);
-    return NULL;
+    return nullptr;
 }
 
 static void add_address(struct text *command, uint32_t address)
@@ -105,7 +105,7 @@ static void add_rule(struct text *command, uint32_t number, char side,
                      const struct packet_filter_way *way, const struct fault_parameters *parameters)
 {
     text_printf(command, "add rule inet bascule c%u", number);
-    if (way->interface != NULL) {
+    if (way->interface != nullptr) {
         text_printf(command, " iifname \"%s\"", way->interface);
     }
     if (way->address != 0) {
@@ -216,7 +216,7 @@ int packet_filter_part(struct packet_filter *filter, uint32_t number,
     size_t size =
         COMMAND_MAX + group_count * (size_t)GROUP_MAX + 2 * (size_t)parts->node_count * ELEMENT_MAX;
     char *buffer = malloc(size);
-    if (buffer == NULL) {
+    if (buffer == nullptr) {
         return error_plain(reterr, "out of memory");
     }
     text_init(&command, buffer, size);
@@ -240,7 +240,7 @@ static json_int_t packets_in(const json_t *answer)
     json_array_foreach(json_object_get(answer, "nftables"), i, item)
     {
         const json_t *counter = json_object_get(item, "counter");
-        if (counter != NULL) {
+        if (counter != nullptr) {
             return json_integer_value(json_object_get(counter, "packets"));
         }
     }
@@ -257,7 +257,7 @@ static int read_counter(struct packet_filter *filter, uint32_t number, uint64_t 
     if (run(filter, &command, reterr) < 0) {
         return -1;
     }
-    json_t *answer = json_loads(nft_ctx_get_output_buffer(filter->context), 0, NULL);
+    json_t *answer = json_loads(nft_ctx_get_output_buffer(filter->context), 0, nullptr);
     json_int_t packets = packets_in(answer);
     json_decref(answer);
     if (packets < 0) {
@@ -294,7 +294,7 @@ int packet_filter_try(bool with_loss, struct error *reterr)
                                           .ratio_ppm = with_loss ? RATIO_ONE / 2 : RATIO_ONE};
     uint64_t packets;
     struct packet_filter *filter = packet_filter_new(reterr);
-    if (filter == NULL) {
+    if (filter == nullptr) {
         return -1;
     }
     int status = packet_filter_drop(filter, 0, &way, 1, &half, reterr) < 0 ||

@@ -17,15 +17,15 @@ struct packet_filter;
    of the kernel. */
 int packet_filter_try(bool with_loss, struct error *reterr);
 
-/* NULL and the reason if the kernel or the library does not let us. */
+/* nullptr and the reason if the kernel or the library does not let us. */
 struct packet_filter *packet_filter_new(struct error *reterr);
 /* The same for a network that outlives us: the rules go with the filter, or with this process. */
 struct packet_filter *packet_filter_new_owned(struct error *reterr);
 int packet_filter_run(struct packet_filter *filter, const char *commands, struct error *reterr);
-/* Removes every rule; accepts NULL, returns NULL. */
+/* Removes every rule; accepts nullptr, returns nullptr. */
 struct packet_filter *packet_filter_free(struct packet_filter *filter);
 
-/* What tells the packets of one node from all others. What is NULL or 0 is not looked at. */
+/* What tells the packets of one node from all others. What is nullptr or 0 is not looked at. */
 struct packet_filter_way {
     const char *interface; /* where they come in */
     uint32_t address;

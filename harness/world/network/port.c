@@ -10,7 +10,6 @@
 #include <errno.h>
 #include <netinet/in.h>
 #include <poll.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -66,10 +65,10 @@ enum { COLUMN_LOCAL = 1, COLUMN_STATE = 3, COLUMN_INODE = 9, COLUMNS };
 
 static bool columns_of(char *line, char *ret_columns[COLUMNS + 1])
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     size_t count = 0;
-    for (char *word = strtok_r(line, " \n", &rest); word != NULL && count <= COLUMN_INODE;
-         word = strtok_r(NULL, " \n", &rest)) {
+    for (char *word = strtok_r(line, " \n", &rest); word != nullptr && count <= COLUMN_INODE;
+         word = strtok_r(nullptr, " \n", &rest)) {
         ret_columns[count++] = word;
     }
     return count > COLUMN_INODE;
@@ -83,22 +82,22 @@ static unsigned long inode_in(char *line, uint16_t port)
         return 0;
     }
     const char *colon = strrchr(columns[COLUMN_LOCAL], ':');
-    if (colon == NULL || strtoul(colon + 1, NULL, 16) != port ||
-        strtoul(columns[COLUMN_STATE], NULL, 16) != TCP_LISTEN_STATE) {
+    if (colon == nullptr || strtoul(colon + 1, nullptr, 16) != port ||
+        strtoul(columns[COLUMN_STATE], nullptr, 16) != TCP_LISTEN_STATE) {
         return 0;
     }
-    return strtoul(columns[COLUMN_INODE], NULL, 10);
+    return strtoul(columns[COLUMN_INODE], nullptr, 10);
 }
 
 static unsigned long listening_inode(const char *table, uint16_t port)
 {
     FILE *file = fopen(table, "re");
-    if (file == NULL) {
+    if (file == nullptr) {
         return 0;
     }
     char line[512];
     unsigned long found = 0;
-    while (found == 0 && fgets(line, sizeof line, file) != NULL) {
+    while (found == 0 && fgets(line, sizeof line, file) != nullptr) {
         found = inode_in(line, port);
     }
     (void)fclose(file);
@@ -112,12 +111,12 @@ bool port_is_held_by(const char *pid, const char *socket_link)
     text_init(&text, path, sizeof path);
     text_printf(&text, "/proc/%s/fd", pid);
     DIR *descriptors = opendir(path);
-    if (descriptors == NULL) {
+    if (descriptors == nullptr) {
         return false;
     }
     bool holds = false;
     const struct dirent *entry;
-    while (!holds && (entry = readdir(descriptors)) != NULL) {
+    while (!holds && (entry = readdir(descriptors)) != nullptr) {
         char link[64];
         ssize_t length = readlinkat(dirfd(descriptors), entry->d_name, link, sizeof link - 1);
         if (length > 0) {
@@ -133,7 +132,7 @@ static void describe(const char *pid, struct text *ret_text)
 {
     char name[32] = "?";
 
-    process_name_read((pid_t)strtol(pid, NULL, 10), name, sizeof name);
+    process_name_read((pid_t)strtol(pid, nullptr, 10), name, sizeof name);
     text_printf(ret_text, "process %s (%s)", pid, name);
 }
 
@@ -159,13 +158,13 @@ void port_owner_text(uint16_t port, char ret_text[static PORT_OWNER_TEXT_MAX])
     struct text owner;
     char socket_link[PORT_SOCKET_MAX];
     text_init(&owner, ret_text, PORT_OWNER_TEXT_MAX);
-    DIR *processes = port_find_listener("self", port, socket_link) ? opendir("/proc") : NULL;
-    if (processes == NULL) {
+    DIR *processes = port_find_listener("self", port, socket_link) ? opendir("/proc") : nullptr;
+    if (processes == nullptr) {
         text_add(&owner, "another process");
         return;
     }
     const struct dirent *entry;
-    while ((entry = readdir(processes)) != NULL) {
+    while ((entry = readdir(processes)) != nullptr) {
         if (isdigit((unsigned char)entry->d_name[0]) &&
             port_is_held_by(entry->d_name, socket_link)) {
             describe(entry->d_name, &owner);
@@ -223,7 +222,7 @@ int port_find_free(uint16_t *ret_ports, size_t count, struct error *reterr)
     int *fds = calloc(count, sizeof *fds);
     size_t bound = 0;
     int status = 0;
-    while (fds != NULL && bound < count && (fds[bound] = bind_any(&ret_ports[bound])) >= 0) {
+    while (fds != nullptr && bound < count && (fds[bound] = bind_any(&ret_ports[bound])) >= 0) {
         bound++;
     }
     if (bound < count) {

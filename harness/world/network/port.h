@@ -5,7 +5,6 @@
 #include "base/error.h"
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

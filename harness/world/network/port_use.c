@@ -86,7 +86,7 @@ struct socket_search {
 /* Reads the answer to its end, or the next one would begin with the rest of this one. */
 static bool read_answer(int fd, struct socket_search search, uint32_t within_ms)
 {
-    _Alignas(struct nlmsghdr) char buffer[16384];
+    alignas(struct nlmsghdr) char buffer[16384];
     bool found = false;
     for (;;) {
         ssize_t size = recv(fd, buffer, sizeof buffer, 0);

@@ -6,6 +6,9 @@
 #include "world/network/isolation.h"
 #include "world/network/resolver_files.h"
 
+/* Unless this comes first, ldns defines `bool` as a signed char. */
+#include <stdbool.h>
+
 #include <errno.h>
 #include <ldns/ldns.h>
 #include <netinet/in.h>
@@ -45,12 +48,12 @@ static ldns_pkt_rcode look_up(struct resolver *resolver, const ldns_rr *question
 {
     const struct scenario *scenario = resolver->settings.scenario;
     char *name = ldns_rdf2str(ldns_rr_owner(question));
-    const struct host *host = name == NULL ? NULL : scenario_host(scenario, name);
+    const struct host *host = name == nullptr ? nullptr : scenario_host(scenario, name);
     ldns_rr_type type = ldns_rr_get_type(question);
     bool wants_address = type == LDNS_RR_TYPE_A || type == LDNS_RR_TYPE_ANY;
 
     free(name);
-    if (host == NULL) {
+    if (host == nullptr) {
         return LDNS_RCODE_NXDOMAIN;
     }
     struct host_state *state = &resolver->states[host - scenario->hosts];
@@ -62,7 +65,7 @@ static ldns_pkt_rcode look_up(struct resolver *resolver, const ldns_rr *question
         ldns_rr *record = ldns_rr_clone(question);
         ldns_rdf *address = ldns_native2rdf_int32(
             LDNS_RDF_TYPE_A, address_for(resolver->settings.places, asker, state->node));
-        CHECK_MEMORY(record != NULL && address != NULL);
+        CHECK_MEMORY(record != nullptr && address != nullptr);
         ldns_rr_set_question(record, false);
         ldns_rr_set_type(record, LDNS_RR_TYPE_A);
         ldns_rr_set_ttl(record, (uint32_t)(host->ttl / NANOS_PER_S));
@@ -77,10 +80,10 @@ static void answer(struct resolver *resolver, const ldns_pkt *query,
 {
     ldns_rr *question = ldns_rr_clone(ldns_rr_list_rr(ldns_pkt_question(query), 0));
     ldns_pkt *reply = ldns_pkt_new();
-    uint8_t *bytes = NULL;
+    uint8_t *bytes = nullptr;
     size_t size = 0;
 
-    CHECK_MEMORY(question != NULL && reply != NULL &&
+    CHECK_MEMORY(question != nullptr && reply != nullptr &&
                  ldns_pkt_push_rr(reply, LDNS_SECTION_QUESTION, question));
     ldns_pkt_set_id(reply, ldns_pkt_id(query));
     ldns_pkt_set_qr(reply, true);
@@ -103,8 +106,8 @@ static void question_came(struct loop_watch *watch, unsigned events)
 {
     (void)events;
     uint8_t bytes[QUESTION_BYTES_MAX];
-    struct sockaddr_in asker = {0};
-    ldns_pkt *query = NULL;
+    struct sockaddr_in asker = {};
+    ldns_pkt *query = nullptr;
     ssize_t size = recvfrom(watch->fd, bytes, sizeof bytes, 0, (struct sockaddr *)&asker,
                             &(socklen_t){sizeof asker});
 
@@ -148,12 +151,12 @@ struct resolver *resolver_new(const struct resolver_settings *settings, struct e
 
 struct resolver *resolver_free(struct resolver *resolver)
 {
-    if (resolver != NULL && resolver->watch.fd >= 0) {
+    if (resolver != nullptr && resolver->watch.fd >= 0) {
         resolver_files_uncover(&resolver->files);
-        loop_watch(resolver->settings.loop, &resolver->watch, 0, NULL);
+        loop_watch(resolver->settings.loop, &resolver->watch, 0, nullptr);
         close(resolver->watch.fd);
     }
-    return NULL;
+    return nullptr;
 }
 
 uint64_t resolver_move(struct resolver *resolver, const struct host *host, uint16_t node)

@@ -17,9 +17,10 @@ struct resolver_settings {
     const char *folder;               /* private, for its files */
 };
 
-/* Programs that are started from now on ask it. Returns NULL and the reason if that cannot be. */
+/* Programs that are started from now on ask it. Returns nullptr and the reason if that cannot be.
+ */
 struct resolver *resolver_new(const struct resolver_settings *settings, struct error *reterr);
-/* Accepts NULL, returns NULL. */
+/* Accepts nullptr, returns nullptr. */
 struct resolver *resolver_free(struct resolver *resolver);
 
 /* From now on the name leads to that node, with NODE_NONE nowhere. Returns how often its address

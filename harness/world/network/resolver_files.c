@@ -15,16 +15,16 @@
 #define NSSWITCH "/etc/nsswitch.conf"
 #define NSCD     "/var/run/nscd/socket"
 
-/* Returns the system's file with another line for hosts, or NULL if there is no such file. */
+/* Returns the system's file with another line for hosts, or nullptr if there is no such file. */
 static const char *switch_text(struct arena *arena)
 {
     const char *text = "hosts: files dns\n";
     FILE *file = fopen(NSSWITCH, "re");
-    char *line = NULL;
+    char *line = nullptr;
     size_t size = 0;
 
-    if (file == NULL) {
-        return NULL;
+    if (file == nullptr) {
+        return nullptr;
     }
     while (getline(&line, &size, file) > 0) {
         if (!text_has_prefix(line + strspn(line, " \t"), "hosts")) {
@@ -45,18 +45,18 @@ int resolver_files_cover(struct resolver_files *files, struct arena *arena, cons
     } covers[sizeof files->covered / sizeof files->covered[0]] = {
         {"/etc/resolv.conf", arena_printf(arena, "nameserver %s\n", address)},
         {NSSWITCH, switch_text(arena)},
-        {NSCD, access(NSCD, F_OK) == 0 ? "" : NULL},
+        {NSCD, access(NSCD, F_OK) == 0 ? "" : nullptr},
     };
 
     for (size_t i = 0; i < sizeof covers / sizeof covers[0]; i++) {
         const char *own = arena_printf(arena, "%s/.resolver-%zu", folder, i);
-        if (covers[i].text == NULL) {
+        if (covers[i].text == nullptr) {
             continue;
         }
         if (atomic_file_put(own, covers[i].text, strlen(covers[i].text), reterr) < 0) {
             return -1;
         }
-        if (mount(own, covers[i].path, NULL, MS_BIND, NULL) < 0) {
+        if (mount(own, covers[i].path, nullptr, MS_BIND, nullptr) < 0) {
             return error_os(reterr, errno, "cannot give the run its own %s, which 'names' needs",
                             covers[i].path);
         }

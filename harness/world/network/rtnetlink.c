@@ -64,7 +64,7 @@ static void add_number(struct netlink_request *request, uint16_t type, uint32_t 
 static uint32_t begin(struct netlink_request *request, uint16_t type)
 {
     uint32_t at = request->head.nlmsg_len;
-    add_attribute(request, type, NULL, 0);
+    add_attribute(request, type, nullptr, 0);
     return at;
 }
 
@@ -280,7 +280,7 @@ int rtnetlink_await_running(struct rtnetlink *link, int interface, struct error 
 {
     int running = is_running(link, interface);
     for (int i = 0; running == 0 && i < RUNNING_TRIES; i++) {
-        (void)nanosleep(&(struct timespec){.tv_nsec = RUNNING_PAUSE}, NULL);
+        (void)nanosleep(&(struct timespec){.tv_nsec = RUNNING_PAUSE}, nullptr);
         running = is_running(link, interface);
     }
     if (running == 0) {

@@ -69,7 +69,7 @@ static void pass_signal(struct keeper *keeper, int signal)
    A signal is no failure: that may be how the command ended a helper. */
 static pid_t reap(struct keeper *keeper, int *status)
 {
-    siginfo_t end = {0};
+    siginfo_t end = {};
 
     if (waitid(P_ALL, 0, &end, WEXITED | WNOHANG | WNOWAIT) != 0 || end.si_pid == 0) {
         return 0;
@@ -111,8 +111,8 @@ static void step(struct keeper *keeper)
 
 /* ---- Programs ---- */
 
-_Noreturn static void become(const struct keeper *keeper, const struct command_line *command,
-                             bool is_attached)
+[[noreturn]] static void become(const struct keeper *keeper, const struct command_line *command,
+                                bool is_attached)
 {
     char *const *words = (char *const *)(uintptr_t)command->words;
     sigset_t none;
@@ -124,8 +124,8 @@ _Noreturn static void become(const struct keeper *keeper, const struct command_l
     (void)signal(SIGPIPE, SIG_DFL);
     (void)signal(SIGXFSZ, SIG_DFL);
     (void)sigemptyset(&none);
-    (void)sigprocmask(SIG_SETMASK, &none, NULL);
-    if (keeper->settings->container != NULL) {
+    (void)sigprocmask(SIG_SETMASK, &none, nullptr);
+    if (keeper->settings->container != nullptr) {
         _exit(keeper->settings->execute(keeper->settings->container, command->words));
     }
     if (chdir(keeper->settings->folder) == 0) {
@@ -276,7 +276,7 @@ static void close_our_descriptors(int spared)
     }
 }
 
-_Noreturn void keeper_work(const struct keeper_settings *settings, int fd)
+[[noreturn]] void keeper_work(const struct keeper_settings *settings, int fd)
 {
     struct keeper keeper = {.settings = settings, .control = fd};
 

@@ -8,6 +8,7 @@
 
 /* An order is one byte: one of these, or the number of a signal that bascule has got. */
 enum keeper_order {
+    KEEPER_NO_ORDER,
     KEEPER_PREPARE = 128, /* Ask `until`, which should not be true yet. */
     KEEPER_START,
     KEEPER_FINISH, /* Wait no more, undo it, and end. */
@@ -24,13 +25,13 @@ struct keeper_settings {
     const struct operation *operation;
     const char *folder;         /* where its programs run */
     const char *private_folder; /* of the run; "": none */
-    const char *log;            /* NULL: none */
+    const char *log;            /* nullptr: none */
     bool is_attached;           /* the command has bascule's own input and output */
-    void *container;            /* in which `execute` runs its programs; NULL: none */
+    void *container;            /* in which `execute` runs its programs; nullptr: none */
     int (*execute)(void *container, const char *const *words);
 };
 
 /* Runs in the fork; fd is its end of the socket. */
-_Noreturn void keeper_work(const struct keeper_settings *settings, int fd);
+[[noreturn]] void keeper_work(const struct keeper_settings *settings, int fd);
 
 #endif

@@ -6,7 +6,6 @@
 
 #include <glob.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,19 +23,19 @@ struct descendants {
 static bool add_children(struct descendants *family, pid_t parent)
 {
     size_t before = family->count;
-    glob_t lists = {0};
+    glob_t lists = {};
     char word[16];
 
-    (void)glob(arena_printf(&family->arena, "/proc/%d/task/*/children", (int)parent), 0, NULL,
+    (void)glob(arena_printf(&family->arena, "/proc/%d/task/*/children", (int)parent), 0, nullptr,
                &lists);
     for (size_t i = 0; i < lists.gl_pathc; i++) {
         FILE *list = fopen(lists.gl_pathv[i], "re");
-        if (list == NULL) {
+        if (list == nullptr) {
             continue;
         }
         while (fscanf(list, "%15s", word) == 1) {
             ARENA_GROW(&family->arena, family->pids, family->count, family->capacity);
-            family->pids[family->count++] = (pid_t)strtol(word, NULL, 10);
+            family->pids[family->count++] = (pid_t)strtol(word, nullptr, 10);
         }
         (void)fclose(list);
     }
@@ -52,17 +51,17 @@ static void add_listeners(struct id_map *listeners, const char *table, bool is_u
     char state[16];
     char number[24];
 
-    if (file == NULL) {
+    if (file == nullptr) {
         return;
     }
-    while (fgets(line, sizeof line, file) != NULL) {
+    while (fgets(line, sizeof line, file) != nullptr) {
         int found = sscanf(line,
                            is_unix ? "%*s %*s %*s %15s %*s %*s %23s"
                                    : "%*s %*s %*s %15s %*s %*s %*s %*s %*s %23s",
                            state, number);
         if (found == 2 && strcmp(state, is_unix ? "00010000" : "0A") == 0) {
-            uint64_t inode = strtoull(number, NULL, 10);
-            if (id_map_find(listeners, inode) == NULL) {
+            uint64_t inode = strtoull(number, nullptr, 10);
+            if (id_map_find(listeners, inode) == nullptr) {
                 id_map_add(listeners, inode, listeners);
             }
         }
@@ -76,13 +75,13 @@ static bool is_server(const struct id_map *listeners, pid_t pid)
 {
     const char *folder = arena_printf(listeners->arena, "/proc/%d/fd", (int)pid);
     bool listens = access(folder, R_OK) != 0;
-    glob_t fds = {0};
+    glob_t fds = {};
     struct stat status;
 
-    (void)glob(arena_printf(listeners->arena, "%s/*", folder), GLOB_NOSORT, NULL, &fds);
+    (void)glob(arena_printf(listeners->arena, "%s/*", folder), GLOB_NOSORT, nullptr, &fds);
     for (size_t i = 0; i < fds.gl_pathc && !listens; i++) {
         listens = stat(fds.gl_pathv[i], &status) == 0 && S_ISSOCK(status.st_mode) &&
-                  id_map_find(listeners, status.st_ino) != NULL;
+                  id_map_find(listeners, status.st_ino) != nullptr;
     }
     globfree(&fds);
     return listens;
@@ -90,7 +89,7 @@ static bool is_server(const struct id_map *listeners, pid_t pid)
 
 pid_t leftovers_find_busy(void)
 {
-    struct descendants family = {0};
+    struct descendants family = {};
     struct id_map listeners;
     pid_t busy = 0;
 
@@ -110,7 +109,7 @@ pid_t leftovers_find_busy(void)
 
 void leftovers_signal(pid_t pid, int signal)
 {
-    struct descendants family = {0};
+    struct descendants family = {};
 
     (void)add_children(&family, pid);
     (void)kill(pid, signal);

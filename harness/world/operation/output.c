@@ -11,13 +11,13 @@
 
 bool output_open(struct operation_output *output, const char *log)
 {
-    output->log = fopen(log != NULL ? log : "/dev/null", "ae");
+    output->log = fopen(log != nullptr ? log : "/dev/null", "ae");
     for (int i = 0; i < OUTPUT_PIPES; i++) {
         if (pipe2(output->pipes[i], O_CLOEXEC) != 0) {
             return false;
         }
     }
-    return output->log != NULL;
+    return output->log != nullptr;
 }
 
 static void log_time(FILE *log)
@@ -51,7 +51,7 @@ void output_begin(struct operation_output *output, const char *const *words)
 {
     log_bytes(output, "\n", output->column > 0);
     log_bytes(output, "$", 1);
-    for (; *words != NULL; words++) {
+    for (; *words != nullptr; words++) {
         (void)fprintf(output->log, " %s", *words);
     }
     log_bytes(output, "\n", 1);

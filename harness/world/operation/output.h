@@ -3,7 +3,6 @@
 #ifndef BASCULE_WORLD_OPERATION_OUTPUT_H
 #define BASCULE_WORLD_OPERATION_OUTPUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -4,7 +4,6 @@
 #include "base/socket_place.h"
 #include "world/tls/authority.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,33 +27,34 @@ static bool mark_is(const struct value_mark *mark, const char *word)
     return mark->length == strlen(word) && memcmp(mark->name, word, mark->length) == 0;
 }
 
-/* Returns what is behind "port." or "address.", or NULL if the mark does not begin so. */
+/* Returns what is behind "port." or "address.", or nullptr if the mark does not begin so. */
 static const char *mark_target(const struct value_mark *mark, const char *word, struct arena *arena)
 {
     size_t length = strlen(word);
     if (mark->length <= length || memcmp(mark->name, word, length) != 0) {
-        return NULL;
+        return nullptr;
     }
     return arena_copy(arena, mark->name + length, mark->length - length);
 }
 
 static const char *port_text(const struct node_place *place, struct arena *arena)
 {
-    return place->port == 0 ? NULL : arena_printf(arena, "%u", (unsigned)place->port);
+    return place->port == 0 ? nullptr : arena_printf(arena, "%u", (unsigned)place->port);
 }
 
-/* Returns the port or address of another node or service, or NULL if there is none of that name. */
+/* Returns the port or address of another node or service, or nullptr if there is none of that name.
+ */
 static const char *value_of_other(const struct value_mark *mark,
                                   const struct command_line_values *values, struct arena *arena)
 {
     const char *name = mark_target(mark, "port.", arena);
-    bool is_port = name != NULL;
-    if (name == NULL) {
+    bool is_port = name != nullptr;
+    if (name == nullptr) {
         name = mark_target(mark, "address.", arena);
     }
-    uint16_t node = name == NULL ? NODE_NONE : scenario_node_index(values->scenario, name);
+    uint16_t node = name == nullptr ? NODE_NONE : scenario_node_index(values->scenario, name);
     if (node == NODE_NONE) {
-        return NULL;
+        return nullptr;
     }
     /* A service that asks nodes is their client, as a load balancer is, so it goes by the way on
        which faults of the wire act. */
@@ -67,7 +67,7 @@ static const char *value_of_other(const struct value_mark *mark,
     return is_port ? port_text(place, arena) : node_places_address_text(arena, address);
 }
 
-/* Returns the text for a mark, or NULL if it has no meaning here. */
+/* Returns the text for a mark, or nullptr if it has no meaning here. */
 static const char *value_of(const struct value_mark *mark, const struct command_line_values *values,
                             struct arena *arena)
 {
@@ -78,7 +78,7 @@ static const char *value_of(const struct value_mark *mark, const struct command_
         return arena_printf(arena, "%s/" TLS_AUTHORITY_CA, values->private_folder);
     }
     if (values->node == NODE_NONE) {
-        return NULL;
+        return nullptr;
     }
     const struct node_place *place = &values->places->own[values->node];
     if (mark_is(mark, "name")) {
@@ -98,7 +98,7 @@ static const char *value_of(const struct value_mark *mark, const struct command_
 static int complain(const char *at, struct error *reterr)
 {
     const char *close = strchr(at, ')');
-    size_t length = close != NULL ? (size_t)(close - at) + 1 : strlen(at);
+    size_t length = close != nullptr ? (size_t)(close - at) + 1 : strlen(at);
     int shown = length < WORDS_MAX ? (int)length : WORDS_MAX;
     return error_plain(reterr, "'%.*s' stands for nothing here", shown, at);
 }
@@ -108,13 +108,14 @@ const char *command_line_replace(const char *text, const struct command_line_val
 {
     const char *result = "";
     const char *at;
-    while ((at = strstr(text, MARK)) != NULL) {
+    while ((at = strstr(text, MARK)) != nullptr) {
         struct value_mark mark = {.name = at + strlen(MARK)};
         mark.length = strcspn(mark.name, ")");
-        const char *value = mark.name[mark.length] == ')' ? value_of(&mark, values, arena) : NULL;
-        if (value == NULL) {
+        const char *value =
+            mark.name[mark.length] == ')' ? value_of(&mark, values, arena) : nullptr;
+        if (value == nullptr) {
             (void)complain(at, reterr);
-            return NULL;
+            return nullptr;
         }
         result = arena_printf(arena, "%s%.*s%s", result, (int)(at - text), text, value);
         text = mark.name + mark.length + 1;
@@ -129,8 +130,8 @@ const char *const *command_line_words(const struct command_line *line,
     const char **words = ARENA_ARRAY(arena, const char *, line->count + 1);
     for (size_t i = 0; i < line->count; i++) {
         words[i] = command_line_replace(line->words[i], values, arena, reterr);
-        if (words[i] == NULL) {
-            return NULL;
+        if (words[i] == nullptr) {
+            return nullptr;
         }
     }
     return words;
@@ -154,19 +155,19 @@ const char *const *command_line_environment(const struct environment_variable *v
     size_t length = 0;
     for (size_t i = 0; i < PASSED_ON; i++) {
         const char *own = getenv(passed_on[i]);
-        if (own != NULL && !is_given(variables, count, passed_on[i])) {
+        if (own != nullptr && !is_given(variables, count, passed_on[i])) {
             environment[length++] = arena_printf(arena, "%s=%s", passed_on[i], own);
         }
     }
     for (size_t i = 0; i < count; i++) {
         const struct environment_variable *variable = &variables[i];
-        const char *value = variable->value == NULL
+        const char *value = variable->value == nullptr
                                 ? getenv(variable->name)
                                 : command_line_replace(variable->value, values, arena, reterr);
-        if (value == NULL && variable->value != NULL) {
-            return NULL;
+        if (value == nullptr && variable->value != nullptr) {
+            return nullptr;
         }
-        if (value != NULL) {
+        if (value != nullptr) {
             environment[length++] = arena_printf(arena, "%s=%s", variable->name, value);
         }
     }

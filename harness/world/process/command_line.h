@@ -22,16 +22,16 @@ struct command_line_values {
     uint16_t node; /* whose line it is; NODE_NONE: nobody's, with only "$(dir)" and "$(ca)" */
 };
 
-/* NULL and the reason, with what is wrong quoted, if something cannot be replaced. Texts come from
-   the arena. */
+/* nullptr and the reason, with what is wrong quoted, if something cannot be replaced. Texts come
+   from the arena. */
 const char *command_line_replace(const char *text, const struct command_line_values *values,
                                  struct arena *arena, struct error *reterr);
-/* The same of each word; a NULL comes after them. */
+/* The same of each word; a nullptr comes after them. */
 const char *const *command_line_words(const struct command_line *line,
                                       const struct command_line_values *values, struct arena *arena,
                                       struct error *reterr);
 
-/* "NAME=VALUE" each, and a NULL after them: PATH, HOME, LANG and TMPDIR as the caller has them,
+/* "NAME=VALUE" each, and a nullptr after them: PATH, HOME, LANG and TMPDIR as the caller has them,
    then the given variables, which may replace those. One without a value is passed on from the
    caller, and is left out where the caller has none. */
 const char *const *command_line_environment(const struct environment_variable *variables,

@@ -48,7 +48,7 @@ enum { ROWS = sizeof rows / sizeof rows[0] };
 
 struct start {
     struct sock_fprog filter;
-    const struct spawn_program *program; /* NULL: the filter is only tried */
+    const struct spawn_program *program; /* nullptr: the filter is only tried */
     pid_t pid;
     int listener;
     int failure;
@@ -99,10 +99,10 @@ static void *start_filtered(void *context)
     start->listener = load(&start->filter);
     if (start->listener < 0) {
         start->failure = errno;
-    } else if (start->program != NULL) {
+    } else if (start->program != nullptr) {
         start->failure = spawn_program(start->program, &start->pid);
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A filter stays with the thread that loads it, and with what that starts. So a thread lives for
@@ -115,11 +115,11 @@ int disk_calls_spawn(unsigned calls, const struct spawn_program *program, pid_t 
     pthread_t thread;
     int failure = compile(calls, &start.filter);
 
-    failure = failure != 0 ? failure : pthread_create(&thread, NULL, start_filtered, &start);
+    failure = failure != 0 ? failure : pthread_create(&thread, nullptr, start_filtered, &start);
     if (failure != 0) {
         return failure;
     }
-    (void)pthread_join(thread, NULL);
+    (void)pthread_join(thread, nullptr);
     if (start.failure == 0) {
         *ret_pid = start.pid;
         *ret_listener = start.listener;
@@ -133,7 +133,7 @@ int disk_calls_try(void)
 {
     pid_t none;
     int listener = -1;
-    int failure = disk_calls_spawn(DISK_CALLS_SYNCS, NULL, &none, &listener);
+    int failure = disk_calls_spawn(DISK_CALLS_SYNCS, nullptr, &none, &listener);
 
     if (failure == 0) {
         close(listener);
@@ -233,8 +233,8 @@ static uint64_t offset_of(const struct seccomp_notif *call, uint64_t size)
     unsigned flags = 0;
     FILE *file = fopen(proc_path(call, "fdinfo", path), "re");
 
-    if (file != NULL) {
-        /* NOLINTNEXTLINE(cert-err34-c): the kernel's own numbers */
+    if (file != nullptr) {
+        /* NOLINTNEXTLINE(*-string-to-number-conversion): the kernel's own numbers */
         flags = fscanf(file, "pos: %llu flags: %o", &position, &flags) == 2 ? flags : 0;
         (void)fclose(file);
     }

@@ -6,7 +6,6 @@
 #include "world/process/spawn.h"
 
 #include <linux/seccomp.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum {

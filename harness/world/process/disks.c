@@ -48,7 +48,7 @@ struct disks *disks_new(const struct disks_settings *settings)
 static void close_listener(struct listener *listener)
 {
     if (listener->watch.fd >= 0) {
-        loop_watch(listener->disks->settings.loop, &listener->watch, 0, NULL);
+        loop_watch(listener->disks->settings.loop, &listener->watch, 0, nullptr);
         close(listener->watch.fd);
         listener->watch.fd = -1;
     }
@@ -56,7 +56,8 @@ static void close_listener(struct listener *listener)
 
 void disks_free(struct disks *disks)
 {
-    for (struct listener *i = disks != NULL ? disks->listeners : NULL; i != NULL; i = i->next) {
+    for (struct listener *i = disks != nullptr ? disks->listeners : nullptr; i != nullptr;
+         i = i->next) {
         close_listener(i);
     }
 }
@@ -176,7 +177,7 @@ static unsigned calls_wanted(const struct scenario *scenario, uint16_t node)
 int disks_spawn(struct disks *disks, uint16_t node, const struct spawn_program *program,
                 pid_t *ret_pid)
 {
-    unsigned calls = disks != NULL ? calls_wanted(disks->settings.scenario, node) : 0;
+    unsigned calls = disks != nullptr ? calls_wanted(disks->settings.scenario, node) : 0;
     int fd = -1;
     int failure = calls == 0 ? spawn_program(program, ret_pid)
                              : disk_calls_spawn(calls, program, ret_pid, &fd);
@@ -190,7 +191,7 @@ int disks_spawn(struct disks *disks, uint16_t node, const struct spawn_program *
                                   .disks = disks,
                                   .node = node};
     disks->listeners = listener;
-    CHECK(loop_watch(disks->settings.loop, &listener->watch, LOOP_READ, NULL) == 0);
+    CHECK(loop_watch(disks->settings.loop, &listener->watch, LOOP_READ, nullptr) == 0);
     return 0;
 }
 

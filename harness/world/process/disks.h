@@ -27,10 +27,10 @@ struct disks_settings {
 struct disks;
 
 struct disks *disks_new(const struct disks_settings *settings);
-/* Accepts NULL. The programs must have ended, since their calls fail from here on. */
+/* Accepts nullptr. The programs must have ended, since their calls fail from here on. */
 void disks_free(struct disks *disks);
 
-/* Does what spawn_program does, under the filter if the node needs one. Accepts NULL. */
+/* Does what spawn_program does, under the filter if the node needs one. Accepts nullptr. */
 int disks_spawn(struct disks *disks, uint16_t node, const struct spawn_program *program,
                 pid_t *ret_pid);
 

@@ -44,10 +44,10 @@ static void add_children(struct family *family, const char *table)
 {
     FILE *file = fopen(table, "re");
     char word[16];
-    while (file != NULL && family->count < FAMILY_MAX && fscanf(file, "%15s", word) == 1) {
-        family->members[family->count++] = (pid_t)strtol(word, NULL, 10);
+    while (file != nullptr && family->count < FAMILY_MAX && fscanf(file, "%15s", word) == 1) {
+        family->members[family->count++] = (pid_t)strtol(word, nullptr, 10);
     }
-    if (file != NULL) {
+    if (file != nullptr) {
         (void)fclose(file);
     }
 }
@@ -58,7 +58,7 @@ static void add_children_of(struct family *family, pid_t pid)
     char path[64];
     DIR *threads = opendir(path_of(path, pid, "task"));
     const struct dirent *entry;
-    while (threads != NULL && (entry = readdir(threads)) != NULL) {
+    while (threads != nullptr && (entry = readdir(threads)) != nullptr) {
         char table[340];
         struct text text;
         text_init(&text, table, sizeof table);
@@ -67,7 +67,7 @@ static void add_children_of(struct family *family, pid_t pid)
             add_children(family, table);
         }
     }
-    if (threads != NULL) {
+    if (threads != nullptr) {
         closedir(threads);
     }
 }
@@ -84,16 +84,16 @@ static bool goes_on(pid_t pid)
     char path[64];
     char line[512];
     FILE *file = fopen(path_of(path, pid, "stat"), "re");
-    size_t length = file == NULL ? 0 : fread(line, 1, sizeof line - 1, file);
-    if (file != NULL) {
+    size_t length = file == nullptr ? 0 : fread(line, 1, sizeof line - 1, file);
+    if (file != nullptr) {
         (void)fclose(file);
     }
     line[length] = '\0';
     const char *state = strrchr(line, ')');
-    if (state == NULL || strlen(state) < 4) {
+    if (state == nullptr || strlen(state) < 4) {
         return false; /* it has ended */
     }
-    return strchr("TtZX", state[2]) == NULL;
+    return strchr("TtZX", state[2]) == nullptr;
 }
 
 /* Where its descriptors may not be looked at, as of programs with rights of their own, it may be
@@ -163,7 +163,7 @@ const char *escaped_from_stop(pid_t leader, uint16_t port)
     if (family.count == FAMILY_MAX) {
         return too_many;
     }
-    return is_served && !is_held ? "another process serves its port, and goes on" : NULL;
+    return is_served && !is_held ? "another process serves its port, and goes on" : nullptr;
 }
 
 static void hold(struct escaped_processes *escaped, pid_t pid, bool freezes)
@@ -176,7 +176,7 @@ static void hold(struct escaped_processes *escaped, pid_t pid, bool freezes)
     }
     escaped->pidfds[escaped->count++] = pidfd;
     if (freezes) {
-        (void)pidfd_send_signal(pidfd, SIGSTOP, NULL, 0);
+        (void)pidfd_send_signal(pidfd, SIGSTOP, nullptr, 0);
     }
 }
 
@@ -199,7 +199,7 @@ void escaped_find(struct escaped_processes *escaped, pid_t leader, bool freezes)
 void escaped_signal(const struct escaped_processes *escaped, int signal)
 {
     for (size_t i = 0; i < escaped->count; i++) {
-        (void)pidfd_send_signal(escaped->pidfds[i], signal, NULL, 0);
+        (void)pidfd_send_signal(escaped->pidfds[i], signal, nullptr, 0);
     }
 }
 
@@ -221,12 +221,12 @@ bool escaped_have_ended(const struct escaped_processes *escaped)
 const char *escaped_from_end(const struct escaped_processes *escaped)
 {
     for (size_t i = 0; i < escaped->count; i++) {
-        if (pidfd_send_signal(escaped->pidfds[i], 0, NULL, 0) < 0 &&
+        if (pidfd_send_signal(escaped->pidfds[i], 0, nullptr, 0) < 0 &&
             !has_ended(escaped->pidfds[i])) {
             return of_another_user;
         }
     }
-    return escaped->lacks_some ? too_many : NULL;
+    return escaped->lacks_some ? too_many : nullptr;
 }
 
 void escaped_done(struct escaped_processes *escaped)

@@ -3,7 +3,6 @@
 #ifndef BASCULE_WORLD_PROCESS_ESCAPED_H
 #define BASCULE_WORLD_PROCESS_ESCAPED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 
@@ -22,7 +21,7 @@ struct escaped_processes {
 void escaped_find(struct escaped_processes *escaped, pid_t leader, bool freezes);
 void escaped_signal(const struct escaped_processes *escaped, int signal);
 bool escaped_have_ended(const struct escaped_processes *escaped);
-/* Returns NULL if all have ended or can be killed, or else who goes on, for a sentence. */
+/* Returns nullptr if all have ended or can be killed, or else who goes on, for a sentence. */
 const char *escaped_from_end(const struct escaped_processes *escaped);
 /* Kills what is left of them. */
 void escaped_done(struct escaped_processes *escaped);
@@ -30,7 +29,7 @@ void escaped_done(struct escaped_processes *escaped);
 /* The one is called after the group has got SIGSTOP, the other before it gets SIGCONT. */
 void escaped_stop(pid_t leader);
 void escaped_continue(pid_t leader);
-/* Returns NULL if the whole program is stopped, or else who goes on, for a sentence. leader: the
+/* Returns nullptr if the whole program is stopped, or else who goes on, for a sentence. leader: the
    group's first process; port: where the program listens, 0: nowhere. */
 const char *escaped_from_stop(pid_t leader, uint16_t port);
 

@@ -46,7 +46,7 @@ struct groups {
 
 struct ward {
     struct groups groups;
-    const char *folder; /* NULL: none */
+    const char *folder; /* nullptr: none */
     void (*heal)(pid_t harness);
     pid_t harness;
 };
@@ -79,12 +79,12 @@ static bool is_named_by_a_process(const char *folder)
 {
     glob_t found = {.gl_pathc = 0};
     bool is_named = false;
-    (void)glob("/proc/[0-9]*/cmdline", GLOB_NOSORT, NULL, &found);
+    (void)glob("/proc/[0-9]*/cmdline", GLOB_NOSORT, nullptr, &found);
     for (size_t i = 0; !is_named && i < found.gl_pathc; i++) {
         char words[COMMAND_LINE_MAX];
         int fd = open(found.gl_pathv[i], O_RDONLY | O_CLOEXEC);
         ssize_t length = fd < 0 ? 0 : read(fd, words, sizeof words);
-        is_named = length > 0 && memmem(words, (size_t)length, folder, strlen(folder)) != NULL;
+        is_named = length > 0 && memmem(words, (size_t)length, folder, strlen(folder)) != nullptr;
         if (fd >= 0) {
             close(fd);
         }
@@ -103,7 +103,7 @@ static void remove_folder(const char *folder)
         if (private_folder_clear(folder) && !may_come_back) {
             return;
         }
-        (void)nanosleep(&pause, NULL);
+        (void)nanosleep(&pause, nullptr);
     }
 }
 
@@ -122,10 +122,10 @@ static void guard(void *context, int fd)
     for (size_t i = 0; i < ward->groups.count; i++) {
         (void)kill(-ward->groups.items[i], SIGKILL);
     }
-    if (ward->folder != NULL) {
+    if (ward->folder != nullptr) {
         remove_folder(ward->folder);
     }
-    if (ward->heal != NULL) {
+    if (ward->heal != nullptr) {
         ward->heal(ward->harness);
     }
 }
@@ -158,12 +158,12 @@ struct guardian *guardian_new(size_t group_max, const char *folder, void (*heal)
         .work = guard,
         .context = &ward,
     };
-    CHECK_MEMORY(guardian != NULL && ward.groups.items != NULL);
+    CHECK_MEMORY(guardian != nullptr && ward.groups.items != nullptr);
     guardian->pid = side_process_start(&side_process, &guardian->fd, reterr);
     free(ward.groups.items);
     if (guardian->pid < 0) {
         free(guardian);
-        return NULL;
+        return nullptr;
     }
     (void)setsockopt(guardian->fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);
     return guardian;
@@ -171,19 +171,19 @@ struct guardian *guardian_new(size_t group_max, const char *folder, void (*heal)
 
 struct guardian *guardian_free(struct guardian *guardian)
 {
-    if (guardian == NULL) {
-        return NULL;
+    if (guardian == nullptr) {
+        return nullptr;
     }
     (void)kill(guardian->pid, SIGKILL); /* before it can take the end of the socket for ours */
-    (void)waitpid(guardian->pid, NULL, 0);
+    (void)waitpid(guardian->pid, nullptr, 0);
     close(guardian->fd);
     free(guardian);
-    return NULL;
+    return nullptr;
 }
 
 pid_t guardian_pid(const struct guardian *guardian)
 {
-    return guardian != NULL ? guardian->pid : 0;
+    return guardian != nullptr ? guardian->pid : 0;
 }
 
 /* If the guardian is gone the run goes on without it. */
@@ -197,14 +197,14 @@ static void tell(struct guardian *guardian, const struct word *word)
 
 void guardian_add(struct guardian *guardian, pid_t group)
 {
-    if (guardian != NULL) {
+    if (guardian != nullptr) {
         tell(guardian, &(struct word){.group = group});
     }
 }
 
 void guardian_ended(struct guardian *guardian, pid_t group)
 {
-    if (guardian != NULL) {
+    if (guardian != nullptr) {
         tell(guardian, &(struct word){.group = group, .ended = true});
     }
 }

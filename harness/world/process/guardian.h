@@ -9,7 +9,6 @@
 
 #include "base/error.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
@@ -20,18 +19,19 @@ bool guardian_is_needed(void);
 
 /* Forks it: into a session of its own, deaf to signals that end programs in good order, with
    nothing of ours open. group_max: groups that live at the same time. folder: it removes that, too,
-   once the groups are gone; NULL: none. heal: it calls that last of all; NULL: nothing. NULL and
-   the reason on failure. */
+   once the groups are gone; nullptr: none. heal: it calls that last of all; nullptr: nothing.
+   nullptr and the reason on failure. */
 struct guardian *guardian_new(size_t group_max, const char *folder, void (*heal)(pid_t harness),
                               struct error *reterr);
-/* Ends and reaps it; groups that it still knows are left alone. Accepts NULL, returns NULL. */
+/* Ends and reaps it; groups that it still knows are left alone. Accepts nullptr, returns nullptr.
+ */
 struct guardian *guardian_free(struct guardian *guardian);
 
-/* 0 of NULL. */
+/* 0 of nullptr. */
 pid_t guardian_pid(const struct guardian *guardian);
 
 /* After guardian_add the group dies with the harness. guardian_ended is to be called when its
-   leader is reaped. Both accept NULL and then do nothing. */
+   leader is reaped. Both accept nullptr and then do nothing. */
 void guardian_add(struct guardian *guardian, pid_t group);
 void guardian_ended(struct guardian *guardian, pid_t group);
 

@@ -11,7 +11,6 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/pidfd.h>
 #include <sys/prctl.h>
@@ -36,8 +35,8 @@ struct hook_runner {
 /* ---- a hook ---- */
 
 /* Runs in the child: becomes the hook's program, or tells why it cannot. */
-_Noreturn static void become_hook(const struct hook_runner_settings *settings, int line_fd,
-                                  int failure_fd, pid_t parent)
+[[noreturn]] static void become_hook(const struct hook_runner_settings *settings, int line_fd,
+                                     int failure_fd, pid_t parent)
 {
     sigset_t none;
     (void)setpgid(0, 0);
@@ -46,7 +45,7 @@ _Noreturn static void become_hook(const struct hook_runner_settings *settings, i
         (void)signal(signal_number, SIG_DFL);
     }
     (void)sigemptyset(&none);
-    (void)sigprocmask(SIG_SETMASK, &none, NULL);
+    (void)sigprocmask(SIG_SETMASK, &none, nullptr);
     if (getppid() == parent && chdir(settings->folder) == 0 &&
         dup2(line_fd, STDIN_FILENO) == STDIN_FILENO) {
         /* execve is declared as if it wrote to its arguments, which it never does. */
@@ -105,7 +104,7 @@ static pid_t fork_hook(const struct hook_runner_settings *settings, int line_fd)
     bool failed = pid > 0 && hear_child(ends[0]) != 0;
     close(ends[0]);
     if (failed) {
-        (void)waitpid(pid, NULL, 0);
+        (void)waitpid(pid, nullptr, 0);
         return -1;
     }
     return pid;
@@ -126,7 +125,7 @@ static int hook_start(struct hook *hook, const struct hook_runner_settings *sett
     int pidfd = pidfd_open(pid, 0);
     if (pidfd < 0) {
         (void)kill(-pid, SIGKILL);
-        (void)waitpid(pid, NULL, 0);
+        (void)waitpid(pid, nullptr, 0);
         return -1;
     }
     *hook = (struct hook){
@@ -144,7 +143,7 @@ static void hook_bury(struct hook *hook, siginfo_t *ret_info)
 {
     (void)waitid(P_PIDFD, (id_t)hook->pidfd, ret_info, WEXITED | WNOWAIT);
     (void)kill(-hook->pid, SIGKILL);
-    while (waitpid(-hook->pid, NULL, 0) > 0 || errno == EINTR) {
+    while (waitpid(-hook->pid, nullptr, 0) > 0 || errno == EINTR) {
     }
     close(hook->pidfd);
     hook->pid = 0;
@@ -160,7 +159,7 @@ static void report(struct hook_report told)
 
 static void hook_over(struct hook *hook)
 {
-    siginfo_t info = {0};
+    siginfo_t info = {};
     bool timed_out = hook->limit == NANOS_NEVER;
     hook_bury(hook, &info);
     bool exited = info.si_code == CLD_EXITED;
@@ -179,7 +178,7 @@ static struct hook *free_hook(struct hook_runner *runner)
             return &runner->hooks[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static void take_order(struct hook_runner *runner)
@@ -225,7 +224,7 @@ static int wait_ms(const struct hook_runner *runner)
 static bool turn(struct hook_runner *runner)
 {
     struct pollfd ready[1 + HOOK_RUNNER_AT_ONCE] = {
-        {.fd = SOCKET_FD, .events = free_hook(runner) != NULL ? POLLIN | POLLRDHUP : POLLRDHUP},
+        {.fd = SOCKET_FD, .events = free_hook(runner) != nullptr ? POLLIN | POLLRDHUP : POLLRDHUP},
     };
     for (int i = 0; i < HOOK_RUNNER_AT_ONCE; i++) {
         bool under_way = runner->hooks[i].pid != 0;

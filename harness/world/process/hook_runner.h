@@ -16,7 +16,7 @@
 
 struct hook_runner_settings {
     const char *program;        /* absolute path */
-    const char *const *command; /* its arguments, itself the first, and a NULL after them */
+    const char *const *command; /* its arguments, itself the first, and a nullptr after them */
     const char *folder;         /* where it runs */
     nanos limit;                /* of each hook's life, from its start */
 };

@@ -26,15 +26,15 @@ static bool read_count(const char *path, uint64_t *ret_count)
     char line[128];
     bool found = false;
     FILE *file = fopen(path, "re");
-    if (file == NULL) {
+    if (file == nullptr) {
         return false;
     }
-    while (!found && fgets(line, sizeof line, file) != NULL) {
+    while (!found && fgets(line, sizeof line, file) != nullptr) {
         found = strncmp(line, COUNT_KEY, strlen(COUNT_KEY)) == 0;
     }
     (void)fclose(file);
     if (found) {
-        *ret_count = strtoull(line + strlen(COUNT_KEY), NULL, 10);
+        *ret_count = strtoull(line + strlen(COUNT_KEY), nullptr, 10);
     }
     return found;
 }
@@ -61,8 +61,8 @@ static bool count_in(const char *root, const struct hierarchy *hierarchy, const 
 static bool count_of_line(const char *root, char *line, uint64_t *ret_count)
 {
     char *controllers = strchr(line, ':');
-    char *group = controllers == NULL ? NULL : strchr(controllers + 1, ':');
-    if (group == NULL) {
+    char *group = controllers == nullptr ? nullptr : strchr(controllers + 1, ':');
+    if (group == nullptr) {
         return false;
     }
     *group++ = '\0';
@@ -84,11 +84,11 @@ bool memory_kills_count(const char *root, uint64_t *ret_count)
     bool found = false;
     text_init(&text, path, sizeof path);
     text_printf(&text, "%s/proc/self/cgroup", root);
-    FILE *file = text.overflowed ? NULL : fopen(path, "re");
-    while (file != NULL && !found && fgets(line, sizeof line, file) != NULL) {
+    FILE *file = text.overflowed ? nullptr : fopen(path, "re");
+    while (file != nullptr && !found && fgets(line, sizeof line, file) != nullptr) {
         found = count_of_line(root, line, ret_count);
     }
-    if (file != NULL) {
+    if (file != nullptr) {
         (void)fclose(file);
     }
     return found;

@@ -3,7 +3,6 @@
 #ifndef BASCULE_WORLD_PROCESS_MEMORY_KILLS_H
 #define BASCULE_WORLD_PROCESS_MEMORY_KILLS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* root: "", or a folder with a copy of proc and sys. Returns false where the kernel does not tell:

@@ -55,7 +55,7 @@ static size_t write_line(const struct notifier *notifier, const struct world_ale
         scenario->name, "run", (json_int_t)notifier->settings.run, "node",
         scenario->nodes[alert->node].name, "state", alert->raised ? "failed" : "healthy", "at_ms",
         milliseconds(alert->at), "why", alert->why, strnlen(alert->why, WHY_MAX));
-    CHECK(value != NULL);
+    CHECK(value != nullptr);
     size_t length =
         json_dumpb(value, line, HOOK_RUNNER_LINE_MAX - 1, JSON_COMPACT | JSON_REAL_PRECISION(15));
     json_decref(value);
@@ -105,7 +105,7 @@ static void cut_all(struct notifier *notifier)
 static void end_runner(struct notifier *notifier)
 {
     if (notifier->watch.fd >= 0) {
-        (void)loop_watch(notifier->settings.loop, &notifier->watch, 0, NULL);
+        (void)loop_watch(notifier->settings.loop, &notifier->watch, 0, nullptr);
         close(notifier->watch.fd);
         notifier->watch.fd = -1;
     }
@@ -119,7 +119,7 @@ static void end_runner(struct notifier *notifier)
     if (end.fd >= 0) {
         close(end.fd);
     }
-    while (waitpid(notifier->pid, NULL, 0) < 0 && errno == EINTR) {
+    while (waitpid(notifier->pid, nullptr, 0) < 0 && errno == EINTR) {
     }
     notifier->pid = 0;
 }
@@ -201,8 +201,8 @@ void notifier_stop(struct notifier *notifier)
 
 struct notifier *notifier_free(struct notifier *notifier)
 {
-    if (notifier != NULL) {
+    if (notifier != nullptr) {
         end_runner(notifier);
     }
-    return NULL;
+    return nullptr;
 }

@@ -39,7 +39,7 @@ uint32_t notifier_under_way(const struct notifier *notifier);
 /* Kills the hooks that run and reports them as cut. Nobody is told of alerts any more. */
 void notifier_stop(struct notifier *notifier);
 
-/* Does the same without reporting it. Accepts NULL, returns NULL. */
+/* Does the same without reporting it. Accepts nullptr, returns nullptr. */
 struct notifier *notifier_free(struct notifier *notifier);
 
 #endif

@@ -5,7 +5,6 @@
 #ifndef BASCULE_WORLD_PROCESS_ORPHANS_H
 #define BASCULE_WORLD_PROCESS_ORPHANS_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* To be called before anything is started: from then on orphans become our children. Returns false

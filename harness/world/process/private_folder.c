@@ -31,7 +31,7 @@ bool private_folder_is_needed(const struct scenario *scenario)
 
 static bool mentions(const char *text, const char *path)
 {
-    return text != NULL && strstr(text, path) != NULL;
+    return text != nullptr && strstr(text, path) != nullptr;
 }
 
 static bool line_mentions(const struct command_line *line, const char *path)
@@ -73,7 +73,7 @@ static bool is_wanted(const struct scenario *scenario, const char *path)
             return true;
         }
     }
-    return getcwd(here, sizeof here) == NULL || mentions(here, path) ||
+    return getcwd(here, sizeof here) == nullptr || mentions(here, path) ||
            mentions(scenario->file, path) || mentions(scenario->client.options, path) ||
            mentions(scenario->folder, path) || line_mentions(&scenario->client.exec, path) ||
            line_mentions(&scenario->alerts.command, path);
@@ -81,10 +81,10 @@ static bool is_wanted(const struct scenario *scenario, const char *path)
 
 static bool is_among(const char *const *wanted, const char *path)
 {
-    while (*wanted != NULL && !mentions(*wanted, path)) {
+    while (*wanted != nullptr && !mentions(*wanted, path)) {
         wanted++;
     }
-    return *wanted != NULL;
+    return *wanted != nullptr;
 }
 
 static const char *mount_somewhere(const struct scenario *scenario, const char *const *wanted)
@@ -95,7 +95,7 @@ static const char *mount_somewhere(const struct scenario *scenario, const char *
             return mount_points[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* ---- made and removed ---- */
@@ -106,15 +106,15 @@ int private_folder_make(struct private_folder *folder, const struct scenario *sc
     struct text path;
     const char *above = getenv("TMPDIR");
     *folder = (struct private_folder){
-        .mounted_on = wanted != NULL ? mount_somewhere(scenario, wanted) : NULL};
-    if (folder->mounted_on != NULL) {
+        .mounted_on = wanted != nullptr ? mount_somewhere(scenario, wanted) : nullptr};
+    if (folder->mounted_on != nullptr) {
         above = folder->mounted_on;
-    } else if (above == NULL || above[0] != '/') {
+    } else if (above == nullptr || above[0] != '/') {
         above = "/tmp";
     }
     text_init(&path, folder->path, sizeof folder->path);
     text_printf(&path, "%s/" PATTERN, above);
-    if (path.overflowed || mkdtemp(folder->path) == NULL) {
+    if (path.overflowed || mkdtemp(folder->path) == nullptr) {
         int os_errno = path.overflowed ? ENAMETOOLONG : errno;
         folder->path[0] = '\0';
         private_folder_remove(folder);
@@ -134,9 +134,9 @@ static bool is_mounted(const char *path)
 /* Begins a walk that follows no link. */
 static FTS *walk_from(const char *path)
 {
-    char *const paths[] = {(char *)(uintptr_t)path, NULL};
-    FTS *walk = fts_open(paths, FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
-    CHECK(walk != NULL);
+    char *const paths[] = {(char *)(uintptr_t)path, nullptr};
+    FTS *walk = fts_open(paths, FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, nullptr);
+    CHECK(walk != nullptr);
     return walk;
 }
 
@@ -146,7 +146,7 @@ static bool remove_contents(const char *path)
 {
     FTS *walk = walk_from(path);
     bool is_all = true;
-    for (FTSENT *entry; (entry = fts_read(walk)) != NULL;) {
+    for (FTSENT *entry; (entry = fts_read(walk)) != nullptr;) {
         if (entry->fts_info == FTS_D && is_mounted(entry->fts_path)) {
             (void)fts_set(walk, entry, FTS_SKIP);
         } else if (entry->fts_info != FTS_D && entry->fts_level > 0) {
@@ -166,7 +166,7 @@ bool private_folder_clear(const char *path)
 
 void private_folder_remove(struct private_folder *folder)
 {
-    if (folder->mounted_on != NULL) { /* with what is in it, also while somebody still uses it */
+    if (folder->mounted_on != nullptr) { /* with what is in it, also while somebody still uses it */
         (void)umount2(folder->mounted_on, MNT_DETACH);
     } else if (folder->path[0] != '\0') {
         (void)private_folder_clear(folder->path);
@@ -180,13 +180,13 @@ bool private_folder_holds(const char *folder, const char *path)
 {
     char outer[PATH_MAX];
     char inner[PATH_MAX];
-    if (realpath(path, inner) == NULL) {
+    if (realpath(path, inner) == nullptr) {
         /* The link of a descriptor still tells where a file without a name lies. */
         ssize_t length = readlink(path, inner, sizeof inner - 1);
         inner[length > 0 ? length : 0] = '\0';
     }
-    return realpath(folder, outer) != NULL && text_has_prefix(inner, outer) &&
-           strchr("/", inner[strlen(outer)]) != NULL;
+    return realpath(folder, outer) != nullptr && text_has_prefix(inner, outer) &&
+           strchr("/", inner[strlen(outer)]) != nullptr;
 }
 
 static bool leads_elsewhere(const char *folder, const FTSENT *entry)
@@ -207,13 +207,13 @@ int private_folder_empty(const struct private_folder *folder, const char *name,
     struct stat above;
     size_t files = 0;
 
-    CHECK(folder->path[0] == '/' && name[0] != '\0' && strpbrk(name, "./") == NULL);
+    CHECK(folder->path[0] == '/' && name[0] != '\0' && strpbrk(name, "./") == nullptr);
     if (lstat(folder->path, &above) < 0 || !S_ISDIR(above.st_mode) || is_mounted(folder->path)) {
         return error_plain(reterr, "$(dir) is no longer the folder that the run made");
     }
     (void)snprintf(path, sizeof path, "%s/%s", folder->path, name);
     FTS *walk = walk_from(path);
-    for (const FTSENT *entry; (entry = fts_read(walk)) != NULL;) {
+    for (const FTSENT *entry; (entry = fts_read(walk)) != nullptr;) {
         if (leads_elsewhere(path, entry)) {
             error_plain(reterr,
                         "$(dir)%s is a link or a mount, and what lies elsewhere is never emptied; "

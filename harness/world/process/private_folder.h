@@ -7,19 +7,17 @@
 #include "base/error.h"
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
-
 struct private_folder {
     char path[256];         /* absolute; "": there is none */
-    const char *mounted_on; /* NULL: it is no file system of its own */
+    const char *mounted_on; /* nullptr: it is no file system of its own */
 };
 
 /* Returns whether a process of the scenario may use one. Stubs do only for TLS. */
 bool private_folder_is_needed(const struct scenario *scenario);
 
 /* wanted: other paths that must not be hidden by a mount, as nothing is that the scenario or this
-   process names, and a NULL after them; NULL: mounts would not be ours alone, so there is none.
-   -1 and the reason if there is no place for it. */
+   process names, and a nullptr after them; nullptr: mounts would not be ours alone, so there is
+   none. -1 and the reason if there is no place for it. */
 int private_folder_make(struct private_folder *folder, const struct scenario *scenario,
                         const char *const *wanted, struct error *reterr);
 /* Removes the folder with all that is in it. Accepts one that was never made. */

@@ -44,7 +44,7 @@ static void tell_failed(struct proxy_link *link, bool port_was_taken, const char
 static void close_watch(struct proxy_link *link, struct loop_watch *watch)
 {
     if (watch->fd >= 0) {
-        (void)loop_watch(link->settings.loop, watch, 0, NULL);
+        (void)loop_watch(link->settings.loop, watch, 0, nullptr);
         close(watch->fd);
         watch->fd = -1;
     }
@@ -54,7 +54,7 @@ static void pidfd_ready(struct loop_watch *watch, unsigned events)
 {
     struct proxy_link *link =
         (struct proxy_link *)(void *)((char *)watch - offsetof(struct proxy_link, pidfd));
-    siginfo_t info = {0};
+    siginfo_t info = {};
     (void)events;
     if (waitid(P_PIDFD, (id_t)link->pidfd.fd, &info, WEXITED | WNOHANG) < 0 || info.si_pid == 0) {
         return;
@@ -203,7 +203,7 @@ static const char *launch(struct proxy_link *link)
         !give_relays(link)) {
         return arena_printf(arena, "cannot talk to bascule-proxy");
     }
-    return NULL;
+    return nullptr;
 }
 
 struct proxy_link *proxy_link_new(const struct proxy_link_settings *settings)
@@ -215,7 +215,7 @@ struct proxy_link *proxy_link_new(const struct proxy_link_settings *settings)
         .settings = *settings,
     };
     const char *failure = launch(link);
-    if (failure != NULL) {
+    if (failure != nullptr) {
         tell_failed(link, false, failure);
     }
     return link;
@@ -223,15 +223,15 @@ struct proxy_link *proxy_link_new(const struct proxy_link_settings *settings)
 
 struct proxy_link *proxy_link_free(struct proxy_link *link)
 {
-    if (link == NULL) {
-        return NULL;
+    if (link == nullptr) {
+        return nullptr;
     }
     if (link->pid > 0) {
         kill(-link->pid, SIGKILL);
-        waitpid(link->pid, NULL, 0);
+        waitpid(link->pid, nullptr, 0);
         guardian_ended(link->settings.guardian, link->pid);
     }
     close_watch(link, &link->pidfd);
     close_watch(link, &link->control);
-    return NULL;
+    return nullptr;
 }

@@ -11,7 +11,6 @@
 #include "world/network/node_places.h"
 #include "world/process/guardian.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum proxy_event_kind {
@@ -38,7 +37,7 @@ struct proxy_link_settings {
     struct arena *arena; /* outlives the link */
     const struct scenario *scenario;
     const struct node_places *places;
-    struct guardian *guardian; /* NULL: none is needed */
+    struct guardian *guardian; /* nullptr: none is needed */
     const char *program;
     uint64_t seed;
     const uint16_t *tells; /* by node: PROXY_TELLS_... */
@@ -50,7 +49,7 @@ struct proxy_link;
 
 /* Starts it at once; READY or FAILED follows. */
 struct proxy_link *proxy_link_new(const struct proxy_link_settings *settings);
-/* Ends and reaps it; accepts NULL, returns NULL. */
+/* Ends and reaps it; accepts nullptr, returns nullptr. */
 struct proxy_link *proxy_link_free(struct proxy_link *link);
 
 /* Returns the sequence that the ACK will carry, or 0 if the proxy cannot take the order. */

@@ -36,15 +36,15 @@ static bool take_answer(struct readiness *readiness, nanos now)
     readiness->refusal = question->refusal;
     readiness->late = question->outcome == OUTCOME_TIMEOUT;
     readiness->os_errno = question->os_errno;
-    if (readiness->settings.path != NULL && !is_answer) {
+    if (readiness->settings.path != nullptr && !is_answer) {
         readiness->os_errno = question->outcome == OUTCOME_REFUSED ? ECONNREFUSED : ECONNRESET;
     }
     readiness->next = now + READINESS_INTERVAL;
-    if (readiness->os_errno == ECONNREFUSED && readiness->settings.places != NULL &&
+    if (readiness->os_errno == ECONNREFUSED && readiness->settings.places != nullptr &&
         node_places_follow(readiness->settings.places, readiness->settings.node)) {
         readiness->next = now;
     }
-    bool is_ready = is_answer && (readiness->settings.path == NULL ||
+    bool is_ready = is_answer && (readiness->settings.path == nullptr ||
                                   (question->status >= 200 && question->status < 300));
     if (!is_ready && (is_answer || readiness->late) && readiness->open_since == 0) {
         readiness->open_since = question->start;
@@ -86,14 +86,14 @@ void readiness_stop(struct readiness *readiness)
 void readiness_why(const struct readiness *readiness, struct text *ret)
 {
     const struct node_place *place = readiness->settings.place;
-    if (readiness->settings.path != NULL) {
+    if (readiness->settings.path != nullptr) {
         text_printf(ret, "GET %s at %s ", readiness->settings.path, place->authority);
     } else {
         text_printf(ret, "port %u ", (unsigned)place->port);
     }
     if (readiness->status != 0) {
         text_printf(ret, "answered %u", (unsigned)readiness->status);
-    } else if (readiness->refusal != NULL) {
+    } else if (readiness->refusal != nullptr) {
         text_printf(ret, "fails in the TLS handshake: %s", readiness->refusal);
     } else if (readiness->late) {
         text_add(ret, "did not answer");

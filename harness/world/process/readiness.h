@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "world/http/node_question.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define READINESS_INTERVAL (20 * NANOS_PER_MS) /* from the end of one try to the next */
@@ -16,9 +15,9 @@
 struct readiness_settings {
     struct loop *loop;
     struct http_client *http;         /* with a path */
-    const struct node_places *places; /* NULL: the process can be at its place only */
+    const struct node_places *places; /* nullptr: the process can be at its place only */
     const struct node_place *place;   /* where the process listens; port 0: it is ready at once */
-    const char *path;                 /* NULL: a connection is enough */
+    const char *path;                 /* nullptr: a connection is enough */
     uint16_t node;                    /* whose place it is */
 };
 
@@ -30,7 +29,7 @@ struct readiness {
     nanos open_since;    /* the first try that it took and did not pass; 0: there was none */
     uint16_t status;     /* of the last try */
     int os_errno;        /* likewise; 0: none */
-    const char *refusal; /* likewise: why its TLS handshake failed, or NULL */
+    const char *refusal; /* likewise: why its TLS handshake failed, or nullptr */
     bool late;           /* likewise: no answer */
     bool is_on;
 };

@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -28,7 +27,7 @@ static struct rlimit descriptors_at_start;
 /* The same for how exactly timers wake: the loop wants it finer. */
 static int slack_at_start;
 
-__attribute__((constructor)) static void note_limits(void)
+[[gnu::constructor]] static void note_limits(void)
 {
     (void)getrlimit(RLIMIT_NOFILE, &descriptors_at_start);
     slack_at_start = prctl(PR_GET_TIMERSLACK);
@@ -112,7 +111,7 @@ int spawn_helper(const char *program, const int *fds, int fd_count, pid_t *ret_p
         posix_spawn_file_actions_adddup2(&plan.actions, fds[i], SPAWN_FD_FIRST + i);
     }
     posix_spawn_file_actions_addclosefrom_np(&plan.actions, SPAWN_FD_FIRST + fd_count);
-    const char *const words[] = {program, NULL};
+    const char *const words[] = {program, nullptr};
     int failure = start(program, &plan, words, environ, ret_pid);
     plan_done(&plan);
     return failure;
@@ -130,7 +129,7 @@ int spawn_program(const struct spawn_program *what, pid_t *ret_pid)
         }
     }
     posix_spawn_file_actions_addclosefrom_np(&plan.actions, STDERR_FILENO + 1);
-    if (what->folder != NULL) {
+    if (what->folder != nullptr) {
         posix_spawn_file_actions_addchdir_np(&plan.actions, what->folder);
     }
     int failure = start(what->program, &plan, what->words, unchanged(what->environment), ret_pid);

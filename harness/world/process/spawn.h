@@ -18,9 +18,9 @@ int spawn_helper(const char *program, const int *fds, int fd_count, pid_t *ret_p
 /* A program of the user's. */
 struct spawn_program {
     const char *program;            /* its path */
-    const char *const *words;       /* argv, and a NULL after them */
-    const char *const *environment; /* NAME=VALUE each, and a NULL after them */
-    const char *folder;             /* where it runs; NULL: here */
+    const char *const *words;       /* argv, and a nullptr after them */
+    const char *const *environment; /* NAME=VALUE each, and a nullptr after them */
+    const char *folder;             /* where it runs; nullptr: here */
     int fds[3];                     /* standard input, output and error; -1: /dev/null */
 };
 

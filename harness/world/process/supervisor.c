@@ -84,7 +84,7 @@ void process_close_watch(struct process *process, struct loop_watch *watch)
     if (watch->fd < 0) {
         return;
     }
-    loop_watch(process->supervisor->settings.loop, watch, 0, NULL);
+    loop_watch(process->supervisor->settings.loop, watch, 0, nullptr);
     close(watch->fd);
     watch->fd = -1;
 }
@@ -182,7 +182,7 @@ static void pidfd_ready(struct loop_watch *watch, unsigned events)
     (void)events;
     struct process *process =
         (struct process *)(void *)((char *)watch - offsetof(struct process, pidfd));
-    siginfo_t info = {0};
+    siginfo_t info = {};
     if (waitid(P_PIDFD, (id_t)process->pidfd.fd, &info, WEXITED | WNOHANG) == 0 &&
         info.si_pid != 0) {
         control_ready(&process->control, LOOP_READ); /* its last words come before its end */
@@ -294,7 +294,7 @@ nanos supervisor_deadline(const struct supervisor *supervisor, nanos now)
 
 static void look_for_stop(struct process *process)
 {
-    siginfo_t info = {0};
+    siginfo_t info = {};
     if (waitid(P_PIDFD, (id_t)process->pidfd.fd, &info, WSTOPPED | WCONTINUED | WNOHANG) < 0 ||
         info.si_pid == 0) {
         return;
@@ -307,7 +307,7 @@ static void look_for_stop(struct process *process)
         /* That look stops latecomers, whom nobody would wake if the pause is over already. */
         const char *awake = process_kind(process) == NODE_COMMAND && !process->continue_asked
                                 ? escaped_from_stop(process->pid, process_port(process))
-                                : NULL;
+                                : nullptr;
         process_tell(process, (struct process_event){
                                   .at = now, .kind = PROCESS_EVENT_STOPPED, .escaped = awake});
     }
@@ -354,8 +354,8 @@ void supervisor_poll(struct supervisor *supervisor, nanos now)
 
 struct supervisor *supervisor_free(struct supervisor *supervisor)
 {
-    if (supervisor == NULL) {
-        return NULL;
+    if (supervisor == nullptr) {
+        return nullptr;
     }
     if (supervisor->values_fd >= 0) {
         close(supervisor->values_fd);
@@ -370,7 +370,7 @@ struct supervisor *supervisor_free(struct supervisor *supervisor)
     for (size_t i = 0; i < supervisor->count; i++) {
         struct process *process = &supervisor->processes[i];
         if (process->state != PROCESS_DOWN && process->pid > 0) {
-            while (waitpid(-process->pid, NULL, 0) > 0) { /* all of the group that are ours */
+            while (waitpid(-process->pid, nullptr, 0) > 0) { /* all of the group that are ours */
             }
             guardian_ended(supervisor->settings.guardian, process->pid);
             process->state = PROCESS_DOWN;
@@ -378,9 +378,9 @@ struct supervisor *supervisor_free(struct supervisor *supervisor)
         escaped_done(&process->escaped);
         process_close_watch(process, &process->pidfd);
         process_close_watch(process, &process->control);
-        for (struct log_node *log = process->logs; log != NULL; log = log->next) {
+        for (struct log_node *log = process->logs; log != nullptr; log = log->next) {
             execution_log_close(&log->log);
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -31,7 +31,6 @@
 #include "world/process/disks.h"
 #include "world/process/guardian.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A node that is not ready this long after its start (plus its own start_delay) never will be. */
@@ -66,7 +65,7 @@ struct process_event {
     uint64_t sequence;   /* ACK: of the order */
     uint64_t hits;       /* ACK */
     const char *text;    /* EXITED, NOT_READY: why; lives as long as the supervisor */
-    const char *escaped; /* EXITED, STOPPED: who goes on all the same; NULL: nobody */
+    const char *escaped; /* EXITED, STOPPED: who goes on all the same; nullptr: nobody */
 };
 
 struct supervisor;
@@ -76,12 +75,12 @@ struct supervisor_programs {
     const char *const *paths;   /* by node and service */
     const char *folder;         /* of the scenario's file */
     const char *private_folder; /* "$(dir)" */
-    const char *logs_folder;    /* NULL: what they write is lost */
+    const char *logs_folder;    /* nullptr: what they write is lost */
 };
 
 /* For those of kind NODE_CONTAINER. What comes of an order is told by supervisor_container_... */
 struct supervisor_containers {
-    void (*start)(void *context, uint16_t node, const char *image); /* NULL: its own */
+    void (*start)(void *context, uint16_t node, const char *image); /* nullptr: its own */
     void (*signal)(void *context, uint16_t node, int signal);
     const char *(*log_tail)(void *context, uint16_t node);
 };
@@ -92,12 +91,12 @@ struct supervisor_settings {
     const struct scenario *scenario;
     const char *stub_program;
     const struct node_places *places;
-    const struct node_networks *networks; /* of nodes; NULL: all live in the caller's network */
-    struct disks *disks;                  /* NULL: none gets a fault */
+    const struct node_networks *networks; /* of nodes; nullptr: all live in the caller's network */
+    struct disks *disks;                  /* nullptr: none gets a fault */
     struct supervisor_programs programs;
     const struct supervisor_containers *containers;
-    struct http_client *http;  /* asks whether they are ready; NULL: there are only stubs */
-    struct guardian *guardian; /* NULL: none is needed */
+    struct http_client *http;  /* asks whether they are ready; nullptr: there are only stubs */
+    struct guardian *guardian; /* nullptr: none is needed */
     uint64_t seed;
     uint32_t log_capacity; /* records of one execution log */
     void (*report)(void *context, const struct process_event *event);
@@ -105,7 +104,7 @@ struct supervisor_settings {
 };
 
 struct supervisor *supervisor_new(const struct supervisor_settings *settings);
-/* Kills and reaps what still lives, and frees; accepts NULL, returns NULL. */
+/* Kills and reaps what still lives, and frees; accepts nullptr, returns nullptr. */
 struct supervisor *supervisor_free(struct supervisor *supervisor);
 
 /* When a node that is up was last seen to be ready. */
@@ -115,8 +114,8 @@ enum process_state supervisor_state(const struct supervisor *supervisor, uint16_
 /* Starts a node that is down; READY or NOT_READY follows. One that is external is only asked. */
 void supervisor_start(struct supervisor *supervisor, uint16_t node);
 
-/* Says what the node runs from its next start on; NULL: what the scenario gives it. program is the
-   path of the version's command. */
+/* Says what the node runs from its next start on; nullptr: what the scenario gives it. program is
+   the path of the version's command. */
 void supervisor_choose_version(struct supervisor *supervisor, uint16_t node,
                                const struct version *version, const char *program);
 

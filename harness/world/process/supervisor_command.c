@@ -31,12 +31,12 @@ static const struct scenario_node *node_of(const struct process *process)
 
 /* ---- its log ---- */
 
-/* Returns the path of the program's log, or NULL if none is kept. */
+/* Returns the path of the program's log, or nullptr if none is kept. */
 static const char *log_path(const struct process *process)
 {
     const char *folder = process->supervisor->settings.programs.logs_folder;
-    if (folder == NULL || process_kind(process) != NODE_COMMAND) {
-        return NULL;
+    if (folder == nullptr || process_kind(process) != NODE_COMMAND) {
+        return nullptr;
     }
     return arena_printf(arena_of(process), "%s/%s.log", folder, process_name(process));
 }
@@ -45,7 +45,7 @@ static const char *log_path(const struct process *process)
 static int open_log(struct process *process)
 {
     const char *path = log_path(process);
-    int fd = log_tail_open(path != NULL ? path : "/dev/null", &process->log_from);
+    int fd = log_tail_open(path != nullptr ? path : "/dev/null", &process->log_from);
     return fd < 0 ? -1 : spawn_lifted(fd);
 }
 
@@ -56,7 +56,7 @@ const char *process_log_tail(const struct process *process)
         return settings->containers->log_tail(settings->context, process->node);
     }
     const char *path = log_path(process);
-    return path == NULL ? "" : log_tail_text(arena_of(process), path, process->log_from);
+    return path == nullptr ? "" : log_tail_text(arena_of(process), path, process->log_from);
 }
 
 /* ---- ready or not ---- */
@@ -68,7 +68,7 @@ void command_await_ready(struct process *process, bool may_follow)
     const struct readiness_settings readiness = {
         .loop = settings->loop,
         .http = settings->http,
-        .places = may_follow ? settings->places : NULL,
+        .places = may_follow ? settings->places : nullptr,
         .place = &settings->places->own[process->node],
         .path = node_of(process)->ready.http,
         .node = process->node,
@@ -135,22 +135,22 @@ static int write_program(const struct process *process, struct spawn_program *re
     };
     const struct version *version = process->version;
     ret->program =
-        version != NULL ? process->version_program : settings->programs.paths[process->node];
+        version != nullptr ? process->version_program : settings->programs.paths[process->node];
     ret->folder = settings->programs.folder;
-    ret->words = command_line_words(version != NULL ? &version->command : &node->command, &values,
-                                    arena, reterr);
+    ret->words = command_line_words(version != nullptr ? &version->command : &node->command,
+                                    &values, arena, reterr);
     ret->environment = command_line_environment(node->env, node->env_count, &values, arena, reterr);
-    if (ret->words == NULL || ret->environment == NULL) {
+    if (ret->words == nullptr || ret->environment == nullptr) {
         return -1;
     }
-    if (node->cwd == NULL) {
+    if (node->cwd == nullptr) {
         return 0;
     }
     const char *folder = command_line_replace(node->cwd, &values, arena, reterr);
-    if (folder == NULL) {
+    if (folder == nullptr) {
         return -1;
     }
-    ret->folder = folder[0] == '/' || ret->folder == NULL
+    ret->folder = folder[0] == '/' || ret->folder == nullptr
                       ? folder
                       : arena_printf(arena, "%s/%s", ret->folder, folder);
     return 0;
@@ -162,7 +162,7 @@ static int spawn_there(struct process *process, const struct spawn_program *prog
 {
     const struct supervisor_settings *settings = &process->supervisor->settings;
     const struct node_networks *networks =
-        process->node < settings->scenario->node_count ? settings->networks : NULL;
+        process->node < settings->scenario->node_count ? settings->networks : nullptr;
     int failure = node_networks_enter(networks, process->node);
     if (failure == 0) {
         failure = disks_spawn(settings->disks, process->node, program, &process->pid);
@@ -181,7 +181,7 @@ static int watch(struct process *process, struct error *reterr)
     }
     int os_errno = errno;
     kill(-process->pid, SIGKILL);
-    waitpid(process->pid, NULL, 0);
+    waitpid(process->pid, nullptr, 0);
     process_close_watch(process, &process->pidfd);
     return error_os(reterr, os_errno, "cannot watch it");
 }
@@ -204,7 +204,7 @@ static int launch(struct process *process, struct error *reterr)
     close(log_fd);
     if (failure != 0) {
         return error_os(reterr, failure, "'%s' in '%s'", program.program,
-                        program.folder != NULL ? program.folder : ".");
+                        program.folder != nullptr ? program.folder : ".");
     }
     guardian_add(process->supervisor->settings.guardian, process->pid);
     if (watch(process, reterr) < 0) {

@@ -11,7 +11,7 @@ void container_start(struct process *process)
     process->ready_limit =
         nanos_add(loop_clock(), settings->scenario->nodes[process->node].ready.within);
     settings->containers->start(settings->context, process->node,
-                                process->version != NULL ? process->version->image : NULL);
+                                process->version != nullptr ? process->version->image : nullptr);
 }
 
 void supervisor_container_listens(struct supervisor *supervisor, uint16_t node)

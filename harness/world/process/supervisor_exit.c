@@ -53,7 +53,7 @@ void process_note_memory(struct supervisor *supervisor)
    children are reaped here. */
 static bool group_lives(const struct process *process)
 {
-    while (waitpid(-process->pid, NULL, WNOHANG) > 0) {
+    while (waitpid(-process->pid, nullptr, WNOHANG) > 0) {
     }
     return kill(-process->pid, 0) == 0 || errno != ESRCH || !escaped_have_ended(&process->escaped);
 }
@@ -63,7 +63,7 @@ static bool has_connections(const struct process *process)
 {
     const struct supervisor_settings *settings = &process->supervisor->settings;
     const struct node_networks *networks =
-        process->node < settings->scenario->node_count ? settings->networks : NULL;
+        process->node < settings->scenario->node_count ? settings->networks : nullptr;
     bool has =
         node_networks_enter(networks, process->node) != 0 || port_is_used(process_port(process), 0);
     node_networks_leave(networks);

@@ -67,16 +67,17 @@ static void allow_backlog(uint32_t backlog)
 {
     static const char path[] = "/proc/sys/net/core/somaxconn";
     unsigned allowed = UINT_MAX;
-    FILE *file = isolation_is_inside() ? fopen(path, "re") : NULL;
-    if (file == NULL) {
+    FILE *file = isolation_is_inside() ? fopen(path, "re") : nullptr;
+    if (file == nullptr) {
         return;
     }
-    if (fscanf(file, "%u", &allowed) != 1) { /* NOLINT(cert-err34-c): the kernel's own number */
+    /* NOLINTNEXTLINE(*-string-to-number-conversion): the kernel's own number */
+    if (fscanf(file, "%u", &allowed) != 1) {
         allowed = UINT_MAX;
     }
     (void)fclose(file);
-    file = allowed < backlog ? fopen(path, "we") : NULL;
-    if (file != NULL) {
+    file = allowed < backlog ? fopen(path, "we") : nullptr;
+    if (file != nullptr) {
         (void)fprintf(file, "%u", (unsigned)backlog);
         (void)fclose(file);
     }
@@ -101,9 +102,9 @@ static int spawn_with_routes(struct process *process, int control_fd, int log_fd
 {
     const struct scenario *scenario = process->supervisor->settings.scenario;
     const struct stub_routes routes = scenario->nodes[process->node].stub.routes;
-    _Static_assert(CONTROL_FD == SPAWN_FD_FIRST && CONTROL_LOG_FD == SPAWN_FD_FIRST + 1 &&
-                       CONTROL_ROUTES_FD == SPAWN_FD_FIRST + 2,
-                   "the stub finds them by number");
+    static_assert(CONTROL_FD == SPAWN_FD_FIRST && CONTROL_LOG_FD == SPAWN_FD_FIRST + 1 &&
+                      CONTROL_ROUTES_FD == SPAWN_FD_FIRST + 2,
+                  "the stub finds them by number");
     int *values_fd = &process->supervisor->values_fd;
     const int shares = scenario->registers.enabled;
     if (shares && *values_fd < 0) {
@@ -127,12 +128,12 @@ static int spawn_with_routes(struct process *process, int control_fd, int log_fd
     return failure;
 }
 
-/* Starts the process. Returns the text of a failure, or NULL. */
+/* Starts the process. Returns the text of a failure, or nullptr. */
 static const char *launch(struct process *process, int control[2], int log_fd)
 {
     struct supervisor *supervisor = process->supervisor;
     struct arena *arena = supervisor->settings.arena;
-    struct error error = {0};
+    struct error error = {};
     int failure = spawn_with_routes(process, control[1], log_fd);
     close(control[1]);
     close(log_fd);
@@ -149,7 +150,7 @@ static const char *launch(struct process *process, int control[2], int log_fd)
         loop_watch(supervisor->settings.loop, &process->pidfd, LOOP_READ, &error) < 0 ||
         loop_watch(supervisor->settings.loop, &process->control, LOOP_READ, &error) < 0) {
         kill(-process->pid, SIGKILL);
-        waitpid(process->pid, NULL, 0);
+        waitpid(process->pid, nullptr, 0);
         guardian_ended(supervisor->settings.guardian, process->pid);
         process_close_watch(process, &process->pidfd);
         process_close_watch(process, &process->control);
@@ -158,7 +159,7 @@ static const char *launch(struct process *process, int control[2], int log_fd)
     }
     process->state = PROCESS_STARTING;
     send_settings(process);
-    return NULL;
+    return nullptr;
 }
 
 void supervisor_start(struct supervisor *supervisor, uint16_t node)
@@ -172,9 +173,9 @@ void supervisor_start(struct supervisor *supervisor, uint16_t node)
         command_start(process);
         return;
     }
-    process->incarnation = (uint16_t)(process->logs == NULL ? 0 : process->incarnation + 1);
+    process->incarnation = (uint16_t)(process->logs == nullptr ? 0 : process->incarnation + 1);
     struct log_node *log = ARENA_NEW(arena, struct log_node);
-    struct error error = {0};
+    struct error error = {};
     int log_fd = -1;
     int control[2];
     if (execution_log_create(&log->log, supervisor->settings.log_capacity, node,
@@ -182,7 +183,7 @@ void supervisor_start(struct supervisor *supervisor, uint16_t node)
         process_not_ready(process, false, arena_copy(arena, error.text, strlen(error.text)));
         return;
     }
-    *(process->newest_log == NULL ? &process->logs : &process->newest_log->next) = log;
+    *(process->newest_log == nullptr ? &process->logs : &process->newest_log->next) = log;
     process->newest_log = log;
     log_fd = spawn_lifted(log_fd);
     if (log_fd < 0 || socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, control) < 0) {
@@ -199,7 +200,7 @@ void supervisor_start(struct supervisor *supervisor, uint16_t node)
     (void)setsockopt(control[0], SOL_SOCKET, SO_SNDBUF, &(int){1 << 20}, sizeof(int));
     control[1] = spawn_lifted(control[1]);
     const char *failure = launch(process, control, log_fd);
-    if (failure != NULL) {
+    if (failure != nullptr) {
         process_not_ready(process, false, failure);
         return;
     }

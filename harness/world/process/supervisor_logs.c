@@ -4,7 +4,7 @@
 uint64_t supervisor_hits(const struct supervisor *supervisor, uint16_t node, uint32_t fault)
 {
     uint64_t hits = 0;
-    for (const struct log_node *log = supervisor->processes[node].logs; log != NULL;
+    for (const struct log_node *log = supervisor->processes[node].logs; log != nullptr;
          log = log->next) {
         hits += execution_log_hits(&log->log, fault);
     }
@@ -17,7 +17,7 @@ void supervisor_visit_logs(const struct supervisor *supervisor,
 {
     *ret_full = false;
     for (size_t i = 0; i < supervisor->count; i++) {
-        for (const struct log_node *log = supervisor->processes[i].logs; log != NULL;
+        for (const struct log_node *log = supervisor->processes[i].logs; log != nullptr;
              log = log->next) {
             visit(context, &log->log);
             *ret_full = *ret_full || execution_log_is_full(&log->log);

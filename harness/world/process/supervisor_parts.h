@@ -22,7 +22,7 @@ struct process {
     struct log_node *newest_log;
     enum process_state state;
     struct readiness readiness; /* not of stubs, which tell by themselves */
-    /* What an upgrade chose for the next start, or NULL. */
+    /* What an upgrade chose for the next start, or nullptr. */
     const struct version *version;
     const char *version_program;
     struct escaped_processes escaped; /* when it was told to end ... */

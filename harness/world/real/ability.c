@@ -8,7 +8,7 @@ struct ability_asker *ability_new(const struct ability_settings *settings)
     *ability = (struct ability_asker){
         .settings = *settings,
         .get = get,
-        .right = get != NULL ? &get->right : NULL,
+        .right = get != nullptr ? &get->right : nullptr,
         .nodes = ARENA_ARRAY(settings->arena, struct asked_node, settings->scenario->process_count),
     };
     return ability;
@@ -77,7 +77,7 @@ static void saw_answer(struct ability_asker *ability, const struct traffic_reque
         usual_bodies_add(&ability->usual_of_get, answer, status, ability->has_seen_fault);
     }
     if ((answer->flags & ANSWER_LEADS_ON) != 0 &&
-        answer->leads_to < ability->settings.scenario->node_count && ability->get != NULL &&
+        answer->leads_to < ability->settings.scenario->node_count && ability->get != nullptr &&
         ability_is_right_status(ability->right, status) &&
         ability->nodes[answer->leads_to].stage == ABILITY_UNASKED &&
         ability->nodes[answer->leads_to].next <= at) {

@@ -32,8 +32,9 @@ struct asked_node {
 
 struct ability_asker {
     struct ability_settings settings;
-    const struct traffic_request *get; /* the entry of the mix that is asked; NULL: there is none */
-    const struct right_answer *right;  /* NULL: any 2xx */
+    const struct traffic_request
+        *get; /* the entry of the mix that is asked; nullptr: there is none */
+    const struct right_answer *right; /* nullptr: any 2xx */
     struct asked_node *nodes;
     struct usual_bodies usual_of_get, usual_of_all;
     nanos t0; /* when time 0 is */

@@ -9,7 +9,7 @@ enum { PATIENCE_IN_SLOWS = 20 };
 
 bool ability_is_right_status(const struct right_answer *right, uint16_t status)
 {
-    if (right == NULL || right->status_count == 0) {
+    if (right == nullptr || right->status_count == 0) {
         return status >= 200 && status < 300;
     }
     return scenario_right_names_status(right, status);
@@ -23,8 +23,8 @@ static bool is_only_connected_to(const struct ability_asker *ability, uint16_t n
 
     return ability_is_front(ability, node) ||
            (ability->nodes[node].stage == ABILITY_WATCHED &&
-            (get == NULL || scenario->client.profile == PROFILE_DIRECT ||
-             (get->node != NULL && scenario_node_index(scenario, get->node) != node)));
+            (get == nullptr || scenario->client.profile == PROFILE_DIRECT ||
+             (get->node != nullptr && scenario_node_index(scenario, get->node) != node)));
 }
 
 /* Behind a load balancer a newcomer might be a hit of some other fault, and so confirm it. */
@@ -32,7 +32,7 @@ static bool asks_as_callers_do(const struct ability_asker *ability, uint16_t nod
 {
     const struct scenario *scenario = ability->settings.scenario;
 
-    return ability->nodes[node].stage == ABILITY_WATCHED && ability->get != NULL &&
+    return ability->nodes[node].stage == ABILITY_WATCHED && ability->get != nullptr &&
            scenario_is_asked_directly(scenario, node) && scenario_has_only_operations(scenario);
 }
 
@@ -42,7 +42,7 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
     const struct ability_settings *settings = &ability->settings;
     const struct asked_node *asked = &ability->nodes[node];
     const char *path =
-        ability->get != NULL ? ability->get->path : settings->scenario->nodes[node].ready.http;
+        ability->get != nullptr ? ability->get->path : settings->scenario->nodes[node].ready.http;
     bool is_direct = asks_as_callers_do(ability, node);
     bool wants_body = asked->stage == ABILITY_WATCHED || asked->stage == ABILITY_NAMED;
     const struct node_question_what what = {
@@ -50,9 +50,9 @@ static void ask(struct ability_asker *ability, uint16_t node, struct node_questi
         .http = settings->http,
         .place = &settings->places->own[node],
         .is_direct = is_direct,
-        .path = !is_direct && is_only_connected_to(ability, node) ? NULL : path,
+        .path = !is_direct && is_only_connected_to(ability, node) ? nullptr : path,
         .get = ability->get,
-        .judged_by = wants_body && !asked->is_too_much ? ability->right : NULL,
+        .judged_by = wants_body && !asked->is_too_much ? ability->right : nullptr,
         .node = node,
         .limit = nanos_add(now, limit),
     };
@@ -79,11 +79,11 @@ static bool is_right_body_due(const struct ability_asker *ability,
 
 static bool is_right(const struct ability_asker *ability, const struct node_question *question)
 {
-    if (question->outcome != OUTCOME_ANSWER || question->what.path == NULL) {
+    if (question->outcome != OUTCOME_ANSWER || question->what.path == nullptr) {
         return question->outcome == OUTCOME_ANSWER;
     }
 
-    bool is_meant_empty = question->status == 204 && ability->right != NULL &&
+    bool is_meant_empty = question->status == 204 && ability->right != nullptr &&
                           scenario_right_names_status(ability->right, 204);
     bool is_usual =
         usual_bodies_excuse(usual_of(ability), usual_bodies_oddities(usual_of(ability), question),

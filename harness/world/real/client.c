@@ -36,7 +36,7 @@ int real_client_open(struct real *real, struct error *reterr)
         .words = command_line_words(scenario->client.page.given ? &real->programs.page_driver
                                                                 : &scenario->client.exec,
                                     &values, arena, reterr),
-        .environment = command_line_environment(NULL, 0, &values, arena, reterr),
+        .environment = command_line_environment(nullptr, 0, &values, arena, reterr),
         .folder = real->programs.client_folder,
         .options = command_line_replace(scenario->client.options, &values, arena, reterr),
         .urls = urls,
@@ -45,10 +45,10 @@ int real_client_open(struct real *real, struct error *reterr)
         .report = real_tell_watchers,
         .context = real,
     };
-    if (clients.words == NULL || clients.environment == NULL || clients.options == NULL) {
+    if (clients.words == nullptr || clients.environment == nullptr || clients.options == nullptr) {
         return -1;
     }
-    if (clients.program == NULL) {
+    if (clients.program == nullptr) {
         return error_plain(reterr, "the client's program '%s' does not exist",
                            scenario->client.exec.words[0]);
     }
@@ -57,7 +57,7 @@ int real_client_open(struct real *real, struct error *reterr)
 }
 
 /* Returns what the scenario needs and the client cannot do, so that nothing could be measured; or
-   NULL. */
+   nullptr. */
 static const char *what_it_lacks(const struct real *real)
 {
     const struct scenario *scenario = real->settings.scenario;
@@ -65,10 +65,10 @@ static const char *what_it_lacks(const struct real *real)
         !exec_client_has(real->client, CLIENT_FEATURE_STREAMS)) {
         return "the scenario has streams, and the client does not have the feature 'streams'";
     }
-    return NULL;
+    return nullptr;
 }
 
-/* Returns why the scenario would show nothing of this client, or NULL. A client from the command
+/* Returns why the scenario would show nothing of this client, or nullptr. A client from the command
    line meets scenarios that were not written for it. */
 static const char *why_not_shown(const struct real *real)
 {
@@ -91,12 +91,12 @@ static const char *why_not_shown(const struct real *real)
             return needs[i].text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool real_client_prepare(struct real *real)
 {
-    if (real->client == NULL) {
+    if (real->client == nullptr) {
         return true;
     }
     exec_client_begin(real->client);
@@ -110,18 +110,18 @@ bool real_client_prepare(struct real *real)
     }
     const char *not_shown = why_not_shown(real);
     const char *lacks = what_it_lacks(real);
-    if (not_shown != NULL) {
+    if (not_shown != nullptr) {
         real_problem(real, REASON_NOT_SHOWN, not_shown);
-    } else if (lacks != NULL) {
+    } else if (lacks != nullptr) {
         real_problem(real, REASON_NOT_MEASURED, lacks);
     }
-    return not_shown == NULL && lacks == NULL;
+    return not_shown == nullptr && lacks == nullptr;
 }
 
 /* Waits for the clients to end. A second interrupt kills them. */
 void real_client_finish(struct real *real)
 {
-    if (real->client == NULL) {
+    if (real->client == nullptr) {
         return;
     }
     exec_client_stop(real->client);

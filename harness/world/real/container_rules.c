@@ -25,13 +25,13 @@ static int hold(struct contained *contained, uint32_t number, const struct rules
                                .node = contained->node,
                                .has_peers = way->peer_count > 0};
     containers->rules = rule;
-    if (contained->filter == NULL) {
+    if (contained->filter == nullptr) {
         contained->filter = rules_enter(&contained->container, reterr);
         rule->owns_filter = true;
     }
     rule->filter = contained->filter;
     rule->holds =
-        rule->filter != NULL && rules_drop(rule->filter, number, way, parameters, reterr) == 0;
+        rule->filter != nullptr && rules_drop(rule->filter, number, way, parameters, reterr) == 0;
     return rule->holds ? 0 : -1;
 }
 
@@ -43,8 +43,8 @@ static struct rules_way way_to_others(const struct real *real, uint16_t node, co
                                 ARENA_ARRAY(real->settings.arena, const struct container *, count)};
 
     for (size_t other = 0; other < count; other++) {
-        if (groups == NULL ? other != node
-                           : groups[other] != GROUP_NONE && groups[other] != groups[node]) {
+        if (groups == nullptr ? other != node
+                              : groups[other] != GROUP_NONE && groups[other] != groups[node]) {
             way.peers[way.peer_count++] = &real->containers->all[other].container;
         }
     }
@@ -56,7 +56,7 @@ int real_rules_drop(const struct real *real, uint32_t rule, uint16_t node,
 {
     struct contained *contained = &real->containers->all[node];
     const struct rules_way way = parameters->between == BETWEEN_NODES
-                                     ? way_to_others(real, node, NULL)
+                                     ? way_to_others(real, node, nullptr)
                                      : (struct rules_way){.port = contained->port.inner};
 
     return hold(contained, rule, &way, parameters, reterr);
@@ -76,7 +76,7 @@ int real_rules_part(const struct real *real, uint32_t rule, const uint8_t *group
                      direction == (groups[node] == 0 ? DIRECTION_OUT : DIRECTION_IN);
         if (!hears && way.peer_count > 0 && contained->container.runs &&
             hold(contained, rule, &way, &all_that_comes, reterr) < 0) {
-            (void)real_rules_pass(real, rule, &(uint64_t){0}, reterr);
+            (void)real_rules_pass(real, rule, &(uint64_t){}, reterr);
             return -1;
         }
     }
@@ -89,12 +89,12 @@ int real_rules_pass(const struct real *real, uint32_t rule, uint64_t *ret_packet
     int status = 0;
 
     *ret_packets = 0;
-    for (struct held_rule *held = real->containers->rules; held != NULL; held = held->next) {
+    for (struct held_rule *held = real->containers->rules; held != nullptr; held = held->next) {
         if (held->number != rule || !held->holds) {
             continue;
         }
         held->holds = false;
-        if (held->escaped != NULL) {
+        if (held->escaped != nullptr) {
             status = error_plain(reterr,
                                  "'%s' was started meanwhile, in a new network without the rules: "
                                  "let the fault end before that",
@@ -109,8 +109,8 @@ void real_rules_outdate(struct contained *contained)
 {
     const struct scenario *scenario = contained->real->settings.scenario;
 
-    contained->filter = NULL;
-    for (struct held_rule *held = contained->real->containers->rules; held != NULL;
+    contained->filter = nullptr;
+    for (struct held_rule *held = contained->real->containers->rules; held != nullptr;
          held = held->next) {
         if (held->node == contained->node ||
             (held->has_peers && contained->node < scenario->node_count)) {
@@ -122,7 +122,7 @@ void real_rules_outdate(struct contained *contained)
 /* Closing a filter makes the kernel wait, so it is put off until nothing is timed. */
 void real_rules_close(struct containers *containers)
 {
-    for (; containers->rules != NULL; containers->rules = containers->rules->next) {
+    for (; containers->rules != nullptr; containers->rules = containers->rules->next) {
         if (containers->rules->owns_filter) {
             packet_filter_free(containers->rules->filter);
         }

@@ -26,7 +26,7 @@ struct contained *real_contained(const struct real *real, uint16_t node)
 {
     return node != NODE_NONE && real->settings.scenario->nodes[node].kind == NODE_CONTAINER
                ? &real->containers->all[node]
-               : NULL;
+               : nullptr;
 }
 
 static const char *name_of(const struct contained *contained)
@@ -39,8 +39,8 @@ static const char *name_of(const struct contained *contained)
 static const char *log_path(const struct real *real, const char *name)
 {
     const char *folder = real->programs.logs_folder;
-    return folder == NULL ? "/dev/null"
-                          : arena_printf(real->settings.arena, "%s/%s.log", folder, name);
+    return folder == nullptr ? "/dev/null"
+                             : arena_printf(real->settings.arena, "%s/%s.log", folder, name);
 }
 
 /* Returns "; it wrote last: ...". */
@@ -58,7 +58,7 @@ static const char *save_logs(struct contained *contained)
             arena_printf(arena, "GET /containers/%s/logs?stdout=1&stderr=1&since=%lld.%09ld",
                          json_string_value(json_array_get(contained->unlogged, i)),
                          (long long)containers->since.tv_sec, containers->since.tv_nsec);
-        if (api_pour(&containers->api, NULL, fd, line, &error) < 0) {
+        if (api_pour(&containers->api, nullptr, fd, line, &error) < 0) {
             (void)dprintf(fd, "bascule got no log: %s\n", error.text);
         }
     }
@@ -87,7 +87,7 @@ static void note_container(const struct contained *contained)
     add_once(contained->real->programs.images,
              json_pack("{s:s, s:s, s:s?, s:s}", "name", name_of(contained), "image",
                        container->image, "version",
-                       container->version[0] != '\0' ? container->version : NULL, "id",
+                       container->version[0] != '\0' ? container->version : nullptr, "id",
                        container->image_id));
 }
 
@@ -180,7 +180,7 @@ static void hear_agent(struct loop_watch *watch, unsigned events)
 
     (void)events;
     if (recv(watch->fd, &news, sizeof news, 0) != sizeof news) {
-        (void)loop_watch(contained->real->loop, watch, 0, NULL);
+        (void)loop_watch(contained->real->loop, watch, 0, nullptr);
         news = (struct agent_news){.kind = AGENT_FAILED,
                                    .container = contained->container,
                                    .error.text = "the process that watches it has ended"};
@@ -195,19 +195,19 @@ int real_containers_execute(void *context, const char *const *words)
     struct engine_api *api = &contained->real->containers->api;
     struct error error = {.text = ""};
     json_t *command = json_array();
-    json_t *ended = NULL;
+    json_t *ended = nullptr;
 
-    while (*words != NULL) {
+    while (*words != nullptr) {
         json_array_append_new(command, json_string(*words++));
     }
     json_t *made = api_ask(
         api, json_pack("{s:o, s:b, s:b}", "Cmd", command, "AttachStdout", 1, "AttachStderr", 1),
         &error, "POST /containers/%s/exec", contained->container.name);
     const char *id = api_text(made, "Id");
-    if (made != NULL &&
+    if (made != nullptr &&
         api_pour(api, json_object(), STDOUT_FILENO,
                  arena_printf(api->arena, "POST /exec/%s/start", id), &error) == 0) {
-        while (ended = api_ask(api, NULL, &error, "GET /exec/%s/json", id),
+        while (ended = api_ask(api, nullptr, &error, "GET /exec/%s/json", id),
                json_is_true(api_get(ended, "Running"))) {
             json_decref(ended);
             (void)usleep(20000);
@@ -228,10 +228,10 @@ static int take_container(struct contained *contained, const char *project, stru
     const struct scenario_node *node = &scenario->nodes[contained->node];
     struct engine_api *api = &contained->real->containers->api;
 
-    if (node->container.image != NULL) {
+    if (node->container.image != nullptr) {
         return create_of_image(api, project, node, &contained->container, reterr);
     }
-    if (node->container.service != NULL) {
+    if (node->container.service != nullptr) {
         return find_service(api, project, scenario, contained->node, &contained->container, reterr);
     }
     return find_running(api, scenario, contained->node, &contained->container, reterr) < 0
@@ -262,7 +262,7 @@ static int open_one(struct contained *contained, const char *project, struct err
     if (!contained->container.runs) {
         return error_plain(reterr, "the container of '%s' is not running (is its port taken?%s)%s",
                            name_of(contained),
-                           scenario->nodes[contained->node].container.service != NULL
+                           scenario->nodes[contained->node].container.service != nullptr
                                ? " What Compose said is in _compose.log"
                                : "",
                            save_logs(contained));
@@ -274,11 +274,11 @@ static int open_one(struct contained *contained, const char *project, struct err
         return -1;
     }
     scenario->nodes[contained->node].port = contained->port.outer;
-    json_t *chosen = NULL;
+    json_t *chosen = nullptr;
     if (upgrades > 0) {
         chosen = chosen_settings(containers->api.arena, &scenario->nodes[contained->node],
                                  containers->compose, reterr);
-        if (chosen == NULL) {
+        if (chosen == nullptr) {
             return -1;
         }
     }
@@ -291,7 +291,7 @@ static int open_one(struct contained *contained, const char *project, struct err
         .is_server = contained->node < scenario->node_count || contained->port.outer != 0,
         .tells_use = is_service_to_hit(scenario, contained->node),
         .lock_fd =
-            contained->entry.path != NULL ? contained->entry.fd : containers->project_entry.fd,
+            contained->entry.path != nullptr ? contained->entry.fd : containers->project_entry.fd,
     };
     const struct side_process agent = {.name = "bascule-agent",
                                        .what = "a process for a container",
@@ -302,27 +302,28 @@ static int open_one(struct contained *contained, const char *project, struct err
     return contained->agent < 0 ? -1 : 0;
 }
 
-/* Returns its name, or NULL. */
+/* Returns its name, or nullptr. */
 static const char *open_project(const struct real *real, struct error *reterr)
 {
     const struct scenario *scenario = real->settings.scenario;
     struct engine_api *api = &real->containers->api;
     struct project project = {
         .file = scenario->compose, .log = log_path(real, "_compose"), .guardian = real->guardian};
-    bool is_needed = scenario->compose != NULL;
+    bool is_needed = scenario->compose != nullptr;
 
     for (size_t i = 0; i < scenario->process_count; i++) {
-        is_needed = is_needed || scenario->nodes[i].container.image != NULL;
+        is_needed = is_needed || scenario->nodes[i].container.image != nullptr;
     }
-    if (project.file != NULL && project.file[0] != '/') {
+    if (project.file != nullptr && project.file[0] != '/') {
         project.file = arena_printf(api->arena, "%s/%s", real->programs.folder, project.file);
     }
     real->containers->compose = project.file;
-    project.name = project_name(api->arena, project.file != NULL ? project.file : scenario->file);
+    project.name =
+        project_name(api->arena, project.file != nullptr ? project.file : scenario->file);
     if ((is_needed &&
          ledger_note_project(&real->containers->project_entry, api, project.name, reterr) < 0) ||
-        (project.file != NULL && project_up(api, &project, reterr) < 0)) {
-        return NULL;
+        (project.file != nullptr && project_up(api, &project, reterr) < 0)) {
+        return nullptr;
     }
     return project.name;
 }
@@ -339,11 +340,11 @@ int real_containers_open(struct real *real, struct error *reterr)
     real->containers = ARENA_NEW(arena, struct containers);
     real->containers->all = ARENA_ARRAY(arena, struct contained, scenario->process_count);
     (void)clock_gettime(CLOCK_REALTIME, &real->containers->since);
-    (void)ledger_heal(NULL);
+    (void)ledger_heal(nullptr);
     const char *project = api_find(&real->containers->api, arena, reterr) == API_THERE
                               ? open_project(real, reterr)
-                              : NULL;
-    for (uint16_t node = 0; project != NULL && node < scenario->process_count; node++) {
+                              : nullptr;
+    for (uint16_t node = 0; project != nullptr && node < scenario->process_count; node++) {
         struct contained *contained = &real->containers->all[node];
         *contained = (struct contained){.watch.ready = hear_agent, .real = real, .node = node};
         if (scenario->nodes[node].kind == NODE_CONTAINER &&
@@ -352,14 +353,14 @@ int real_containers_open(struct real *real, struct error *reterr)
                                error.text);
         }
     }
-    return project == NULL ? -1 : 0;
+    return project == nullptr ? -1 : 0;
 }
 
 int real_containers_watch(struct real *real, struct error *reterr)
 {
     for (uint16_t node = 0; node < real->settings.scenario->process_count; node++) {
         struct contained *contained = real_contained(real, node);
-        if (contained == NULL) {
+        if (contained == nullptr) {
             continue;
         }
         if (contained->container.pid != 0 && contained->container.addresses[0] != 0) {
@@ -385,23 +386,23 @@ static void settle(struct real *real, struct ledger_entry *entry)
 
 void real_containers_finish(struct real *real)
 {
-    if (real->containers == NULL) {
+    if (real->containers == nullptr) {
         return;
     }
     real_rules_close(real->containers);
     for (size_t node = 0; node < real->settings.scenario->process_count; node++) {
         struct contained *contained = &real->containers->all[node];
         if (contained->watch.watched != 0) {
-            (void)loop_watch(real->loop, &contained->watch, 0, NULL);
+            (void)loop_watch(real->loop, &contained->watch, 0, nullptr);
         }
         if (contained->agent > 0) {
             (void)shutdown(contained->watch.fd, SHUT_RDWR);
             (void)close(contained->watch.fd);
-            (void)waitpid(contained->agent, NULL, 0);
+            (void)waitpid(contained->agent, nullptr, 0);
             (void)save_logs(contained);
         }
         json_decref(contained->unlogged);
-        contained->unlogged = NULL;
+        contained->unlogged = nullptr;
         contained->agent = 0;
         contained->watch.fd = -1;
         settle(real, &contained->entry);

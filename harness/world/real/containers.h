@@ -14,7 +14,7 @@ struct contained {
     struct container container; /* as it was last seen */
     struct published_port port;
     struct ledger_entry entry;
-    struct packet_filter *filter; /* in the network of this life; NULL: none so far */
+    struct packet_filter *filter; /* in the network of this life; nullptr: none so far */
     json_t *unlogged;             /* the ids of its containers whose logs are not yet saved */
     pid_t agent;                  /* 0: none */
     uint16_t node;
@@ -25,7 +25,7 @@ struct contained {
 struct containers {
     struct engine_api api;
     struct contained *all; /* by node and service */
-    const char *compose;   /* the path of its file, or NULL */
+    const char *compose;   /* the path of its file, or nullptr */
     struct ledger_entry project_entry;
     struct held_rule *rules;
     struct timespec since; /* of the logs */
@@ -35,7 +35,7 @@ struct containers {
 int real_containers_open(struct real *real, struct error *reterr);
 int real_containers_watch(struct real *real, struct error *reterr);
 void real_containers_finish(struct real *real);
-/* NULL if it is no container. */
+/* nullptr if it is no container. */
 struct contained *real_contained(const struct real *real, uint16_t node);
 
 void real_containers_order(struct contained *contained, struct agent_order order);

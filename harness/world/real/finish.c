@@ -31,7 +31,7 @@ void real_end_callers(struct world *world)
     struct real *real = (struct real *)(void *)world;
 
     injector_end_callers(real->injector);
-    if (real->arrivals != NULL) {
+    if (real->arrivals != nullptr) {
         arrivals_begin_overlooking(real->arrivals, loop_clock());
     }
 }
@@ -126,7 +126,7 @@ void real_release(struct world *world)
 static void let_hooks_finish(struct real *real)
 {
     nanos limit = real->interrupt_told ? 0 : loop_clock() + HOOKS_LIMIT;
-    if (real->notifier == NULL) {
+    if (real->notifier == nullptr) {
         return;
     }
     while (notifier_under_way(real->notifier) > 0 && loop_clock() < limit) {
@@ -158,7 +158,7 @@ struct log_reading {
 static bool is_of_run(const struct real *real, const struct execution_record *record)
 {
     bool opens_stream = record->run == UINT32_MAX;
-    return opens_stream ? real->client != NULL : record->run == real->settings.run;
+    return opens_stream ? real->client != nullptr : record->run == real->settings.run;
 }
 
 /* Of a built-in client the attempts tell that already. */
@@ -226,7 +226,7 @@ void real_collect(struct world *world, struct journal *journal)
     struct real *real = (struct real *)(void *)world;
     struct log_reading reading = {.real = real, .journal = journal, .nodes_run = true};
     bool full;
-    if (real->served != NULL) {
+    if (real->served != nullptr) {
         served_read_on(real->served, real->supervisor);
     }
     supervisor_visit_logs(real->supervisor, append_log, &reading, &full);
@@ -287,7 +287,7 @@ static void tell_held(struct real *real, const struct journal *journal)
 void real_finish(struct world *world, struct journal *journal)
 {
     struct real *real = (struct real *)(void *)world;
-    bool sees_arrivals = real->arrivals != NULL &&
+    bool sees_arrivals = real->arrivals != nullptr &&
                          !scenario_client_is_seen(&real->settings.scenario->client) &&
                          !real_were_relays_bypassed(real);
     real_release(world);

@@ -35,7 +35,7 @@ static void ops_choose_version(void *context, uint16_t node, uint32_t fault)
 {
     const struct real *real = context;
     if (fault == FAULT_NONE) {
-        supervisor_choose_version(real->supervisor, node, NULL, NULL);
+        supervisor_choose_version(real->supervisor, node, nullptr, nullptr);
     } else {
         supervisor_choose_version(real->supervisor, node,
                                   &real->settings.scenario->faults[fault].version,
@@ -85,8 +85,8 @@ bool real_is_port_used(const struct real *real, uint16_t process, nanos within)
 static bool ops_is_used(void *context, uint16_t service)
 {
     const struct real *real = context;
-    return real_contained(real, service) != NULL ? real_contained(real, service)->is_used
-                                                 : real_is_port_used(real, service, NANOS_PER_S);
+    return real_contained(real, service) != nullptr ? real_contained(real, service)->is_used
+                                                    : real_is_port_used(real, service, NANOS_PER_S);
 }
 
 /* Other nodes ask a program at its own port, and another fault that brings the proxy in must not
@@ -94,7 +94,7 @@ static bool ops_is_used(void *context, uint16_t service)
 static bool drops_behind_proxy(const struct real *real, uint16_t node,
                                const struct fault_parameters *parameters)
 {
-    return real->proxy != NULL && node < real->settings.scenario->node_count &&
+    return real->proxy != nullptr && node < real->settings.scenario->node_count &&
            real->settings.scenario->nodes[node].kind == NODE_COMMAND &&
            parameters->between == BETWEEN_CLIENTS && parameters->of_ppm == RATIO_ONE &&
            parameters->ratio_ppm == RATIO_ONE;
@@ -104,19 +104,19 @@ static int ops_drop(void *context, uint32_t rule, uint16_t node,
                     const struct fault_parameters *parameters, struct error *reterr)
 {
     const struct real *real = context;
-    if (real->containers != NULL) {
+    if (real->containers != nullptr) {
         return real_rules_drop(real, rule, node, parameters, reterr);
     }
-    CHECK(real->filter != NULL);
+    CHECK(real->filter != nullptr);
     const struct node_place *seen = &real->places.seen[node];
     const struct node_place *own = &real->places.own[node];
     struct packet_filter_way ways[] = {
         {.interface = "lo", .port = seen->port},
-        {.address = real->networks != NULL ? own->address : 0, .port = own->port},
+        {.address = real->networks != nullptr ? own->address : 0, .port = own->port},
     };
     if (parameters->between == BETWEEN_NODES) {
         ways[0] = (struct packet_filter_way){.address = own->address};
-    } else if (real->resolver != NULL) { /* All nodes may have that port. */
+    } else if (real->resolver != nullptr) { /* All nodes may have that port. */
         ways[0].address = seen->address;
     }
     return packet_filter_drop(real->filter, rule, ways,
@@ -134,10 +134,10 @@ static int ops_part(void *context, uint32_t rule, const uint8_t *groups, enum di
                     struct error *reterr)
 {
     const struct real *real = context;
-    if (real->containers != NULL) {
+    if (real->containers != nullptr) {
         return real_rules_part(real, rule, groups, direction, reterr);
     }
-    CHECK(real->filter != NULL && real->networks != NULL);
+    CHECK(real->filter != nullptr && real->networks != nullptr);
     const struct packet_filter_parts parts = {
         .networks = real->networks,
         .groups = groups,
@@ -150,7 +150,7 @@ static int ops_part(void *context, uint32_t rule, const uint8_t *groups, enum di
 static int ops_pass(void *context, uint32_t rule, uint64_t *ret_packets, struct error *reterr)
 {
     const struct real *real = context;
-    if (real->containers != NULL) {
+    if (real->containers != nullptr) {
         return real_rules_pass(real, rule, ret_packets, reterr);
     }
     return packet_filter_pass(real->filter, rule, ret_packets, reterr);

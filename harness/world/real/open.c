@@ -42,7 +42,7 @@ int real_try_filter(const struct scenario *scenario, struct error *reterr)
         return 0;
     }
     struct node_networks *networks = node_networks_new(1, reterr);
-    int status = networks == NULL ? -1 : 0;
+    int status = networks == nullptr ? -1 : 0;
     node_networks_free(networks);
     return status;
 }
@@ -89,18 +89,18 @@ static int open_between(struct real *real, struct error *reterr)
 {
     const struct scenario *scenario = real->settings.scenario;
     real->relays_only_watch = !real->settings.keeps_relays && !real->settings.shuns_relays &&
-                              real->programs.proxy != NULL && real_watches_by_relay(scenario);
+                              real->programs.proxy != nullptr && real_watches_by_relay(scenario);
     bool behind_proxy =
         real_needs_proxy(scenario) || real->settings.keeps_relays || real->relays_only_watch;
     if (real_needs_filter(scenario)) {
         real->filter = packet_filter_new(reterr);
-        if (real->filter == NULL) {
+        if (real->filter == nullptr) {
             return -1;
         }
     }
-    if (needs_networks(scenario) && real->containers == NULL) {
+    if (needs_networks(scenario) && real->containers == nullptr) {
         real->networks = node_networks_new(scenario->node_count, reterr);
-        if (real->networks == NULL) {
+        if (real->networks == nullptr) {
             return -1;
         }
     }
@@ -129,13 +129,13 @@ static int open_resolver(struct real *real, struct error *reterr)
         return 0;
     }
     real->resolver = resolver_new(&resolver, reterr);
-    return real->resolver == NULL ? -1 : 0;
+    return real->resolver == nullptr ? -1 : 0;
 }
 
 /* This comes first, while this process has little that a fork would copy. */
 static int open_notifier(struct real *real, struct error *reterr)
 {
-    if (real->settings.scenario->alerts.command.count == 0 || real->programs.hook == NULL) {
+    if (real->settings.scenario->alerts.command.count == 0 || real->programs.hook == nullptr) {
         return 0;
     }
     const struct notifier_settings notifier = {
@@ -150,13 +150,13 @@ static int open_notifier(struct real *real, struct error *reterr)
         .context = real,
     };
     real->notifier = notifier_new(&notifier, reterr);
-    return real->notifier == NULL ? -1 : 0;
+    return real->notifier == nullptr ? -1 : 0;
 }
 
 static void open_streams(struct real *real)
 {
     const struct world_settings *settings = &real->settings;
-    if (settings->scenario->traffic.stream_count == 0 || real->client != NULL) {
+    if (settings->scenario->traffic.stream_count == 0 || real->client != nullptr) {
         return;
     }
     const struct stream_client_settings streams = {
@@ -178,22 +178,22 @@ static int make_folder(struct real *real, struct error *reterr)
     const struct real_programs *programs = &real->programs;
     const char *const paths[] = {programs->stub,   programs->proxy,       programs->hook,
                                  programs->client, programs->logs_folder, programs->folder};
-    const char *wanted[sizeof paths / sizeof paths[0] + 1] = {NULL};
+    const char *wanted[sizeof paths / sizeof paths[0] + 1] = {nullptr};
     size_t count = 0;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
-        if (paths[i] != NULL) {
+        if (paths[i] != nullptr) {
             wanted[count++] = paths[i];
         }
     }
     return private_folder_make(&real->folder, real->settings.scenario,
-                               isolation_is_inside() ? wanted : NULL, reterr);
+                               isolation_is_inside() ? wanted : nullptr, reterr);
 }
 
 /* The guardian comes first, as it gets a copy of what we have, and needs to know the folder. */
 static int open_guarded(struct real *real, struct error *reterr)
 {
     const struct scenario *scenario = real->settings.scenario;
-    const char *folder = NULL;
+    const char *folder = nullptr;
     if (private_folder_is_needed(scenario)) {
         if (make_folder(real, reterr) < 0) {
             return -1;
@@ -202,13 +202,13 @@ static int open_guarded(struct real *real, struct error *reterr)
     }
     /* What an operation or Compose leaves behind may be the new servers. */
     real->ends_orphans =
-        !scenario_has_fault(scenario, FAULT_RUN) && scenario->compose == NULL && orphans_begin();
+        !scenario_has_fault(scenario, FAULT_RUN) && scenario->compose == nullptr && orphans_begin();
     if (guardian_is_needed()) {
         size_t groups = scenario->process_count + scenario->client.instances + 1;
         real->guardian = guardian_new(
-            groups, folder, scenario_has_node(scenario, NODE_CONTAINER) ? ledger_heal_after : NULL,
-            reterr);
-        if (real->guardian == NULL) {
+            groups, folder,
+            scenario_has_node(scenario, NODE_CONTAINER) ? ledger_heal_after : nullptr, reterr);
+        if (real->guardian == nullptr) {
             return -1;
         }
     }
@@ -218,7 +218,7 @@ static int open_guarded(struct real *real, struct error *reterr)
 static void hide_in_blackhole(struct real *real, const struct world_event *told)
 {
     bool begins = told->kind == WORLD_EVENT_FAULT_APPLIED;
-    if (real->packets == NULL || told->node >= real->settings.scenario->node_count ||
+    if (real->packets == nullptr || told->node >= real->settings.scenario->node_count ||
         (!begins && told->kind != WORLD_EVENT_FAULT_CLEARED)) {
         return;
     }
@@ -243,7 +243,7 @@ void real_tell_watchers(void *context, const struct world_event *told)
 static void tell_looked_up(void *context, const struct world_event *told)
 {
     struct real *real = context;
-    if (told->node == NODE_NONE && real->arrivals != NULL) {
+    if (told->node == NODE_NONE && real->arrivals != nullptr) {
         arrivals_end_overlooking(real->arrivals, loop_clock());
     }
     real_tell(real, told);
@@ -263,7 +263,7 @@ static int open_tls(struct real *real, struct error *reterr)
         return 0;
     }
     real->tls = tls_client_new(&tls, reterr);
-    return real->tls == NULL ? -1 : 0;
+    return real->tls == nullptr ? -1 : 0;
 }
 
 static int certify_stubs(struct real *real, struct error *reterr)
@@ -292,7 +292,7 @@ static int open_http(struct real *real, struct error *reterr)
         .context = real,
     };
     real->http = http_client_new(&http, reterr);
-    if (real->http == NULL) {
+    if (real->http == nullptr) {
         return -1;
     }
     const struct look_ups_settings look_ups = {
@@ -384,7 +384,7 @@ int real_open(struct real *real, struct error *reterr)
         return -1;
     }
     real->loop = loop_new(reterr);
-    if (real->loop == NULL || loop_take_signals(real->loop, signals, 3, reterr) < 0) {
+    if (real->loop == nullptr || loop_take_signals(real->loop, signals, 3, reterr) < 0) {
         return -1;
     }
     if (open_notifier(real, reterr) < 0 || real_operations_open(real, reterr) < 0 ||

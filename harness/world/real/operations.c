@@ -31,7 +31,7 @@ static void order(const struct keeper_link *link, int what)
 static void close_link(struct keeper_link *link)
 {
     if (link->watch.fd >= 0) {
-        (void)loop_watch(link->real->loop, &link->watch, 0, NULL);
+        (void)loop_watch(link->real->loop, &link->watch, 0, nullptr);
         (void)close(link->watch.fd);
     }
     link->watch.fd = -1;
@@ -83,12 +83,12 @@ static int open_link(struct real *real, uint32_t index, struct error *reterr)
         .operation = &fault->operation,
         .folder = real->programs.folder,
         .private_folder = real->folder.path,
-        .log =
-            logs == NULL ? NULL : arena_printf(real->settings.arena, "%s/%s.log", logs, fault->id),
+        .log = logs == nullptr ? nullptr
+                               : arena_printf(real->settings.arena, "%s/%s.log", logs, fault->id),
         .is_attached = real->programs.are_attached,
         .execute = real_containers_execute,
-        .container = fault->operation.in == NULL
-                         ? NULL
+        .container = fault->operation.in == nullptr
+                         ? nullptr
                          : real_contained(real, scenario_node_index(real->settings.scenario,
                                                                     fault->operation.in)),
     };
@@ -126,7 +126,7 @@ int real_operations_open(struct real *real, struct error *reterr)
 
 void real_operations_prepare(const struct real *real)
 {
-    for (const struct keeper_link *link = real->keepers; link != NULL; link = link->next) {
+    for (const struct keeper_link *link = real->keepers; link != nullptr; link = link->next) {
         order(link, KEEPER_PREPARE);
     }
 }
@@ -156,7 +156,7 @@ int real_operations_hold_signal(struct real *real, int signal)
         real->held_since = loop_clock();
     }
     real->is_impatient |= signal != 0 && loop_clock() > real->held_since + SAME_SIGNAL;
-    for (const struct keeper_link *link = real->keepers; link != NULL; link = link->next) {
+    for (const struct keeper_link *link = real->keepers; link != nullptr; link = link->next) {
         if (link->is_at_work && is_first) {
             order(link, signal);
         }
@@ -168,7 +168,7 @@ int real_operations_hold_signal(struct real *real, int signal)
 /* The list begins with the last of the file, which is undone first. */
 void real_operations_finish(struct real *real)
 {
-    for (struct keeper_link *link = real->keepers; link != NULL; link = link->next) {
+    for (struct keeper_link *link = real->keepers; link != nullptr; link = link->next) {
         link->is_at_work = false;
         order(link, KEEPER_FINISH);
         while (link->watch.fd >= 0 && !real->is_impatient) {
@@ -180,10 +180,10 @@ void real_operations_finish(struct real *real)
 
 void real_operations_close(struct real *real)
 {
-    for (struct keeper_link *link = real->keepers; link != NULL; link = link->next) {
+    for (struct keeper_link *link = real->keepers; link != nullptr; link = link->next) {
         close_link(link);
         if (link->pid > 0) {
-            (void)waitpid(link->pid, NULL, WNOHANG);
+            (void)waitpid(link->pid, nullptr, WNOHANG);
         }
     }
 }

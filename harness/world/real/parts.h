@@ -24,7 +24,6 @@
 #include "world/real/served.h"
 #include "world/tls/client.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct real {
@@ -36,22 +35,22 @@ struct real {
     struct injector *injector;
     struct disks *disks;
     struct http_client *http;
-    struct tls_client *tls;         /* NULL: no address has https */
-    struct stream_client *streams;  /* NULL: the scenario has none */
-    struct proxy_link *proxy;       /* NULL: no fault on the wire */
-    struct packet_filter *filter;   /* NULL: no fault on packets */
-    struct node_networks *networks; /* NULL: no fault between nodes, and no names */
-    struct resolver *resolver;      /* NULL: no names */
-    struct guardian *guardian;      /* NULL: the kernel does its work */
-    struct notifier *notifier;      /* NULL: nobody is told of alerts */
-    struct exec_client *client;     /* NULL: the client is one of ours */
-    struct containers *containers;  /* NULL: the scenario has none */
+    struct tls_client *tls;         /* nullptr: no address has https */
+    struct stream_client *streams;  /* nullptr: the scenario has none */
+    struct proxy_link *proxy;       /* nullptr: no fault on the wire */
+    struct packet_filter *filter;   /* nullptr: no fault on packets */
+    struct node_networks *networks; /* nullptr: no fault between nodes, and no names */
+    struct resolver *resolver;      /* nullptr: no names */
+    struct guardian *guardian;      /* nullptr: the kernel does its work */
+    struct notifier *notifier;      /* nullptr: nobody is told of alerts */
+    struct exec_client *client;     /* nullptr: the client is one of ours */
+    struct containers *containers;  /* nullptr: the scenario has none */
     struct look_ups *look_ups;
     struct ability_asker *ability;
-    struct served *served;           /* NULL: the client's attempts are seen */
-    struct arrival_reader *arrivals; /* NULL: likewise */
-    struct packet_tap *packets;      /* NULL: likewise, or logs tell enough, or none may be read */
-    bool relays_only_watch;          /* no fault needs them */
+    struct served *served;           /* nullptr: the client's attempts are seen */
+    struct arrival_reader *arrivals; /* nullptr: likewise */
+    struct packet_tap *packets; /* nullptr: likewise, or logs tell enough, or none may be read */
+    bool relays_only_watch;     /* no fault needs them */
     bool were_relays_used;
     nanos killed_at;             /* of any node, the last time */
     struct keeper_link *keepers; /* one an operation */

@@ -34,7 +34,7 @@ void real_problem(struct real *real, enum reason reason, const char *text)
 
 void real_mirror_port(const struct real *real, uint16_t node, enum proxy_order_kind kind)
 {
-    if (real->proxy != NULL && real->prepared && node < real->settings.scenario->node_count) {
+    if (real->proxy != nullptr && real->prepared && node < real->settings.scenario->node_count) {
         struct proxy_order order = {.kind = kind, .relay.node = node};
         (void)proxy_link_order(real->proxy, &order); /* the death of the proxy is told anyway */
     }
@@ -91,10 +91,10 @@ void real_turn(struct real *real, nanos until)
     limit = nanos_min(limit, disks_deadline(real->disks));
     limit = nanos_min(limit, look_ups_deadline(real->look_ups));
     limit = nanos_min(limit, ability_deadline(real->ability));
-    if (real->client != NULL) {
+    if (real->client != nullptr) {
         limit = nanos_min(limit, exec_client_deadline(real->client));
     }
-    if (real->streams != NULL) {
+    if (real->streams != nullptr) {
         limit = nanos_min(limit, stream_client_deadline(real->streams));
     }
     int ready = loop_wait(real->loop, limit);
@@ -104,7 +104,7 @@ void real_turn(struct real *real, nanos until)
         now = loop_clock();
     }
     http_client_poll(real->http, now);
-    if (real->streams != NULL) {
+    if (real->streams != nullptr) {
         stream_client_poll(real->streams, now);
     }
     supervisor_poll(real->supervisor, now);
@@ -112,7 +112,7 @@ void real_turn(struct real *real, nanos until)
     disks_poll(real->disks, now);
     look_ups_poll(real->look_ups, now);
     ability_poll(real->ability, now);
-    if (real->client != NULL) {
+    if (real->client != nullptr) {
         exec_client_poll(real->client, now);
     }
 }
@@ -154,7 +154,7 @@ static void start_processes(struct real *real, bool in_front)
     const struct scenario *scenario = real->settings.scenario;
     for (uint16_t node = 0; node < scenario->process_count; node++) {
         /* An operation runs even if nobody answers: it may be the repair. */
-        if (real->keepers != NULL && scenario->nodes[node].kind == NODE_EXTERNAL) {
+        if (real->keepers != nullptr && scenario->nodes[node].kind == NODE_EXTERNAL) {
             real->not_ready -= !in_front;
         } else if (is_in_front(scenario, node) == in_front) {
             supervisor_start(real->supervisor, node);
@@ -175,9 +175,9 @@ static bool real_prepare(struct world *world)
     struct real *real = real_of(world);
     const struct scenario *scenario = real->settings.scenario;
     uint32_t in_front = count_in_front(scenario);
-    real->not_ready = (uint32_t)scenario->process_count - in_front + (real->proxy != NULL);
+    real->not_ready = (uint32_t)scenario->process_count - in_front + (real->proxy != nullptr);
     start_processes(real, false);
-    if (real->client != NULL) {
+    if (real->client != nullptr) {
         exec_client_start(real->client);
     }
     wait_for_ready(real);
@@ -252,7 +252,7 @@ static bool real_cancel_attempt(struct world *world, uint16_t client, struct att
 static nanos real_start_stream(struct world *world, const struct world_stream *stream)
 {
     struct real *real = real_of(world);
-    if (real->client != NULL) {
+    if (real->client != nullptr) {
         return exec_client_open_stream(real->client, stream) - real->t0;
     }
     struct world_stream translated = *stream;
@@ -264,7 +264,7 @@ static void real_close_stream(struct world *world, struct stream_ref ref)
 {
     struct real *real = real_of(world);
     bool ended = event_queue_forget_stream(&real->seen, ref);
-    if (real->client != NULL) {
+    if (real->client != nullptr) {
         exec_client_close_stream(real->client, ref);
     } else if (!ended) {
         stream_client_close(real->streams, ref);
@@ -279,7 +279,7 @@ static void real_drop_connections(struct world *world, uint16_t client, uint16_t
 static uint16_t real_served_by(struct world *world, uint32_t request)
 {
     struct real *real = real_of(world);
-    return real->served == NULL ? NODE_NONE : served_by(real->served, real->supervisor, request);
+    return real->served == nullptr ? NODE_NONE : served_by(real->served, real->supervisor, request);
 }
 
 /* An application asks its database in words of its own, which look like those for a caller. */
@@ -288,7 +288,7 @@ static void real_look_up(struct world *world, const struct world_lookup *lookup)
     struct real *real = real_of(world);
     struct world_lookup translated = *lookup;
     translated.limit = absolute(real, lookup->limit);
-    if (lookup->node == NODE_NONE && real->arrivals != NULL) {
+    if (lookup->node == NODE_NONE && real->arrivals != nullptr) {
         arrivals_begin_overlooking(real->arrivals, loop_clock());
     }
     look_ups_ask(real->look_ups, &translated);
@@ -314,7 +314,7 @@ static void real_clear_fault(struct world *world, uint32_t fault, uint16_t node)
 static void real_tell_alert(struct world *world, const struct world_alert *alert)
 {
     struct real *real = real_of(world);
-    if (real->notifier != NULL) {
+    if (real->notifier != nullptr) {
         notifier_tell(real->notifier, alert);
     }
 }
@@ -325,7 +325,7 @@ static void real_close(struct world *world)
     exec_client_free(real->client);
     stream_client_free(real->streams);
     look_ups_free(real->look_ups);
-    if (real->ability != NULL) {
+    if (real->ability != nullptr) {
         ability_stop(real->ability);
     }
     real_operations_close(real);
@@ -333,7 +333,7 @@ static void real_close(struct world *world)
     proxy_link_free(real->proxy);
     packet_tap_free(real->packets);
     supervisor_free(real->supervisor); /* it may be asking whether one is ready */
-    if (real->http != NULL) {
+    if (real->http != nullptr) {
         http_client_free(real->http);
     }
     tls_client_free(real->tls);
@@ -391,7 +391,7 @@ struct world *real_new(const struct world_settings *settings, const struct real_
     event_queue_init(&real->seen, settings->arena);
     if (real_open(real, reterr) < 0) {
         real_close(&real->world);
-        return NULL;
+        return nullptr;
     }
     return &real->world;
 }

@@ -35,28 +35,28 @@ struct served *served_new(struct arena *arena, uint64_t request_count, uint32_t 
         .request_count = request_count,
         .run = run,
     };
-    CHECK_MEMORY(served->executions != NULL);
+    CHECK_MEMORY(served->executions != nullptr);
     return served;
 }
 
 struct served *served_free(struct served *served)
 {
-    if (served != NULL) {
+    if (served != nullptr) {
         free(served->executions);
-        served->executions = NULL;
+        served->executions = nullptr;
     }
-    return NULL;
+    return nullptr;
 }
 
 static struct log_position *reading_of(struct served *served,
                                        const struct execution_log_header *header)
 {
     struct log_position *reading = served->readings;
-    while (reading != NULL &&
+    while (reading != nullptr &&
            (reading->node != header->node || reading->incarnation != header->incarnation)) {
         reading = reading->next;
     }
-    if (reading == NULL) {
+    if (reading == nullptr) {
         reading = ARENA_NEW(served->arena, struct log_position);
         *reading = (struct log_position){
             .next = served->readings,

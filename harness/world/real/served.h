@@ -11,7 +11,7 @@ struct served;
 
 /* request_count: numbers are below it. run: of the X-Request-Ids that count. */
 struct served *served_new(struct arena *arena, uint64_t request_count, uint32_t run);
-/* Accepts NULL, returns NULL. */
+/* Accepts nullptr, returns nullptr. */
 struct served *served_free(struct served *served);
 
 /* NODE_NONE if no log holds the request. Reads what the logs hold beyond what was read before. */

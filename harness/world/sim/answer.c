@@ -41,7 +41,7 @@ static void log_exchange(struct sim *sim, struct sim_connection *connection)
 {
     struct sim_exchange *exchange = &connection->exchange;
     const struct sim_message *message = exchange->message;
-    exchange->record = NULL;
+    exchange->record = nullptr;
     if (!message->logged) {
         return;
     }
@@ -63,7 +63,7 @@ static void log_exchange(struct sim *sim, struct sim_connection *connection)
 
 static struct decision decide(struct sim_node *node, const struct sim_message *message)
 {
-    if (node->behaviours == NULL || node->behaviours->count == 0) {
+    if (node->behaviours == nullptr || node->behaviours->count == 0) {
         return (struct decision){.answer = DECISION_NORMAL, .execute = true};
     }
     return behaviours_decide(
@@ -111,7 +111,7 @@ static void emit(struct sim *sim, struct sim_connection *connection, uint64_t by
 {
     const struct sim_yield yield = {.bytes = bytes};
     connection->exchange.sent += bytes;
-    if (connection->pair != NULL) {
+    if (connection->pair != nullptr) {
         sim_send_inside(sim, connection, PROXY_OUT, yield);
     } else {
         sim_send_out(sim, connection, yield);
@@ -138,7 +138,7 @@ void sim_answer_over(struct sim *sim, struct sim_connection *connection)
     bool closes = connection->client_left || exchange->closes || connection->own ||
                   connection->node->refusing || exchange->decision.answer == DECISION_SILENCE ||
                   exchange->decision.cut != CUT_NONE;
-    if (exchange->record != NULL) {
+    if (exchange->record != nullptr) {
         exchange->record->end = sim->clock;
     }
     if (closes) {

@@ -40,16 +40,16 @@ static void forget_readings(const struct sim *sim, struct sim_node *node)
 static void begin(struct sim *sim, struct sim_node *node)
 {
     const struct scenario *scenario = sim->scenario;
-    if (node->api == NULL) {
+    if (node->api == nullptr) {
         node->api = ARENA_NEW(sim->arena, struct api);
         node->readings =
             ARENA_ARRAY(sim->arena, struct sim_reading, scenario->traffic.request_count + 1);
     }
-    if (node->replays != NULL) {
+    if (node->replays != nullptr) {
         memset(node->replays, 0, key_count(sim) * sizeof *node->replays);
     }
     forget_readings(sim, node);
-    if (scenario->registers.enabled && sim->values == NULL) {
+    if (scenario->registers.enabled && sim->values == nullptr) {
         sim->values =
             arena_alloc(sim->arena, shared_values_bytes(shared_values_capacity(scenario)));
     }
@@ -77,7 +77,7 @@ struct api *sim_api_of(struct sim *sim, struct sim_node *node)
     node->api->clock = sim->clock;
     node->api->wall_ms = WALL_MS_AT_START + sim->clock / NANOS_PER_MS;
     node->api->wrong_role =
-        node->behaviours != NULL && behaviours_have(node->behaviours, FAULT_WRONG_ROLE);
+        node->behaviours != nullptr && behaviours_have(node->behaviours, FAULT_WRONG_ROLE);
     return node->api;
 }
 
@@ -88,8 +88,9 @@ static struct sim_said said_by(struct sim *sim, const struct world_attempt *what
     uint32_t bytes = (uint32_t)api_call_body(call, start, sizeof start);
 
     return (struct sim_said){
-        .type = bytes > 0 ? call->type : NULL,
-        .told = what->filled.path != NULL ? sim_register_field(sim, call, what->what->field) : NULL,
+        .type = bytes > 0 ? call->type : nullptr,
+        .told = what->filled.path != nullptr ? sim_register_field(sim, call, what->what->field)
+                                             : nullptr,
         .bytes = bytes,
         .status = (uint16_t)call->status,
         .is_hollow = bytes <= sizeof start && text_is_hollow(start, bytes),
@@ -103,7 +104,7 @@ static struct sim_said execute(struct sim *sim, const struct sim_connection *con
     struct sim_reading *reading = &node->readings[message - sim->messages];
     struct api_request request = message->asks;
     const struct world_filled *filled = &connection->what.filled;
-    if (filled->path != NULL) {
+    if (filled->path != nullptr) {
         request.path = filled->path;
         request.object = piece_of(filled->body);
     }
@@ -119,7 +120,7 @@ static struct sim_said execute(struct sim *sim, const struct sim_connection *con
     const struct sim_said said = said_by(sim, &connection->what, &call);
     if (request.method != METHOD_GET) {
         forget_readings(sim, node);
-    } else if (!request.misses && filled->path == NULL) {
+    } else if (!request.misses && filled->path == nullptr) {
         reading->said = said;
         reading->until = sim->clock + READING_HOLDS - node->api->up % READING_HOLDS;
     }
@@ -134,7 +135,7 @@ static struct sim_said execute_once(struct sim *sim, struct sim_connection *conn
     const struct sim_message *message = connection->exchange.message;
     size_t key = message->own_key ? scenario_request_count(sim->scenario) + message->key
                                   : connection->what.request;
-    if (node->replays == NULL) {
+    if (node->replays == nullptr) {
         node->replays = ARENA_ARRAY(sim->arena, struct sim_said, key_count(sim));
     }
     if (node->replays[key].status == 0) {
@@ -150,7 +151,7 @@ void sim_api_answer(struct sim *sim, struct sim_connection *connection)
     struct sim_exchange *exchange = &connection->exchange;
     const struct sim_message *message = exchange->message;
     struct api *api = sim_api_of(sim, connection->node);
-    struct sim_said said = {0};
+    struct sim_said said = {};
     if (exchange->decision.execute) {
         said = message->keyed ? execute_once(sim, connection) : execute(sim, connection);
     }

@@ -23,10 +23,10 @@ static void leave_pool(struct sim *sim, struct sim_connection *connection)
     struct sim_pool *pool = pool_of(sim, connection->client, connection->node->index);
     struct sim_connection *before = connection->idle_previous;
     struct sim_connection *after = connection->idle_next;
-    *(before != NULL ? &before->idle_next : &pool->idle) = after;
-    *(after != NULL ? &after->idle_previous : &pool->idle_last) = before;
-    connection->idle_next = NULL;
-    connection->idle_previous = NULL;
+    *(before != nullptr ? &before->idle_next : &pool->idle) = after;
+    *(after != nullptr ? &after->idle_previous : &pool->idle_last) = before;
+    connection->idle_next = nullptr;
+    connection->idle_previous = nullptr;
 }
 
 /* Idle connections are in order of their age. The place of this one is at the end after a burst,
@@ -35,24 +35,24 @@ static void join_pool(struct sim *sim, struct sim_connection *connection)
 {
     struct sim_pool *pool = pool_of(sim, connection->client, connection->node->index);
     struct sim_connection *after = pool->idle;
-    if (pool->idle_last != NULL && pool->idle_last->number < connection->number) {
-        after = NULL;
+    if (pool->idle_last != nullptr && pool->idle_last->number < connection->number) {
+        after = nullptr;
     }
-    while (after != NULL && after->number < connection->number) {
+    while (after != nullptr && after->number < connection->number) {
         after = after->idle_next;
     }
-    struct sim_connection *before = after != NULL ? after->idle_previous : pool->idle_last;
+    struct sim_connection *before = after != nullptr ? after->idle_previous : pool->idle_last;
     connection->client_end = SIM_CLIENT_IDLE;
     connection->idle_next = after;
     connection->idle_previous = before;
-    *(before != NULL ? &before->idle_next : &pool->idle) = connection;
-    *(after != NULL ? &after->idle_previous : &pool->idle_last) = connection;
+    *(before != nullptr ? &before->idle_next : &pool->idle) = connection;
+    *(after != nullptr ? &after->idle_previous : &pool->idle_last) = connection;
 }
 
 void sim_client_close(struct sim *sim, struct sim_connection *connection)
 {
     bool known = connection->client_end != SIM_CLIENT_DIALLING ||
-                 connection->node_end != SIM_NODE_UNAWARE || connection->pair != NULL;
+                 connection->node_end != SIM_NODE_UNAWARE || connection->pair != nullptr;
     sim_dial_give_up(sim, connection);
     connection->client_end = SIM_CLIENT_CLOSED;
     if (known) {
@@ -67,7 +67,7 @@ void sim_client_connected(struct sim *sim, struct sim_connection *connection)
 {
     connection->client_end = SIM_CLIENT_BUSY;
     connection->sent = true;
-    uint32_t bytes = connection->channel != NULL
+    uint32_t bytes = connection->channel != nullptr
                          ? sim_stream_request_bytes(connection->channel)
                          : sim_message_of(sim, &connection->what)->request_bytes;
     sim_send_in(sim, connection, (struct sim_yield){.bytes = bytes});
@@ -77,8 +77,8 @@ void sim_client_start(struct sim *sim, const struct world_attempt *what)
 {
     struct sim_pool *pool = pool_of(sim, what->client, what->node);
     bool own = sim_message_of(sim, what)->own_connection;
-    struct sim_connection *connection = own ? NULL : pool->idle;
-    bool reused = connection != NULL;
+    struct sim_connection *connection = own ? nullptr : pool->idle;
+    bool reused = connection != nullptr;
     if (reused) {
         leave_pool(sim, connection);
     } else {
@@ -151,7 +151,7 @@ static struct answer_facts facts_seen(const struct sim_exchange *exchange)
     bool is_hollow = length == 0 || (exchange->is_hollow && damage->body == 0);
     bool may_be_hollow = answer_has_body(exchange->message->asks.method, status_seen(exchange));
     return (struct answer_facts){
-        .media_type = damage->untyped ? NULL : exchange->type,
+        .media_type = damage->untyped ? nullptr : exchange->type,
         .length = (uint32_t)length,
         .flags = ANSWER_TOLD | (may_be_hollow && is_hollow ? ANSWER_HOLLOW : 0),
     };
@@ -168,7 +168,7 @@ static bool is_reusable(const struct sim *sim, const struct sim_connection *conn
 /* The attempt ends, with a whole answer or as far as the outcome says. */
 void sim_client_ends(struct sim *sim, struct sim_connection *connection, enum outcome outcome)
 {
-    if (connection->channel != NULL) {
+    if (connection->channel != nullptr) {
         sim_stream_ends(sim, connection, outcome);
         return;
     }
@@ -184,7 +184,7 @@ void sim_client_ends(struct sim *sim, struct sim_connection *connection, enum ou
         end.attempt.answer = facts_seen(&connection->exchange);
         end.attempt.told = end.attempt.body_hash == connection->exchange.answer_hash
                                ? connection->exchange.told
-                               : NULL;
+                               : nullptr;
     }
     (void)id_map_remove(&sim->under_way, connection->what.ref.id);
     connection->sent = false;
@@ -226,7 +226,7 @@ static void look(struct sim *sim, struct sim_connection *connection)
 
 void sim_client_got(struct sim *sim, struct sim_connection *connection, struct sim_yield came)
 {
-    if (connection->channel != NULL) {
+    if (connection->channel != nullptr) {
         sim_stream_got(sim, connection, came);
         return;
     }
@@ -260,7 +260,7 @@ void sim_client_drop(struct sim *sim, uint16_t client, uint16_t node)
 {
     struct sim_pool *pool = pool_of(sim, client, node);
     pool->generation++;
-    while (pool->idle != NULL) {
+    while (pool->idle != nullptr) {
         struct sim_connection *connection = pool->idle;
         leave_pool(sim, connection);
         sim_client_close(sim, connection);

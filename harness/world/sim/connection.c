@@ -41,8 +41,8 @@ nanos sim_hop(struct sim_node *node)
 
 void sim_queue_push(struct sim_queue *queue, struct sim_connection *connection)
 {
-    connection->next = NULL;
-    *(queue->first == NULL ? &queue->first : &queue->last->next) = connection;
+    connection->next = nullptr;
+    *(queue->first == nullptr ? &queue->first : &queue->last->next) = connection;
     queue->last = connection;
     queue->count++;
 }
@@ -50,10 +50,10 @@ void sim_queue_push(struct sim_queue *queue, struct sim_connection *connection)
 struct sim_connection *sim_queue_pop(struct sim_queue *queue)
 {
     struct sim_connection *popped = queue->first;
-    if (popped != NULL) {
+    if (popped != nullptr) {
         queue->first = popped->next;
         queue->count--;
-        popped->next = NULL;
+        popped->next = nullptr;
     }
     return popped;
 }
@@ -63,7 +63,7 @@ struct sim_connection *sim_queue_pop(struct sim_queue *queue)
 struct sim_connection *sim_connection_new(struct sim *sim, struct sim_node *node)
 {
     struct sim_connection *connection = sim->free_connections;
-    if (connection == NULL) {
+    if (connection == nullptr) {
         connection = ARENA_NEW(sim->arena, struct sim_connection);
     } else {
         sim->free_connections = connection->next;
@@ -72,7 +72,7 @@ struct sim_connection *sim_connection_new(struct sim *sim, struct sim_node *node
     connection->node = node;
     connection->number = node->opened++;
     connection->node_next = node->connections;
-    if (connection->node_next != NULL) {
+    if (connection->node_next != nullptr) {
         connection->node_next->node_previous = connection;
     }
     node->connections = connection;
@@ -98,15 +98,15 @@ void sim_connection_settle(struct sim *sim, struct sim_connection *connection)
         return;
     }
     struct sim_node *node = connection->node;
-    if (connection->pair != NULL) {
+    if (connection->pair != nullptr) {
         sim_pair_free(connection->pair);
     }
-    if (connection->channel != NULL) {
+    if (connection->channel != nullptr) {
         sim_stream_free(sim, connection->channel);
     }
-    *(connection->node_previous != NULL ? &connection->node_previous->node_next
-                                        : &node->connections) = connection->node_next;
-    if (connection->node_next != NULL) {
+    *(connection->node_previous != nullptr ? &connection->node_previous->node_next
+                                           : &node->connections) = connection->node_next;
+    if (connection->node_next != nullptr) {
         connection->node_next->node_previous = connection->node_previous;
     }
     sim_alarm_off(sim, &connection->work);
@@ -142,7 +142,7 @@ static void send_piece(struct sim *sim, struct sim_connection *connection, enum 
                        struct sim_yield yield, nanos *last_arrival)
 {
     struct sim_piece *piece = sim->free_pieces;
-    if (piece == NULL) {
+    if (piece == nullptr) {
         piece = ARENA_NEW(sim->arena, struct sim_piece);
     } else {
         sim->free_pieces = piece->next;
@@ -170,7 +170,7 @@ static void hold(struct sim_stream *stream, struct sim_yield sent)
 
 static enum piece_target place_in(const struct sim_connection *connection)
 {
-    return connection->pair != NULL ? TO_RELAY_IN : TO_NODE;
+    return connection->pair != nullptr ? TO_RELAY_IN : TO_NODE;
 }
 
 static void again(struct sim *sim, struct sim_connection *connection, struct sim_stream *stream,
@@ -209,7 +209,7 @@ static bool stream_passes(struct sim *sim, struct sim_connection *connection, en
                           struct sim_yield sent)
 {
     struct sim_stream *stream = way == DIRECTION_IN ? &connection->in : &connection->out;
-    if (sim->rules == NULL && !is_held(stream)) {
+    if (sim->rules == nullptr && !is_held(stream)) {
         return true;
     }
     if (is_held(stream)) { /* behind what was lost before */

@@ -70,19 +70,19 @@ static void syn_arrives(struct sim *sim, struct sim_alarm *alarm)
     }
     nanos back = sim->clock + sim_hop(node);
     bool is_dead = node->closed || node->state != PROCESS_READY;
-    if (!node->listens && (node->relay == NULL || is_dead)) {
+    if (!node->listens && (node->relay == nullptr || is_dead)) {
         connection->dial.ring = refused;
         sim_alarm_set(sim, &connection->dial, back);
         return;
     }
-    if (node->relay == NULL && !sim_stub_accept(sim, connection)) {
+    if (node->relay == nullptr && !sim_stub_accept(sim, connection)) {
         syn_lost(sim, connection);
         return;
     }
     connection->out.last_arrival = back; /* nothing overtakes the handshake */
     connection->dial.ring = answered;
     sim_alarm_set(sim, &connection->dial, back);
-    if (node->relay != NULL) {
+    if (node->relay != nullptr) {
         sim_relay_accept(sim, connection);
     }
 }

@@ -37,7 +37,7 @@ static bool flow_follow(struct sim_flow *flow, struct grip *grips, nanos now)
 {
     shaper_follow(&flow->shaper, grips, now);
     flow->again_at = 0;
-    if (flow->shaper.shape.slow_close == NULL) {
+    if (flow->shaper.shape.slow_close == nullptr) {
         flow->held_until = 0;
     }
     return flow->done || flow->ending != SIM_OPEN || !shaper_resets(&flow->shaper);
@@ -55,7 +55,7 @@ bool sim_pair_follow(struct sim_pair *pair, nanos now)
 /* The sender ended or was reset. Only an end by FIN can be held back. */
 static void sender_ended(struct sim_flow *flow, enum sim_ending ending, nanos now)
 {
-    set_ending(flow, ending, shaper_take(&flow->shaper, now, NULL, 0));
+    set_ending(flow, ending, shaper_take(&flow->shaper, now, nullptr, 0));
     flow->held_until = ending == SIM_FIN ? shaper_hold(&flow->shaper, flow->ending_due) : 0;
 }
 
@@ -95,30 +95,30 @@ static nanos take_made(struct sim_pair *pair, struct sim_flow *flow, nanos now, 
 
 static void push(struct sim_relay *relay, struct sim_flow *flow, nanos due, uint64_t bytes)
 {
-    if (flow->first != NULL && flow->last->due == due) {
+    if (flow->first != nullptr && flow->last->due == due) {
         flow->last->bytes += bytes;
         return;
     }
     struct sim_chunk *chunk = relay->free_chunks;
-    if (chunk == NULL) {
+    if (chunk == nullptr) {
         chunk = ARENA_NEW(relay->faults.arena, struct sim_chunk);
     } else {
         relay->free_chunks = chunk->next;
     }
     *chunk = (struct sim_chunk){.due = due, .bytes = bytes};
-    *(flow->first == NULL ? &flow->first : &flow->last->next) = chunk;
+    *(flow->first == nullptr ? &flow->first : &flow->last->next) = chunk;
     flow->last = chunk;
 }
 
 static void read_some(struct sim_pair *pair, struct sim_flow *flow, nanos now, uint64_t limit)
 {
-    bool made = flow->shaper.shape.corrupt != NULL;
+    bool made = flow->shaper.shape.corrupt != nullptr;
     uint64_t most = made ? MADE_MAX : READ_MAX;
     uint64_t bytes = limit < flow->came.bytes ? limit : flow->came.bytes;
     bytes = bytes < most ? bytes : most;
     flow->came.bytes -= bytes;
     nanos due = made ? take_made(pair, flow, now, bytes)
-                     : shaper_take(&flow->shaper, now, NULL, (size_t)bytes);
+                     : shaper_take(&flow->shaper, now, nullptr, (size_t)bytes);
     push(pair->relay, flow, due, bytes);
     if (shaper_resets(&flow->shaper)) {
         set_ending(flow, SIM_RST, due);
@@ -150,14 +150,14 @@ static bool may_read(const struct sim_flow *flow, nanos now)
 static struct sim_yield leave(struct sim_pair *pair, struct sim_flow *flow, nanos now)
 {
     struct sim_yield yield = {.bytes = 0};
-    while (flow->first != NULL && flow->first->due <= now) {
+    while (flow->first != nullptr && flow->first->due <= now) {
         struct sim_chunk *gone = flow->first;
         flow->first = gone->next;
         yield.bytes += gone->bytes;
         gone->next = pair->relay->free_chunks;
         pair->relay->free_chunks = gone;
     }
-    if (flow->first == NULL && flow->ending != SIM_OPEN && end_time(flow) <= now) {
+    if (flow->first == nullptr && flow->ending != SIM_OPEN && end_time(flow) <= now) {
         yield.ending = flow->ending;
         flow->done = true;
     }
@@ -173,8 +173,9 @@ struct sim_yield sim_pair_take(struct sim_pair *pair, enum proxy_direction way, 
     if (flow->held_until > 0 && flow->came.ending == SIM_RST) {
         sender_ended(flow, SIM_RST, now);
     }
-    bool ends_late = flow->shaper.shape.slow_close != NULL && flow->came.ending != SIM_OPEN;
-    if (flow->shaper.shape.plain && !ends_late && flow->first == NULL && flow->ending == SIM_OPEN) {
+    bool ends_late = flow->shaper.shape.slow_close != nullptr && flow->came.ending != SIM_OPEN;
+    if (flow->shaper.shape.plain && !ends_late && flow->first == nullptr &&
+        flow->ending == SIM_OPEN) {
         struct sim_yield all = flow->came;
         flow->shaper.passed += all.bytes;
         flow->came = (struct sim_yield){.bytes = 0};
@@ -182,7 +183,7 @@ struct sim_yield sim_pair_take(struct sim_pair *pair, enum proxy_direction way, 
         return all;
     }
     /* The end of a connection is cut off, too. That the node refused to have one is not. */
-    bool end_waits = flow->shaper.shape.cut_off != NULL && flow->came.ending != SIM_OPEN &&
+    bool end_waits = flow->shaper.shape.cut_off != nullptr && flow->came.ending != SIM_OPEN &&
                      !flow_of(pair, PROXY_IN)->blocked;
     while (may_read(flow, now) && (flow->came.bytes > 0 || end_waits)) {
         read_shaped(pair, flow, now);
@@ -200,7 +201,7 @@ nanos sim_pair_next_at(const struct sim_pair *pair, enum proxy_direction way)
     if (flow->done || flow->blocked) {
         return at;
     }
-    if (flow->first != NULL) {
+    if (flow->first != nullptr) {
         at = flow->first->due;
     } else if (flow->ending != SIM_OPEN) {
         return end_time(flow);

@@ -12,7 +12,6 @@
 #include "base/nanos.h"
 #include "proxy/rules/faults.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum sim_ending {

@@ -63,7 +63,7 @@ uint32_t sim_head_bytes(const struct sim_head *head)
                    LENGTH_OF(DATE_LINE) + LENGTH_OF(NODE_LINE) + strlen(head->node) +
                    LENGTH_OF(CACHE_LINE) + LENGTH_OF(LENGTH_LINE) + sim_digits(head->body_bytes) +
                    4 * LENGTH_OF(LINE_END) + strlen(head->cors_lines);
-    if (head->type != NULL) {
+    if (head->type != nullptr) {
         bytes += LENGTH_OF(TYPE_LINE) + strlen(head->type) + LENGTH_OF(LINE_END);
     }
     if (head->retry_after > 0) {
@@ -75,7 +75,7 @@ uint32_t sim_head_bytes(const struct sim_head *head)
 
 static const char *type_line(const struct sim_head *head, char line[static TYPE_LINE_MAX])
 {
-    if (head->type == NULL) {
+    if (head->type == nullptr) {
         return "";
     }
     (void)snprintf(line, TYPE_LINE_MAX, TYPE_LINE "%s" LINE_END, head->type);
@@ -206,7 +206,7 @@ static void damage_head(struct sim_damage *damage, const struct sim_head *head, 
     }
     damage->untyped =
         damage->untyped ||
-        (head->type != NULL && after_line(text, length, type_line(head, type)) == length);
+        (head->type != nullptr && after_line(text, length, type_line(head, type)) == length);
     if (!has_end(text, length) || !read_length(text, length, &body_bytes_read) ||
         body_bytes_read > head->body_bytes) {
         damage->endless = true;

@@ -5,7 +5,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* As long as its text. */
@@ -14,7 +13,7 @@ struct sim_head {
     uint16_t status;
     uint32_t body_bytes;
     nanos retry_after;
-    const char *type; /* of the body; NULL: it has none */
+    const char *type; /* of the body; nullptr: it has none */
     const char *cors_lines;
 };
 uint32_t sim_head_bytes(const struct sim_head *head);

@@ -4,9 +4,9 @@
 struct sim_record *sim_log_add(struct sim *sim, struct sim_log *log)
 {
     struct sim_log_chunk *chunk = log->last;
-    if (chunk == NULL || chunk->count == SIM_LOG_RECORDS) {
+    if (chunk == nullptr || chunk->count == SIM_LOG_RECORDS) {
         chunk = ARENA_NEW(sim->arena, struct sim_log_chunk);
-        *(log->last == NULL ? &log->first : &log->last->next) = chunk;
+        *(log->last == nullptr ? &log->first : &log->last->next) = chunk;
         log->last = chunk;
     }
     log->count++;
@@ -15,7 +15,8 @@ struct sim_record *sim_log_add(struct sim *sim, struct sim_log *log)
 
 void sim_log_append(const struct sim *sim, const struct sim_node *node, struct journal *journal)
 {
-    for (const struct sim_log_chunk *chunk = node->log.first; chunk != NULL; chunk = chunk->next) {
+    for (const struct sim_log_chunk *chunk = node->log.first; chunk != nullptr;
+         chunk = chunk->next) {
         for (size_t i = 0; i < chunk->count; i++) {
             const struct sim_record *record = &chunk->records[i];
             nanos end = record->end == NANOS_NEVER ? NANOS_NEVER : record->end - sim->t0;

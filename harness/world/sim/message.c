@@ -46,7 +46,7 @@ static uint64_t text_hash(const char *text)
 /* A body that a scenario writes as a mapping is sent as a JSON object. */
 static bool is_object(const char *body)
 {
-    return body != NULL && body[strspn(body, API_BLANKS)] == '{';
+    return body != nullptr && body[strspn(body, API_BLANKS)] == '{';
 }
 
 static uint32_t request_bytes(enum http_method method, const char *target,
@@ -54,11 +54,11 @@ static uint32_t request_bytes(enum http_method method, const char *target,
 {
     size_t bytes = REQUEST_BYTES + strlen(http_method_word(method)) + strlen(target);
 
-    bytes += request != NULL ? ID_LINES_BYTES : 0;
-    if (request != NULL && request->body != NULL) {
+    bytes += request != nullptr ? ID_LINES_BYTES : 0;
+    if (request != nullptr && request->body != nullptr) {
         bytes += BODY_LINES_BYTES + sim_digits(strlen(request->body)) + strlen(request->body);
     }
-    for (size_t i = 0; request != NULL && i < request->header_count; i++) {
+    for (size_t i = 0; request != nullptr && i < request->header_count; i++) {
         bytes +=
             strlen(request->headers[i].name) + strlen(request->headers[i].value) + HEADER_BYTES;
     }
@@ -92,21 +92,21 @@ static void message_init(struct arena *arena, struct sim_message *message, const
     const char *path = without_query(arena, target);
 
     *message = (struct sim_message){
-        .asks = {.path = path, .method = request != NULL ? request->method : METHOD_GET},
-        .logged = request != NULL,
+        .asks = {.path = path, .method = request != nullptr ? request->method : METHOD_GET},
+        .logged = request != nullptr,
         .path_hash = text_hash(path),
-        .cors_lines = request != NULL ? cors_lines(arena, request) : "",
+        .cors_lines = request != nullptr ? cors_lines(arena, request) : "",
     };
-    if (request != NULL && request->body != NULL) {
+    if (request != nullptr && request->body != nullptr) {
         message->body_hash = text_hash(request->body);
-        message->numbered = strstr(request->body, NUMBER_MARK) != NULL;
+        message->numbered = strstr(request->body, NUMBER_MARK) != nullptr;
     }
     message->request_bytes = request_bytes(message->asks.method, target, request);
-    if (request != NULL) {
-        message->asks.object = piece_of(is_object(request->body) ? request->body : NULL);
+    if (request != nullptr) {
+        message->asks.object = piece_of(is_object(request->body) ? request->body : nullptr);
         message->asks.user = scenario_header(request, "X-User-Id");
-        message->asks.is_preflight =
-            request->method == METHOD_OPTIONS && scenario_header(request, PREFLIGHT_HEADER) != NULL;
+        message->asks.is_preflight = request->method == METHOD_OPTIONS &&
+                                     scenario_header(request, PREFLIGHT_HEADER) != nullptr;
     }
 }
 
@@ -119,7 +119,7 @@ static void set_key(struct sim *sim, size_t index)
     const char *own = scenario_header(&requests[index], "Idempotency-Key");
     uint32_t first = 0;
 
-    message->own_key = own != NULL;
+    message->own_key = own != nullptr;
     message->keyed = requests[index].method == METHOD_POST &&
                      (message->own_key || sim->scenario->client.idempotency_key);
     message->request_bytes += message->keyed && !message->own_key ? KEY_LINE_BYTES : 0;
@@ -127,7 +127,7 @@ static void set_key(struct sim *sim, size_t index)
         return;
     }
     for (const char *other = scenario_header(&requests[first], "Idempotency-Key");
-         other == NULL || !text_equal(other, own);
+         other == nullptr || !text_equal(other, own);
          other = scenario_header(&requests[first], "Idempotency-Key")) {
         first++;
     }
@@ -147,14 +147,14 @@ void sim_messages_init(struct sim *sim)
     }
     struct sim_message *probe = &sim->messages[traffic->request_count];
     const char *path = client->health_check.path;
-    message_init(sim->arena, probe, path != NULL ? path : "/", NULL);
-    probe->own_connection = !scenario_keeps_connection(sim->scenario, NULL);
+    message_init(sim->arena, probe, path != nullptr ? path : "/", nullptr);
+    probe->own_connection = !scenario_keeps_connection(sim->scenario, nullptr);
 }
 
 const struct sim_message *sim_message_of(const struct sim *sim, const struct world_attempt *what)
 {
     const struct traffic *traffic = &sim->scenario->traffic;
-    if (what->what == NULL) {
+    if (what->what == nullptr) {
         return &sim->messages[traffic->request_count];
     }
     return &sim->messages[what->what - traffic->requests];

@@ -5,7 +5,6 @@
 #include "backends-stub/rules/api_call.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sim;

@@ -14,11 +14,11 @@ void sim_rule_add(struct sim *sim, struct sim_rule rule)
 uint64_t sim_rule_remove(struct sim *sim, uint32_t number)
 {
     struct sim_rule **place = &sim->rules;
-    while (*place != NULL && (*place)->number != number) {
+    while (*place != nullptr && (*place)->number != number) {
         place = &(*place)->next;
     }
     struct sim_rule *removed = *place;
-    if (removed == NULL) {
+    if (removed == nullptr) {
         return 0;
     }
     *place = removed->next;
@@ -43,12 +43,12 @@ static bool stops(const struct sim_rule *rule, const struct sim_connection *conn
                   enum direction way)
 {
     return rule->direction == DIRECTION_BOTH || rule->direction == way ||
-           (way == DIRECTION_OUT && connection->channel != NULL && rule->ratio_ppm >= RATIO_ONE);
+           (way == DIRECTION_OUT && connection->channel != nullptr && rule->ratio_ppm >= RATIO_ONE);
 }
 
 bool sim_packet_vanishes(struct sim *sim, struct sim_connection *connection, enum direction way)
 {
-    for (struct sim_rule *rule = sim->rules; rule != NULL; rule = rule->next) {
+    for (struct sim_rule *rule = sim->rules; rule != nullptr; rule = rule->next) {
         if (stops(rule, connection, way) && rule->node == connection->node->index &&
             chooses(sim, rule, connection) && prng_chance(&rule->fate, rule->ratio_ppm)) {
             rule->packets++;

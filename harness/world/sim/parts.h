@@ -18,7 +18,6 @@
 #include "world/sim/sim.h"
 #include "world/sim/times.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -35,7 +34,7 @@ struct sim_alarm {
     void (*ring)(struct sim *sim, struct sim_alarm *alarm);
 };
 
-#define SIM_OF(type, member, alarm) ((type *)(void *)((char *)(alarm)-offsetof(type, member)))
+#define SIM_OF(type, member, alarm) ((type *)(void *)((char *)(alarm) - offsetof(type, member)))
 
 /* ---- sim_log.c: execution logs ---- */
 
@@ -101,9 +100,9 @@ enum sim_node_end {
 /* A request at the node. */
 struct sim_exchange {
     struct decision decision;
-    struct sim_record *record; /* NULL: not logged */
+    struct sim_record *record; /* nullptr: not logged */
     const struct sim_message *message;
-    const char *type; /* of the body; NULL: it has none */
+    const char *type; /* of the body; nullptr: it has none */
     const char *told; /* to a register */
     uint64_t answer_hash;
     nanos body_start; /* of a trickled body */
@@ -132,8 +131,8 @@ struct sim_connection {
     struct sim_connection *idle_next; /* of its pool */
     struct sim_connection *idle_previous;
     struct sim_node *node;
-    struct sim_pair *pair;       /* NULL: no relay between */
-    struct sim_channel *channel; /* NULL: it carries requests; else one stream */
+    struct sim_pair *pair;       /* nullptr: no relay between */
+    struct sim_channel *channel; /* nullptr: it carries requests; else one stream */
     struct sim_stream in;
     struct sim_stream out;
     nanos inside_arrival[2]; /* likewise between relay and node */
@@ -265,9 +264,9 @@ struct sim_node {
     nanos ready_at;
     bool listens;
     bool refusing;
-    struct behaviours *behaviours; /* NULL: none was ever set */
+    struct behaviours *behaviours; /* nullptr: none was ever set */
     struct work_queue work;
-    uint64_t *hits;        /* one a fault, of what is not set any more; NULL likewise */
+    uint64_t *hits;        /* one a fault, of what is not set any more; nullptr likewise */
     struct sim_alarm turn; /* the next request's */
     nanos free_at;
     struct sim_queue backlog;
@@ -278,12 +277,12 @@ struct sim_node {
     struct sim_log log;
 
     /* api.c */
-    struct api *api;              /* NULL: it was never asked */
+    struct api *api;              /* nullptr: it was never asked */
     bool api_begun;               /* in this life of the process */
-    struct sim_said *replays;     /* one a key; NULL: no key has come yet */
+    struct sim_said *replays;     /* one a key; nullptr: no key has come yet */
     struct sim_reading *readings; /* one a message */
 
-    struct sim_relay *relay; /* NULL: no proxy in this run */
+    struct sim_relay *relay; /* nullptr: no proxy in this run */
 };
 
 static inline bool sim_node_runs(const struct sim_node *node)
@@ -361,13 +360,13 @@ struct sim {
     struct id_map under_way;      /* connections by the id of their attempt */
     struct sim_message *messages; /* one for each of traffic.requests, then a probe's */
     struct sim_connection *free_connections;
-    struct sim_channel **channels; /* by the number of the stream; NULL: not open */
+    struct sim_channel **channels; /* by the number of the stream; nullptr: not open */
     struct sim_channel *free_channels;
     struct sim_piece *free_pieces;
     struct sim_rule *rules;
     struct sim_order *free_orders;
     struct event_queue seen;
-    struct shared_values *values; /* NULL: there is no register, or nobody was asked yet */
+    struct shared_values *values; /* nullptr: there is no register, or nobody was asked yet */
 
     /* orders to the proxy */
     struct sim_alarm proxy_mail;

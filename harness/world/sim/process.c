@@ -61,7 +61,7 @@ static void start_rings(struct sim *sim, struct sim_alarm *alarm)
 
 static void drop_orders(struct sim *sim, struct sim_node *node)
 {
-    while (node->orders != NULL) {
+    while (node->orders != nullptr) {
         struct sim_order *order = node->orders;
         node->orders = order->next;
         order->next = sim->free_orders;
@@ -207,7 +207,7 @@ bool sim_process_signal(struct sim *sim, struct sim_node *node, int signal)
 static void obey_all(struct sim *sim, struct sim_node *node)
 {
     sim_alarm_off(sim, &node->mail);
-    while (node->orders != NULL) {
+    while (node->orders != nullptr) {
         struct sim_order *order = node->orders;
         node->orders = order->next;
         uint64_t hits = sim_stub_obey(sim, node, &order->order);
@@ -233,14 +233,14 @@ uint64_t sim_process_order(struct sim *sim, struct sim_node *node, struct contro
         return 0;
     }
     struct sim_order *sent = sim->free_orders;
-    if (sent == NULL) {
+    if (sent == nullptr) {
         sent = ARENA_NEW(sim->arena, struct sim_order);
     } else {
         sim->free_orders = sent->next;
     }
     order->sequence = ++node->sequence;
     *sent = (struct sim_order){.order = *order};
-    if (node->orders == NULL) {
+    if (node->orders == nullptr) {
         node->orders_last = &node->orders;
     }
     *node->orders_last = sent;
@@ -253,8 +253,8 @@ uint64_t sim_process_order(struct sim *sim, struct sim_node *node, struct contro
 
 uint64_t sim_process_hits(const struct sim_node *node, uint32_t fault)
 {
-    uint64_t hits = node->hits != NULL ? node->hits[fault] : 0;
-    for (size_t i = 0; node->behaviours != NULL && i < node->behaviours->count; i++) {
+    uint64_t hits = node->hits != nullptr ? node->hits[fault] : 0;
+    for (size_t i = 0; node->behaviours != nullptr && i < node->behaviours->count; i++) {
         const struct behaviour *behaviour = &node->behaviours->items[i];
         hits += behaviour->order.behaviour == fault ? behaviour->hits : 0;
     }

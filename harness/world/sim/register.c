@@ -9,11 +9,11 @@
 
 struct world_filled sim_register_keep(struct arena *arena, struct world_filled filled)
 {
-    if (filled.path != NULL) {
+    if (filled.path != nullptr) {
         filled.path = arena_copy(arena, filled.path, strcspn(filled.path, "?"));
-        filled.body = filled.body != NULL && filled.body[0] == '{'
+        filled.body = filled.body != nullptr && filled.body[0] == '{'
                           ? arena_copy(arena, filled.body, strlen(filled.body))
-                          : NULL;
+                          : nullptr;
     }
     return filled;
 }
@@ -23,13 +23,13 @@ const char *sim_register_field(struct sim *sim, struct api_call *call, const cha
     char bytes[BODY_MAX];
     struct piece text = {.bytes = bytes, .length = api_call_body(call, bytes, sizeof bytes)};
 
-    if (field == NULL || text.length > sizeof bytes) {
-        return NULL;
+    if (field == nullptr || text.length > sizeof bytes) {
+        return nullptr;
     }
     if (field[0] != '\0') {
         text = member_text(text, field, member_scalar(text, field));
     }
-    return text.bytes == NULL ? "" : arena_copy(sim->arena, text.bytes, text.length);
+    return text.bytes == nullptr ? "" : arena_copy(sim->arena, text.bytes, text.length);
 }
 
 /* Faults are over when a node is asked, so the way there and back is not modelled. */

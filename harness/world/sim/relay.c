@@ -82,7 +82,7 @@ static void flipped(void *owner, uint64_t place, unsigned char bit)
 {
     struct sim_connection *connection = owner;
     struct sim_exchange *exchange = &connection->exchange;
-    if (place < exchange->base || exchange->message == NULL) {
+    if (place < exchange->base || exchange->message == nullptr) {
         return; /* of an answer that nobody waits for any more */
     }
     const struct sim_head head = sim_answer_head(connection);
@@ -134,7 +134,7 @@ static uint64_t obey(struct sim *sim, const struct proxy_order *order)
     struct sim_relay *relay = sim->nodes[set ? order->fault.node : order->clear.node].relay;
     uint64_t hits =
         set ? sim_relay_set(relay, &order->fault) : sim_relay_clear(relay, order->clear.fault);
-    for (struct sim_pair *pair = relay->first, *next = NULL; pair != NULL; pair = next) {
+    for (struct sim_pair *pair = relay->first, *next = nullptr; pair != nullptr; pair = next) {
         next = pair->next;
         if (pair->stale) {
             follow(sim, pair->owner);
@@ -146,7 +146,7 @@ static uint64_t obey(struct sim *sim, const struct proxy_order *order)
 static void mail_arrives(struct sim *sim, struct sim_alarm *alarm)
 {
     (void)alarm;
-    while (sim->proxy_orders != NULL) {
+    while (sim->proxy_orders != nullptr) {
         struct sim_proxy_order *mail = sim->proxy_orders;
         sim->proxy_orders = mail->next;
         const struct proxy_event ack = {
@@ -165,7 +165,7 @@ uint64_t sim_relay_order(struct sim *sim, const struct proxy_order *order)
     struct sim_proxy_order *mail = ARENA_NEW(sim->arena, struct sim_proxy_order);
     mail->order = *order;
     mail->order.sequence = ++sim->proxy_sequence;
-    if (sim->proxy_orders == NULL) {
+    if (sim->proxy_orders == nullptr) {
         sim->proxy_orders_last = &sim->proxy_orders;
         sim->proxy_mail.ring = mail_arrives;
         sim_alarm_set(sim, &sim->proxy_mail, sim->clock + SIM_ORDER);

@@ -45,7 +45,7 @@ bool sim_advance(struct sim *sim, nanos until)
         return true;
     }
     struct alarm *first = alarms_take(&sim->agenda, until);
-    if (first == NULL) {
+    if (first == nullptr) {
         return false;
     }
     struct sim_alarm *alarm = (struct sim_alarm *)(void *)first;

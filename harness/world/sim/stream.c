@@ -78,7 +78,7 @@ static size_t event_bytes(struct sim *sim, const struct sim_channel *channel, ui
 {
     struct api_call call;
     api_call_event(sim_api_of(sim, channel->connection->node), channel->route, event, &call);
-    size_t text = api_call_body(&call, NULL, 0);
+    size_t text = api_call_body(&call, nullptr, 0);
     if (channel->what.kind == STREAM_SSE) {
         return text + strlen("id: \ndata: \n\n") + sim_digits(event);
     }
@@ -106,7 +106,7 @@ void sim_streams_init(struct sim *sim)
 void sim_stream_start(struct sim *sim, const struct world_stream *what)
 {
     struct sim_channel *channel = sim->free_channels;
-    if (channel == NULL) {
+    if (channel == nullptr) {
         channel = ARENA_NEW(sim->arena, struct sim_channel);
     } else {
         sim->free_channels = channel->next;
@@ -121,7 +121,7 @@ void sim_stream_start(struct sim *sim, const struct world_stream *what)
         .what = *what,
         .path = what->path[path] == '\0' ? what->path : arena_copy(sim->arena, what->path, path),
     };
-    CHECK(sim->channels[what->ref.stream] == NULL);
+    CHECK(sim->channels[what->ref.stream] == nullptr);
     sim->channels[what->ref.stream] = channel;
     struct sim_connection *connection = channel->connection;
     connection->channel = channel;
@@ -165,7 +165,7 @@ void sim_stream_ends(struct sim *sim, struct sim_connection *connection, enum ou
     end.stream.outcome = outcome;
     end.stream.retry = channel->retry;
     end.stream.status = channel->opened || outcome == OUTCOME_ANSWER ? channel->status : 0;
-    sim->channels[channel->what.ref.stream] = NULL;
+    sim->channels[channel->what.ref.stream] = nullptr;
     sim_client_close(sim, connection);
     sim_tell(sim, &end);
 }
@@ -173,8 +173,8 @@ void sim_stream_ends(struct sim *sim, struct sim_connection *connection, enum ou
 void sim_stream_close(struct sim *sim, struct stream_ref ref)
 {
     struct sim_channel *channel = sim->channels[ref.stream];
-    CHECK(channel != NULL && channel->what.ref.id == ref.id);
-    sim->channels[ref.stream] = NULL;
+    CHECK(channel != nullptr && channel->what.ref.id == ref.id);
+    sim->channels[ref.stream] = nullptr;
     sim_client_close(sim, channel->connection);
 }
 
@@ -184,8 +184,8 @@ static nanos pace_of(const struct sim_channel *channel)
     const char *own = text_query_value(channel->what.path, "interval");
     nanos pace = 0;
 
-    return own != NULL && nanos_parse(own, strcspn(own, "&"), &pace) ? pace
-                                                                     : channel->what.interval;
+    return own != nullptr && nanos_parse(own, strcspn(own, "&"), &pace) ? pace
+                                                                        : channel->what.interval;
 }
 
 static bool resumes_by_message(const struct sim_channel *channel)
@@ -255,7 +255,7 @@ void sim_stream_got(struct sim *sim, struct sim_connection *connection, struct s
 static void emit(struct sim *sim, struct sim_connection *connection, uint64_t bytes)
 {
     const struct sim_yield yield = {.bytes = bytes};
-    if (connection->pair != NULL) {
+    if (connection->pair != nullptr) {
         sim_send_inside(sim, connection, PROXY_OUT, yield);
     } else {
         sim_send_out(sim, connection, yield);
@@ -264,7 +264,7 @@ static void emit(struct sim *sim, struct sim_connection *connection, uint64_t by
 
 static struct decision decide(struct sim_node *node, const struct sim_channel *channel)
 {
-    if (node->behaviours == NULL || node->behaviours->count == 0) {
+    if (node->behaviours == nullptr || node->behaviours->count == 0) {
         return (struct decision){.answer = DECISION_NORMAL, .execute = true};
     }
     return behaviours_decide(
@@ -288,7 +288,7 @@ static void open_path(struct sim *sim, struct sim_channel *channel)
     struct api_call call;
     api_call_run(sim_api_of(sim, channel->connection->node), request, &call);
     bool upgrades = channel->what.kind == STREAM_WEBSOCKET;
-    bool must_upgrade = call.route != NULL && call.route->form == API_WEBSOCKET;
+    bool must_upgrade = call.route != nullptr && call.route->form == API_WEBSOCKET;
     channel->route = call.route;
     channel->status = (uint16_t)(must_upgrade && !upgrades ? STATUS_NO_UPGRADE : call.status);
     channel->streams = api_route_is_stream(call.route) && upgrades == must_upgrade;
@@ -330,7 +330,7 @@ static void begin(struct sim *sim, struct sim_connection *connection)
     if (channel->what.kind == STREAM_SSE) {
         nanos retry = nanos_min(pace_of(channel), RETRY_MAX) / NANOS_PER_MS;
         say(sim, channel, ITEM_RETRY, 0,
-            (size_t)snprintf(NULL, 0, "retry: %" PRId64 "\n\n", retry));
+            (size_t)snprintf(nullptr, 0, "retry: %" PRId64 "\n\n", retry));
     }
 }
 
@@ -339,7 +339,7 @@ static bool advance(struct sim *sim, struct sim_connection *connection)
 {
     struct sim_channel *channel = connection->channel;
     struct stub_stream *stream = &channel->stream;
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     uint64_t event = 0;
     switch (stream_turn(stream, sim->clock)) {
     case STREAM_SEND: {

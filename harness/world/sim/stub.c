@@ -12,16 +12,16 @@ void sim_stub_init(struct sim_node *node)
 
 static void serve(struct sim *sim, struct sim_node *node)
 {
-    while (sim_node_runs(node) && node->inbox.first != NULL && node->free_at <= sim->clock) {
+    while (sim_node_runs(node) && node->inbox.first != nullptr && node->free_at <= sim->clock) {
         node->free_at = sim->clock + SIM_SERVICE;
         struct sim_connection *connection = sim_queue_pop(&node->inbox);
-        if (connection->channel != NULL) {
+        if (connection->channel != nullptr) {
             sim_stream_decide(sim, connection);
         } else {
             sim_answer_decide(sim, connection);
         }
     }
-    if (node->inbox.first != NULL && sim_node_runs(node) && !sim_alarm_is_on(&node->turn)) {
+    if (node->inbox.first != nullptr && sim_node_runs(node) && !sim_alarm_is_on(&node->turn)) {
         sim_alarm_set(sim, &node->turn, node->free_at);
     }
 }
@@ -39,7 +39,7 @@ void sim_stub_close(struct sim *sim, struct sim_connection *connection, enum sim
     connection->node_end = SIM_NODE_CLOSED;
     sim_alarm_off(sim, &connection->work);
     sim_alarm_off(sim, &connection->idle);
-    if (connection->pair != NULL) {
+    if (connection->pair != nullptr) {
         sim_send_inside(sim, connection, PROXY_OUT, end);
     } else {
         sim_send_out(sim, connection, end);
@@ -92,7 +92,7 @@ bool sim_stub_accept(struct sim *sim, struct sim_connection *connection)
 /* Puts the request into the queue, if all of it is there. */
 static void take_request(struct sim *sim, struct sim_connection *connection)
 {
-    uint32_t whole = connection->channel != NULL
+    uint32_t whole = connection->channel != nullptr
                          ? sim_stream_request_bytes(connection->channel)
                          : sim_message_of(sim, &connection->what)->request_bytes;
     if (connection->got < whole) {
@@ -106,7 +106,7 @@ static void take_request(struct sim *sim, struct sim_connection *connection)
 /* Nothing is to be done for a client that has left, but what is under way goes on. */
 static void notice_leaving(struct sim *sim, struct sim_connection *connection)
 {
-    bool streams = connection->channel != NULL && connection->node_end != SIM_NODE_WAITING &&
+    bool streams = connection->channel != nullptr && connection->node_end != SIM_NODE_WAITING &&
                    connection->node_end != SIM_NODE_CLOSED;
     if (connection->node_end == SIM_NODE_PARKED && !streams) {
         sim_answer_over(sim, connection);
@@ -129,7 +129,7 @@ void sim_stub_got(struct sim *sim, struct sim_connection *connection, struct sim
     if (connection->node_end == SIM_NODE_IDLE && came.bytes > 0) {
         take_request(sim, connection);
         serve(sim, node);
-    } else if (connection->channel != NULL && connection->node_end == SIM_NODE_BUSY &&
+    } else if (connection->channel != nullptr && connection->node_end == SIM_NODE_BUSY &&
                came.bytes > 0 && sim_node_runs(node)) {
         sim_alarm_set(sim, &connection->work, sim->clock); /* A WebSocket has said something. */
     }
@@ -144,8 +144,8 @@ static void stop_listening(struct sim *sim, struct sim_node *node)
 {
     node->listens = false;
     node->refusing = true;
-    for (struct sim_connection *at = node->connections; at != NULL; at = at->node_next) {
-        if (at->channel != NULL) {
+    for (struct sim_connection *at = node->connections; at != nullptr; at = at->node_next) {
+        if (at->channel != nullptr) {
             sim_stream_refuse(sim, at);
         }
         if (at->node_end == SIM_NODE_IDLE && at->got == 0) {
@@ -167,7 +167,7 @@ static void follow_refuse(struct sim *sim, struct sim_node *node)
 
 static void need_behaviours(struct sim *sim, struct sim_node *node)
 {
-    if (node->behaviours == NULL) {
+    if (node->behaviours == nullptr) {
         node->behaviours = ARENA_NEW(sim->arena, struct behaviours);
         node->behaviours->seed = sim->settings.seed;
         node->hits = ARENA_ARRAY(sim->arena, uint64_t, sim->scenario->fault_count + 1);
@@ -202,7 +202,7 @@ void sim_stub_begin(struct sim *sim, struct sim_node *node)
 
 static void accept_waiting(struct sim *sim, struct sim_node *node)
 {
-    for (struct sim_connection *at = sim_queue_pop(&node->backlog); at != NULL;
+    for (struct sim_connection *at = sim_queue_pop(&node->backlog); at != nullptr;
          at = sim_queue_pop(&node->backlog)) {
         sim_stub_is_idle(sim, at);
         take_request(sim, at);
@@ -212,10 +212,10 @@ static void accept_waiting(struct sim *sim, struct sim_node *node)
 void sim_stub_resume(struct sim *sim, struct sim_node *node)
 {
     struct sim_queue overdue = node->overdue;
-    node->overdue = (struct sim_queue){.first = NULL};
-    for (struct sim_connection *at = sim_queue_pop(&overdue); at != NULL;
+    node->overdue = (struct sim_queue){.first = nullptr};
+    for (struct sim_connection *at = sim_queue_pop(&overdue); at != nullptr;
          at = sim_queue_pop(&overdue)) {
-        if (at->channel != NULL) {
+        if (at->channel != nullptr) {
             sim_stream_continue(sim, at);
         } else {
             sim_answer_continue(sim, at);
@@ -224,7 +224,7 @@ void sim_stub_resume(struct sim *sim, struct sim_node *node)
     accept_waiting(sim, node);
     node->free_at = nanos_max(node->free_at, sim->clock);
     serve(sim, node);
-    for (struct sim_connection *at = node->connections; at != NULL; at = at->node_next) {
+    for (struct sim_connection *at = node->connections; at != nullptr; at = at->node_next) {
         if (at->client_left) {
             notice_leaving(sim, at);
         }
@@ -241,12 +241,12 @@ static enum sim_ending ending_of(const struct sim_connection *connection)
 
 static void end_connections(struct sim *sim, struct sim_node *node)
 {
-    for (struct sim_connection *at = node->connections; at != NULL; at = at->node_next) {
+    for (struct sim_connection *at = node->connections; at != nullptr; at = at->node_next) {
         if (at->node_end == SIM_NODE_UNAWARE || at->node_end == SIM_NODE_CLOSED) {
             continue;
         }
         bool given_up = at->node_end == SIM_NODE_BUSY || at->node_end == SIM_NODE_PARKED;
-        if (node->ends_well && given_up && at->exchange.record != NULL) {
+        if (node->ends_well && given_up && at->exchange.record != nullptr) {
             at->exchange.record->end = sim->clock;
         }
         sim_stub_close(sim, at, ending_of(at));
@@ -257,11 +257,11 @@ void sim_stub_end(struct sim *sim, struct sim_node *node)
 {
     node->listens = false;
     end_connections(sim, node);
-    node->backlog = (struct sim_queue){.first = NULL};
-    node->overdue = (struct sim_queue){.first = NULL};
-    node->inbox = (struct sim_queue){.first = NULL};
+    node->backlog = (struct sim_queue){.first = nullptr};
+    node->overdue = (struct sim_queue){.first = nullptr};
+    node->inbox = (struct sim_queue){.first = nullptr};
     sim_alarm_off(sim, &node->turn);
-    if (node->behaviours == NULL) {
+    if (node->behaviours == nullptr) {
         return;
     }
     for (size_t i = 0; i < node->behaviours->count; i++) {

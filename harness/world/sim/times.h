@@ -21,7 +21,7 @@
 #define SIM_TERMINATE_SEEN   (1 * NANOS_PER_MS)
 #define SIM_STOP_SEEN        (200 * NANOS_PER_US)
 #define SIM_CONTINUE_SEEN    (100 * NANOS_PER_US)
-#define SIM_ORDER            (60 * NANOS_PER_US) /* an order on a control channel until it is obeyed */
+#define SIM_ORDER (60 * NANOS_PER_US) /* an order on a control channel until it is obeyed */
 
 /* TCP as Linux does it: a lost SYN is sent again after 1 s, doubling (tcp_syn_retries 6), other
    lost bytes after 200 ms, doubling up to two minutes (tcp_retries2 15). */

@@ -18,12 +18,12 @@ struct identity {
 static struct identity identity_new(const char *name, long serial)
 {
     X509 *certificate = X509_new();
-    EVP_PKEY *key = EVP_PKEY_Q_keygen(NULL, NULL, "EC", "P-256");
-    CHECK(certificate != NULL && key != NULL);
+    EVP_PKEY *key = EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256");
+    CHECK(certificate != nullptr && key != nullptr);
     CHECK(X509_set_version(certificate, X509_VERSION_3) == 1);
     CHECK(ASN1_INTEGER_set(X509_get_serialNumber(certificate), serial) == 1);
-    CHECK(X509_gmtime_adj(X509_getm_notBefore(certificate), -DAY_S) != NULL);
-    CHECK(X509_gmtime_adj(X509_getm_notAfter(certificate), VALID_DAYS * DAY_S) != NULL);
+    CHECK(X509_gmtime_adj(X509_getm_notBefore(certificate), -DAY_S) != nullptr);
+    CHECK(X509_gmtime_adj(X509_getm_notAfter(certificate), VALID_DAYS * DAY_S) != nullptr);
     CHECK(X509_NAME_add_entry_by_txt(X509_get_subject_name(certificate), "CN", MBSTRING_ASC,
                                      (const unsigned char *)name, -1, -1, 0) == 1);
     CHECK(X509_set_pubkey(certificate, key) == 1);
@@ -38,10 +38,10 @@ static void identity_free(struct identity identity)
 
 static void extend(struct identity subject, struct identity issuer, int kind, const char *value)
 {
-    X509V3_CTX context = {0};
-    X509V3_set_ctx(&context, issuer.certificate, subject.certificate, NULL, NULL, 0);
-    X509_EXTENSION *extension = X509V3_EXT_nconf_nid(NULL, &context, kind, value);
-    CHECK(extension != NULL && X509_add_ext(subject.certificate, extension, -1) == 1);
+    X509V3_CTX context = {};
+    X509V3_set_ctx(&context, issuer.certificate, subject.certificate, nullptr, nullptr, 0);
+    X509_EXTENSION *extension = X509V3_EXT_nconf_nid(nullptr, &context, kind, value);
+    CHECK(extension != nullptr && X509_add_ext(subject.certificate, extension, -1) == 1);
     X509_EXTENSION_free(extension);
 }
 
@@ -59,7 +59,7 @@ static const char *names_of_stubs(struct arena *arena, const struct scenario *sc
                                   const struct node_places *places)
 {
     const char *names = "DNS:localhost,IP:127.0.0.1";
-    for (size_t i = 0; places->networks != NULL && i < places->node_count; i++) {
+    for (size_t i = 0; places->networks != nullptr && i < places->node_count; i++) {
         names = arena_printf(arena, "%s,IP:%s,IP:%s", names,
                              node_places_address_text(arena, places->seen[i].address),
                              node_places_address_text(arena, places->own[i].address));
@@ -70,14 +70,15 @@ static const char *names_of_stubs(struct arena *arena, const struct scenario *sc
     return names;
 }
 
-/* The key may be NULL. */
+/* The key may be nullptr. */
 static int write_pem(const char *path, const X509 *certificate, const EVP_PKEY *key,
                      struct error *reterr)
 {
-    char *bytes = NULL;
+    char *bytes = nullptr;
     BIO *text = BIO_new(BIO_s_mem());
-    CHECK(text != NULL && PEM_write_bio_X509(text, certificate) == 1);
-    CHECK(key == NULL || PEM_write_bio_PrivateKey(text, key, NULL, NULL, 0, NULL, NULL) == 1);
+    CHECK(text != nullptr && PEM_write_bio_X509(text, certificate) == 1);
+    CHECK(key == nullptr ||
+          PEM_write_bio_PrivateKey(text, key, nullptr, nullptr, 0, nullptr, nullptr) == 1);
     long length = BIO_get_mem_data(text, &bytes);
     int status = atomic_file_put(path, bytes, (size_t)length, reterr);
     BIO_free(text);
@@ -98,7 +99,7 @@ int tls_authority_write(struct arena *arena, const struct scenario *scenario,
     sign(stubs, ca);
 
     int status = write_pem(arena_printf(arena, "%s/" TLS_AUTHORITY_CA, folder), ca.certificate,
-                           NULL, reterr);
+                           nullptr, reterr);
     if (status == 0) {
         status = write_pem(arena_printf(arena, "%s/" TLS_AUTHORITY_STUBS, folder),
                            stubs.certificate, stubs.key, reterr);

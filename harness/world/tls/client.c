@@ -27,16 +27,16 @@ struct tls_client *tls_client_new(const struct tls_client_settings *settings, st
 {
     const struct tls_settings *tls = &settings->scenario->tls;
     SSL_CTX *context = tls_files_read(settings->arena, tls, settings->folder, reterr);
-    if (context == NULL) {
-        return NULL;
+    if (context == nullptr) {
+        return nullptr;
     }
-    if (tls->ca.path == NULL && !tls->trusts_anybody &&
+    if (tls->ca.path == nullptr && !tls->trusts_anybody &&
         scenario_has_tls_server(settings->scenario)) {
         CHECK(SSL_CTX_set_default_verify_paths(context) == 1);
     }
     /* As with curl, what `ca` holds need not be a root. */
     CHECK(X509_STORE_set_flags(SSL_CTX_get_cert_store(context), X509_V_FLAG_PARTIAL_CHAIN) == 1);
-    SSL_CTX_set_verify(context, tls->trusts_anybody ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, NULL);
+    SSL_CTX_set_verify(context, tls->trusts_anybody ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, nullptr);
     (void)SSL_CTX_set_mode(context,
                            SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
     struct tls_client *client = ARENA_NEW(settings->arena, struct tls_client);
@@ -46,7 +46,7 @@ struct tls_client *tls_client_new(const struct tls_client_settings *settings, st
 
 void tls_client_free(struct tls_client *client)
 {
-    if (client != NULL) {
+    if (client != nullptr) {
         SSL_CTX_free(client->context);
     }
 }
@@ -66,9 +66,9 @@ bool tls_client_verifies(const struct tls_client *client)
 void tls_client_lend(const struct tls_client *client, SSL_CTX *context)
 {
     X509 *certificate = SSL_CTX_get0_certificate(client->context);
-    STACK_OF(X509) *chain = NULL;
+    STACK_OF(X509) *chain = nullptr;
     CHECK(SSL_CTX_set1_verify_cert_store(context, SSL_CTX_get_cert_store(client->context)) == 1);
-    if (certificate != NULL) {
+    if (certificate != nullptr) {
         CHECK(SSL_CTX_get0_chain_certs(client->context, &chain) == 1);
         CHECK(SSL_CTX_use_cert_and_key(context, certificate,
                                        SSL_CTX_get0_privatekey(client->context), chain, 1) == 1);
@@ -77,7 +77,7 @@ void tls_client_lend(const struct tls_client *client, SSL_CTX *context)
 
 static bool has_alternative_address(const X509 *certificate)
 {
-    GENERAL_NAMES *names = X509_get_ext_d2i(certificate, NID_subject_alt_name, NULL, NULL);
+    GENERAL_NAMES *names = X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr);
     bool has_one = false;
 
     for (int i = 0; i < sk_GENERAL_NAME_num(names); i++) {
@@ -95,7 +95,7 @@ static int check_name_as_curl(int is_valid, X509_STORE_CTX *check)
     const char *host = X509_VERIFY_PARAM_get0_host(X509_STORE_CTX_get0_param(check), 0);
 
     if (is_valid == 1 && has_alternative_address(certificate) &&
-        X509_check_host(certificate, host, 0, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, NULL) != 1) {
+        X509_check_host(certificate, host, 0, X509_CHECK_FLAG_NEVER_CHECK_SUBJECT, nullptr) != 1) {
         X509_STORE_CTX_set_error(check, X509_V_ERR_HOSTNAME_MISMATCH);
         return 0;
     }
@@ -106,7 +106,7 @@ SSL *tls_client_session(const struct tls_client *client, int fd, const char *hos
 {
     static const unsigned char protocols[] = "\x08http/1.1"; /* as curl and browsers offer it */
     SSL *session = SSL_new(client->context);
-    CHECK_MEMORY(session != NULL && SSL_set_fd(session, fd) == 1);
+    CHECK_MEMORY(session != nullptr && SSL_set_fd(session, fd) == 1);
     if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), host[0] == '[' ? "::1" : host) !=
         1) {
         char name[TLSEXT_MAXLEN_host_name + 1]; /* OpenSSL takes no constant text */
@@ -151,12 +151,12 @@ static const char *advice_on_error(int reason, bool has_sent)
     case SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE:
         return "it wants another client certificate";
     case SSL_R_UNEXPECTED_EOF_WHILE_READING:
-        return NULL;
+        return nullptr;
     case SSL_R_WRONG_VERSION_NUMBER:
     case SSL_R_PACKET_LENGTH_TOO_LONG:
-        return has_sent ? NULL : "what came from it is not TLS";
+        return has_sent ? nullptr : "what came from it is not TLS";
     default:
-        return has_sent ? NULL : "the two sides did not agree";
+        return has_sent ? nullptr : "the two sides did not agree";
     }
 }
 
@@ -164,7 +164,7 @@ static const char *tell(struct tls_client *client, uint16_t node, const char *ad
                         const char *cause)
 {
     const struct tls_client_settings *settings = &client->settings;
-    for (const struct tls_refusal *told = client->told; told != NULL; told = told->next) {
+    for (const struct tls_refusal *told = client->told; told != nullptr; told = told->next) {
         if (told->node == node && strcmp(told->cause, cause) == 0) {
             return told->text;
         }
@@ -196,7 +196,8 @@ const char *tls_client_refusal(struct tls_client *client, struct tls_ending endi
         return tell(client, ending.node, advice_on_certificate(verdict),
                     X509_verify_cert_error_string(verdict));
     }
-    const char *cause = ending.error != 0 ? ERR_reason_error_string(ending.error) : NULL;
+    const char *cause = ending.error != 0 ? ERR_reason_error_string(ending.error) : nullptr;
     const char *advice = advice_on_error(ERR_GET_REASON(ending.error), ending.has_sent);
-    return cause != NULL && advice != NULL ? tell(client, ending.node, advice, cause) : NULL;
+    return cause != nullptr && advice != nullptr ? tell(client, ending.node, advice, cause)
+                                                 : nullptr;
 }

@@ -8,7 +8,6 @@
 #include "world/world.h"
 
 #include <openssl/types.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct tls_client;
@@ -23,7 +22,7 @@ struct tls_client_settings {
 };
 
 struct tls_client *tls_client_new(const struct tls_client_settings *settings, struct error *reterr);
-/* Accepts NULL. */
+/* Accepts nullptr. */
 void tls_client_free(struct tls_client *client);
 
 /* Trusts the certificates of that file, too. */
@@ -44,7 +43,7 @@ struct tls_ending {
 };
 
 /* If one side turned the other down, reports that and returns why, in a text that lives as long as
-   the arena. NULL: the connection was merely lost. */
+   the arena. nullptr: the connection was merely lost. */
 const char *tls_client_refusal(struct tls_client *client, struct tls_ending ending);
 
 #endif

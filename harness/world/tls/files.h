@@ -8,7 +8,7 @@
 
 #include <openssl/types.h>
 
-/* Returns the context of a client that trusts `ca` and shows `cert`, or NULL and a sentence with
+/* Returns the context of a client that trusts `ca` and shows `cert`, or nullptr and a sentence with
    its place in the scenario. Relative paths begin in the folder. */
 SSL_CTX *tls_files_read(struct arena *arena, const struct tls_settings *tls, const char *folder,
                         struct error *reterr);

@@ -55,7 +55,7 @@ static bool next(struct world *world, struct world_event *ret)
     struct checking_world *checking = of(world);
 
     show(checking);
-    if (!checking->interrupted && invariants_violation(checking->invariants) != NULL) {
+    if (!checking->interrupted && invariants_violation(checking->invariants) != nullptr) {
         checking->interrupted = true;
         *ret = (struct world_event){
             .at = now_of(world),

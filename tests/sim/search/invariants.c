@@ -67,7 +67,7 @@ void invariants_only(struct invariants *invariants, const char *rule)
 
 const char *invariants_violation(const struct invariants *invariants)
 {
-    return invariants->violated ? invariants->text : NULL;
+    return invariants->violated ? invariants->text : nullptr;
 }
 
 void violated(struct invariants *invariants, const char *rule, int64_t client, int64_t node,
@@ -77,7 +77,8 @@ void violated(struct invariants *invariants, const char *rule, int64_t client, i
     struct text text;
     va_list arguments;
 
-    if (invariants->violated || (invariants->only != NULL && !text_equal(invariants->only, rule))) {
+    if (invariants->violated ||
+        (invariants->only != nullptr && !text_equal(invariants->only, rule))) {
         return;
     }
     invariants->violated = true;

@@ -40,8 +40,8 @@ void invariants_stream_alive(struct invariants *invariants, nanos now, uint32_t 
 /* After the last event. */
 void invariants_finish(struct invariants *invariants);
 
-/* The first rule that was broken, as a sentence with time, client, node, request and values; NULL:
-   none. */
+/* The first rule that was broken, as a sentence with time, client, node, request and values;
+   nullptr: none. */
 const char *invariants_violation(const struct invariants *invariants);
 
 #endif

@@ -44,7 +44,7 @@ struct tried_model *tried_of(struct request_model *request, uint16_t node)
             return &request->tried[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* `once-at-a-time`, `attempts`, `deadline`: at most one attempt of a request is under way, no more
@@ -123,7 +123,7 @@ static void remember_tried(struct request_model *request, uint16_t node, uint32_
 {
     struct tried_model *tried = tried_of(request, node);
 
-    if (tried == NULL) {
+    if (tried == nullptr) {
         CHECK(request->tried_count < INVARIANTS_NODES_MAX);
         tried = &request->tried[request->tried_count++];
     } else {

@@ -14,7 +14,7 @@ static bool may_ask(const struct invariants *invariants, struct request_model *r
 {
     const struct tried_model *tried = tried_of(request, node);
 
-    return tried == NULL || invariants->settings->retry_backoff > 0 ||
+    return tried == nullptr || invariants->settings->retry_backoff > 0 ||
            (tried->returnable && !request->returned);
 }
 
@@ -26,7 +26,7 @@ static bool must_ask(const struct invariants *invariants, struct request_model *
     nanos longest_ns = 10 * invariants->settings->retry_backoff;
     bool panic = invariants->clients[request->client].healthy == 0;
 
-    if (longest_ns == 0 || tried_of(request, node) == NULL) {
+    if (longest_ns == 0 || tried_of(request, node) == nullptr) {
         return may_ask(invariants, request, node);
     }
     const struct view *view = view_of(invariants, request->client, node);
@@ -89,7 +89,7 @@ static bool may_be_last(const struct invariants *invariants, struct request_mode
 static bool has_last_resort(const struct invariants *invariants, struct request_model *request)
 {
     for (uint16_t node = 0; node < invariants->node_count && !request->panicked; node++) {
-        if (may_be_last(invariants, request, node) && tried_of(request, node) == NULL) {
+        if (may_be_last(invariants, request, node) && tried_of(request, node) == nullptr) {
             return true;
         }
     }
@@ -122,7 +122,7 @@ static bool is_candidate(const struct invariants *invariants, struct request_mod
 {
     return node != NODE_NONE &&
            view_usable(invariants, view_of(invariants, request->client, node)) &&
-           tried_of(request, node) == NULL;
+           tried_of(request, node) == nullptr;
 }
 
 /* The active node (where load is spread: the one that the operator chose), or where the request was
@@ -133,7 +133,7 @@ static uint16_t node_in_rotation(const struct invariants *invariants, struct req
     const struct client_model *client = &invariants->clients[request->client];
     bool spreads = scenario_client_spreads(invariants->settings);
     uint16_t first = spreads ? client->held : client->active;
-    const struct tried_model *again = NULL;
+    const struct tried_model *again = nullptr;
 
     if (is_candidate(invariants, request, first)) {
         return first;
@@ -143,14 +143,15 @@ static uint16_t node_in_rotation(const struct invariants *invariants, struct req
         if (!view_usable(invariants, view_of(invariants, request->client, node))) {
             continue;
         }
-        if (tried == NULL) {
+        if (tried == nullptr) {
             return node;
         }
-        if (may_ask(invariants, request, node) && (again == NULL || tried->asked < again->asked)) {
+        if (may_ask(invariants, request, node) &&
+            (again == nullptr || tried->asked < again->asked)) {
             again = tried;
         }
     }
-    return again != NULL ? again->node : NODE_NONE;
+    return again != nullptr ? again->node : NODE_NONE;
 }
 
 /* A node in rotation that it may ask now, or that leaves it in peace until then. */
@@ -159,7 +160,7 @@ static bool has_in_rotation(const struct invariants *invariants, struct request_
     for (uint16_t node = 0; node < invariants->node_count; node++) {
         const struct view *view = view_of(invariants, request->client, node);
         const struct tried_model *tried = tried_of(request, node);
-        bool again = tried == NULL || (tried->returnable && !request->returned);
+        bool again = tried == nullptr || (tried->returnable && !request->returned);
         if (view->belief == BELIEF_HEALTHY && again &&
             (view->pushed_back_until <= invariants->now ||
              view->pushed_back_until < request->deadline)) {
@@ -319,7 +320,7 @@ static bool has_elsewhere(const struct invariants *invariants, struct request_mo
     uint16_t node = node_in_rotation(invariants, request);
 
     return node != NODE_NONE &&
-           (invariants->settings->retry_backoff == 0 || tried_of(request, node) == NULL);
+           (invariants->settings->retry_backoff == 0 || tried_of(request, node) == nullptr);
 }
 
 /* `left-behind`: what was on its way to a node that has just been ejected is moved, if it may be

@@ -14,7 +14,6 @@
 
 #include "invariants.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Far before any time, and safe to subtract. */
@@ -215,15 +214,16 @@ struct invariants {
     nanos calm_since[INVARIANTS_NODES_MAX]; /* healthy for all clients */
     bool alert_stands[INVARIANTS_NODES_MAX];
     bool over;        /* the drain is at its end */
-    const char *only; /* the one rule that counts, NULL: all */
+    const char *only; /* the one rule that counts, nullptr: all */
     bool violated;
     char text[VIOLATION_TEXT];
 };
 
 /* invariants.c */
 /* client, node and request may be -1: none is meant. The first violation is kept. */
+[[gnu::format(printf, 6, 7)]]
 void violated(struct invariants *invariants, const char *rule, int64_t client, int64_t node,
-              int64_t request, const char *format, ...) __attribute__((format(printf, 6, 7)));
+              int64_t request, const char *format, ...);
 
 static inline struct view *view_of(const struct invariants *invariants, uint16_t client,
                                    uint16_t node)
@@ -239,7 +239,7 @@ void attempt_begins(struct invariants *invariants, const struct event *event);
 void attempt_ends(struct invariants *invariants, const struct event *event);
 bool is_stale(const struct attempt_model *attempt, const struct event *event);
 struct attempt_model *attempt_of(struct invariants *invariants, uint32_t id);
-struct tried_model *tried_of(struct request_model *request, uint16_t node); /* or NULL */
+struct tried_model *tried_of(struct request_model *request, uint16_t node); /* or nullptr */
 
 /* invariants_budget.c */
 void budget_counts_request(struct invariants *invariants, uint16_t client);

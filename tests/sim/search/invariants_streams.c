@@ -48,7 +48,7 @@ static void complain(struct invariants *invariants, const char *rule,
 }
 
 /* `stream-once`: a stream has one opening at most, which ends once, and tells nothing before or
-   afterwards. NULL: it is broken. */
+   afterwards. nullptr: it is broken. */
 static struct stream_model *live_stream(struct invariants *invariants, const struct event *event)
 {
     CHECK(event->stream.stream < invariants->stream_count);
@@ -57,7 +57,7 @@ static struct stream_model *live_stream(struct invariants *invariants, const str
     if (stream->opening != event->stream.opening || stream->node != event->node) {
         complain(invariants, "stream-once", stream, "that opening is not under way",
                  event->stream.opening);
-        return NULL;
+        return nullptr;
     }
     return stream;
 }
@@ -200,7 +200,7 @@ void stream_opened(struct invariants *invariants, const struct event *event)
 {
     struct stream_model *stream = live_stream(invariants, event);
 
-    if (stream == NULL) {
+    if (stream == nullptr) {
         return;
     }
     if (stream->opened) {
@@ -225,7 +225,7 @@ void stream_event(struct invariants *invariants, const struct event *event)
     struct stream_model *stream = live_stream(invariants, event);
     uint64_t number = event->stream.number;
 
-    if (stream == NULL) {
+    if (stream == nullptr) {
         return;
     }
     if (!stream->opened) {
@@ -298,7 +298,7 @@ void stream_ends(struct invariants *invariants, const struct event *event)
     struct stream_model *stream = live_stream(invariants, event);
     enum outcome outcome = (enum outcome)event->stream.outcome;
 
-    if (stream == NULL) {
+    if (stream == nullptr) {
         return;
     }
     check_end(invariants, stream, outcome);

@@ -59,7 +59,7 @@ static void print_trace(struct arena *arena, const struct scenario *scenario,
     char *buffer = arena_alloc(arena, JOURNAL_EVENT_BYTES_MAX);
     struct text line;
 
-    (void)fputs(scenario_write(arena, scenario, NULL, NULL), stdout);
+    (void)fputs(scenario_write(arena, scenario, nullptr, nullptr), stdout);
     for (size_t i = 0; i < journal->count; i++) {
         text_init(&line, buffer, JOURNAL_EVENT_BYTES_MAX);
         journal_event_add(&line, scenario, journal_at(journal, i));
@@ -87,7 +87,7 @@ static void run_seed(const struct options *options, uint64_t seed, struct worker
     struct engine_end end = engine_run(&arena, &settings);
     checking_world_finish(world);
     const char *violation = invariants_violation(invariants);
-    if (violation != NULL) {
+    if (violation != nullptr) {
         worker->failed = true;
         (void)snprintf(worker->message, sizeof worker->message, "%s", violation);
     }
@@ -120,7 +120,7 @@ static void work(const struct options *options, struct shared *shared, struct wo
             return;
         }
         worker->seed = seed;
-        setitimer(ITIMER_VIRTUAL, &limit, NULL);
+        setitimer(ITIMER_VIRTUAL, &limit, nullptr);
         run_seed(options, seed, worker);
         if (worker->failed) {
             lower_end(shared, seed);
@@ -150,11 +150,11 @@ static void reap(struct shared *shared, uint32_t count)
 
 static const struct worker *first_failure(const struct shared *shared, uint32_t count)
 {
-    const struct worker *first = NULL;
+    const struct worker *first = nullptr;
 
     for (uint32_t i = 0; i < count; i++) {
         const struct worker *worker = &shared->workers[i];
-        if (worker->failed && (first == NULL || worker->seed < first->seed)) {
+        if (worker->failed && (first == nullptr || worker->seed < first->seed)) {
             first = worker;
         }
     }
@@ -187,7 +187,7 @@ static double wall_s(void)
 static int search(const struct options *options, const char *program)
 {
     struct shared *shared =
-        mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+        mmap(nullptr, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (shared == MAP_FAILED) {
         (void)fprintf(stderr, "%s: %s\n", program, strerror(errno));
         return 3;
@@ -207,7 +207,7 @@ static int search(const struct options *options, const char *program)
     reap(shared, options->workers);
     print_totals(shared, options->workers, wall_s() - begin);
     const struct worker *failure = first_failure(shared, options->workers);
-    if (failure == NULL) {
+    if (failure == nullptr) {
         return 0;
     }
     printf("seed %" PRIu64 ": %s\n", failure->seed, failure->message);
@@ -217,7 +217,7 @@ static int search(const struct options *options, const char *program)
 
 static int run_one(const struct options *options)
 {
-    struct worker worker = {0};
+    struct worker worker = {};
 
     run_seed(options, options->first, &worker);
     printf("seed %" PRIu64 ": %s\n", options->first,
@@ -237,7 +237,7 @@ static int usage(void)
 
 static bool take_number(const char *text, uint64_t *ret)
 {
-    char *end = NULL;
+    char *end = nullptr;
 
     errno = 0;
     *ret = strtoull(text, &end, 10);
@@ -285,6 +285,6 @@ int main(int argc, char **argv)
             i++;
         }
     }
-    (void)setvbuf(stdout, NULL, _IOLBF, 0);
+    (void)setvbuf(stdout, nullptr, _IOLBF, 0);
     return options.one ? run_one(&options) : search(&options, argv[0]);
 }

@@ -18,9 +18,9 @@ static int setup(void **state)
 TEST(earliest_leaves_first_and_not_before_its_time)
 {
     struct alarms *alarms = *state;
-    struct alarm late = {0};
-    struct alarm early = {0};
-    struct alarm middle = {0};
+    struct alarm late = {};
+    struct alarm early = {};
+    struct alarm middle = {};
 
     assert_int_equal(alarms_next(alarms), NANOS_NEVER);
     assert_null(alarms_take(alarms, NANOS_NEVER));
@@ -41,7 +41,7 @@ TEST(earliest_leaves_first_and_not_before_its_time)
 TEST(equal_times_leave_in_the_order_in_which_they_were_set)
 {
     struct alarms *alarms = *state;
-    struct alarm many[100] = {0};
+    struct alarm many[100] = {};
 
     for (size_t i = 0; i < 100; i++) {
         alarms_set(alarms, &many[i], 1);
@@ -67,7 +67,7 @@ static size_t earliest(const nanos *wanted)
 TEST(random_changes)
 {
     struct alarms *alarms = *state;
-    struct alarm sleepers[SLEEPERS] = {0};
+    struct alarm sleepers[SLEEPERS] = {};
     nanos wanted[SLEEPERS];
     struct prng prng;
 
@@ -88,4 +88,4 @@ TEST(random_changes)
     }
 }
 
-EACH_TEST(setup, NULL)
+EACH_TEST(setup, nullptr)

@@ -5,7 +5,6 @@
 #include "unit/aborts.h"
 #include "unit/test.h"
 
-#include <stdalign.h>
 #include <string.h>
 
 TEST(alloc_is_zero_and_aligned)
@@ -161,7 +160,7 @@ TEST(array_has_room_for_all)
 TEST(array_grows_with_its_items)
 {
     struct arena arena;
-    size_t *numbers = NULL;
+    size_t *numbers = nullptr;
     size_t capacity = 0;
 
     arena_init(&arena, 0);
@@ -183,7 +182,7 @@ TEST(copy_ends_with_nul)
     arena_init(&arena, 0);
     assert_string_equal(arena_copy(&arena, "scenario", 4), "scen");
     assert_string_equal(arena_copy(&arena, "", 0), "");
-    assert_string_equal(arena_copy(&arena, NULL, 0), "");
+    assert_string_equal(arena_copy(&arena, nullptr, 0), "");
     const char *with_nul = arena_copy(&arena, "a\0b", 3);
     assert_memory_equal(with_nul, "a\0b", 4);
     arena_done(&arena);

@@ -29,7 +29,7 @@ TEST(random_adds_and_removals)
     for (int step = 0; step < 100000; step++) {
         size_t i = (size_t)prng_below(&prng, step % 20000 < 10000 ? IDS : 50);
         uint64_t id = 3 + 7 * i;
-        assert_ptr_equal(id_map_find(map, id), there[i] ? &values[i] : NULL);
+        assert_ptr_equal(id_map_find(map, id), there[i] ? &values[i] : nullptr);
         if (there[i]) {
             assert_ptr_equal(id_map_remove(map, id), &values[i]);
         } else {
@@ -40,7 +40,7 @@ TEST(random_adds_and_removals)
         assert_int_equal(map->count, count);
     }
     for (size_t i = 0; i < IDS; i++) {
-        assert_ptr_equal(id_map_find(map, 3 + 7 * i), there[i] ? &values[i] : NULL);
+        assert_ptr_equal(id_map_find(map, 3 + 7 * i), there[i] ? &values[i] : nullptr);
     }
 }
 
@@ -74,4 +74,4 @@ TEST(mistakes_are_check_failures)
     assert_true(call_aborts(remove_nothing, *state));
 }
 
-EACH_TEST(setup, NULL)
+EACH_TEST(setup, nullptr)

@@ -95,7 +95,7 @@ TEST(below_is_uniform)
 {
     enum { CELLS = 10, DRAWS = 100000 };
     struct prng prng;
-    int64_t cells[CELLS] = {0};
+    int64_t cells[CELLS] = {};
     int64_t square_sum = 0;
 
     prng_init(&prng, 1, 1);
@@ -133,7 +133,7 @@ TEST(below_has_no_modulo_bias)
 TEST(between_includes_both_ends)
 {
     struct prng prng;
-    int seen[5] = {0};
+    int seen[5] = {};
 
     prng_init(&prng, 3, 3);
     for (int i = 0; i < 1000; i++) {

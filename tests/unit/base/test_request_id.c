@@ -19,7 +19,7 @@ TEST(request_ids)
     assert_true(request_id_parse("12-4294967294", &run, &number));
     assert_int_equal(run, 12);
     assert_true(number == UINT32_MAX - 1);
-    assert_false(request_id_parse(NULL, &run, &number));
+    assert_false(request_id_parse(nullptr, &run, &number));
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         assert_false(request_id_parse(wrong[i], &run, &number));
     }

@@ -93,7 +93,7 @@ TEST(bytes_may_hold_nul)
 
     text_init(&text, buffer, sizeof(buffer));
     text_add_bytes(&text, "a\0bcd", 3);
-    text_add_bytes(&text, NULL, 0);
+    text_add_bytes(&text, nullptr, 0);
     assert_int_equal(text.length, 3);
     assert_memory_equal(text.data, "a\0b", 4);
 }
@@ -102,9 +102,9 @@ TEST(equal_and_prefix)
 {
     assert_true(text_equal("kill", "kill"));
     assert_false(text_equal("kill", "kil"));
-    assert_false(text_equal(NULL, ""));
-    assert_false(text_equal("", NULL));
-    assert_true(text_equal(NULL, NULL));
+    assert_false(text_equal(nullptr, ""));
+    assert_false(text_equal("", nullptr));
+    assert_true(text_equal(nullptr, nullptr));
     assert_true(text_has_prefix("bascule/report", "bascule/"));
     assert_true(text_has_prefix("any", ""));
     assert_false(text_has_prefix("bas", "bascule"));

@@ -34,7 +34,7 @@ static int tell_journal(struct arena *arena, const struct runner_options *option
 {
     struct journal journal;
 
-    if (options->journal == NULL) {
+    if (options->journal == nullptr) {
         return 0;
     }
     journal_init(&journal, arena, 10);

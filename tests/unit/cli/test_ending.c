@@ -19,7 +19,7 @@ static struct ending_list list_of(const char *letters, struct scenario_ending *e
     for (size_t i = 0; i < list.count; i++) {
         const char *place = strchr(order, letters[i]);
         endings[i] = (struct scenario_ending){
-            .verdict = place == NULL ? VERDICT_PASS : (enum verdict)(place - order),
+            .verdict = place == nullptr ? VERDICT_PASS : (enum verdict)(place - order),
             .must_unmet = letters[i] == 'm',
         };
     }
@@ -69,7 +69,7 @@ TEST(counts)
 TEST(programs_on_a_path)
 {
     assert_true(programs_exists("sh", "/nowhere", "/nowhere:/bin"));
-    assert_true(programs_exists("sh", "/nowhere", NULL));
+    assert_true(programs_exists("sh", "/nowhere", nullptr));
     assert_false(programs_exists("sh", "/nowhere", "/nowhere:/etc"));
     assert_false(programs_exists("sh", "/bin", ""));
     assert_false(programs_exists("no-such-program", "/bin", "/bin:/usr/bin"));

@@ -11,7 +11,7 @@ static const struct option rows[] = {
     {"strict", OF_RUN, .letter = 's'},
     {"format", OF_RUN, .value = "LIST", .words = "json|html|junit"},
     {"shrink", .of = OF_SIMULATE},
-    {0},
+    {},
 };
 /* clang-format on */
 
@@ -25,14 +25,14 @@ static void parse(struct parsed *parsed, const char *const *arguments)
 {
     size_t count = 0;
 
-    while (arguments[count] != NULL) {
+    while (arguments[count] != nullptr) {
         count++;
     }
     *parsed = (struct parsed){.result = -2, .options = {.rows = rows, .command = OF_RUN}};
     parsed->result = options_parse(&parsed->options, &test_arena, arguments, count, &parsed->error);
 }
 
-#define PARSE(parsed, ...) parse((parsed), (const char *const[]){__VA_ARGS__, NULL})
+#define PARSE(parsed, ...) parse((parsed), (const char *const[]){__VA_ARGS__, nullptr})
 
 TEST(all_forms)
 {

@@ -75,12 +75,12 @@ static int run(struct place *place, const char *const *arguments)
     int status = 0;
     int argc = 0;
 
-    while (arguments[argc] != NULL) {
+    while (arguments[argc] != nullptr) {
         argc++;
     }
     (void)snprintf(path, sizeof(path), "%s/.output", place->folder);
     assert_int_equal(pipe2(notes, O_CLOEXEC), 0);
-    (void)fflush(NULL);
+    (void)fflush(nullptr);
     pid_t child = fork();
     assert_true(child >= 0);
     if (child == 0) {
@@ -114,11 +114,11 @@ static int run(struct place *place, const char *const *arguments)
    of their own. */
 #define RUN(place, ...)                                                                            \
     run((place), (const char *const[]){"bascule", "run", "--isolate", "never", "-o",               \
-                                       (place)->reports, __VA_ARGS__, NULL})
+                                       (place)->reports, __VA_ARGS__, nullptr})
 
 static void assert_says(const struct place *place, const char *text)
 {
-    if (strstr(place->output, text) == NULL) {
+    if (strstr(place->output, text) == nullptr) {
         fail_msg("'%s' is not in:\n%s", text, place->output);
     }
 }
@@ -136,7 +136,7 @@ static json_t *latest(const struct place *place)
     char path[256];
 
     (void)snprintf(path, sizeof(path), "%s/latest.json", place->reports);
-    json_t *value = json_load_file(path, 0, NULL);
+    json_t *value = json_load_file(path, 0, nullptr);
     assert_non_null(value);
     return value;
 }
@@ -273,7 +273,7 @@ TEST(a_drawn_seed_is_printed_and_recorded)
                    (unsigned long long)fake_runner.seeds[0]);
     assert_says(place, line);
     (void)snprintf(path, sizeof(path), "%s/pass-a.json", place->reports);
-    json_t *report = json_load_file(path, 0, NULL);
+    json_t *report = json_load_file(path, 0, nullptr);
     json_t *scenario = json_object_get(report, "scenario");
     assert_int_equal(json_integer_value(json_object_get(scenario, "seed")), fake_runner.seeds[0]);
     json_decref(report);
@@ -433,9 +433,9 @@ TEST(check_and_plan)
     add(place, "sample",
         "seed: 3\nduration: 9s\nfaults: [{at: 2s..3s, for: 2500ms, pause: current, id: x}]\n");
     (void)snprintf(path, sizeof(path), "%s/sample.yaml", place->folder);
-    assert_int_equal(run(place, (const char *const[]){"bascule", "check", path, NULL}), 0);
+    assert_int_equal(run(place, (const char *const[]){"bascule", "check", path, nullptr}), 0);
     assert_string_equal(place->output, "1 scenario is valid\n");
-    assert_int_equal(run(place, (const char *const[]){"bascule", "plan", path, NULL}), 0);
+    assert_int_equal(run(place, (const char *const[]){"bascule", "plan", path, nullptr}), 0);
     assert_says(place, "pause the current node for 2.5s  x, drawn from 2s..3s\n");
     assert_says(place, "  end of x\n");
     assert_says(place, "9s  traffic ends\n");

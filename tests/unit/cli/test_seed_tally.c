@@ -31,7 +31,7 @@ static void add(struct seed_tally *tally, uint64_t seed, enum seed_ending ending
 /* Returns the printed text, which lives in the arena. */
 static const char *line_of(const struct seed_tally *tally, nanos wall, bool figures)
 {
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&text, &length);
 

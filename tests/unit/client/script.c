@@ -196,10 +196,10 @@ static void pass_deadlines(struct script *script, nanos until)
 
 static uint32_t number(char **words)
 {
-    char *word = strtok_r(NULL, " ", words);
+    char *word = strtok_r(nullptr, " ", words);
 
     assert_non_null(word);
-    return (uint32_t)strtoul(word, NULL, 10);
+    return (uint32_t)strtoul(word, nullptr, 10);
 }
 
 static struct input request_input(struct script *script, char **words)
@@ -209,7 +209,8 @@ static struct input request_input(struct script *script, char **words)
         .request = {.due = script->now, .request = number(words), .idempotent = true, .safe = true},
     };
 
-    for (char *word = strtok_r(NULL, " ", words); word != NULL; word = strtok_r(NULL, " ", words)) {
+    for (char *word = strtok_r(nullptr, " ", words); word != nullptr;
+         word = strtok_r(nullptr, " ", words)) {
         if (text_equal(word, "post")) {
             input.request.idempotent = false;
             input.request.safe = false;
@@ -247,7 +248,7 @@ static struct input ending(struct script *script, uint32_t id, const char *word)
     script->open[id] = false;
     if (word[0] >= '1' && word[0] <= '9') {
         input.ended.outcome = OUTCOME_ANSWER;
-        input.ended.status = (uint16_t)strtoul(word, NULL, 10);
+        input.ended.status = (uint16_t)strtoul(word, nullptr, 10);
     } else {
         input.ended.outcome = outcome_of(word);
     }
@@ -257,9 +258,10 @@ static struct input ending(struct script *script, uint32_t id, const char *word)
 static struct input ended_input(struct script *script, char **words)
 {
     uint32_t id = number(words);
-    struct input input = ending(script, id, strtok_r(NULL, " ", words));
+    struct input input = ending(script, id, strtok_r(nullptr, " ", words));
 
-    for (char *word = strtok_r(NULL, " ", words); word != NULL; word = strtok_r(NULL, " ", words)) {
+    for (char *word = strtok_r(nullptr, " ", words); word != nullptr;
+         word = strtok_r(nullptr, " ", words)) {
         if (text_equal(word, "unsent")) {
             input.ended.sent = false;
         } else if (text_equal(word, "reused")) {
@@ -283,15 +285,15 @@ static void call(struct script *script, char **words)
         .kind = INPUT_REQUEST,
         .request = {.due = script->now, .request = number(words), .idempotent = true, .safe = true},
     };
-    const char *word = strtok_r(NULL, " ", words);
+    const char *word = strtok_r(nullptr, " ", words);
     uint32_t begun = script->begun;
 
     step(script, &input);
     while (script->begun > begun) {
         begun = script->begun;
-        input = ending(script, begun - 1, word == NULL ? "200" : word);
+        input = ending(script, begun - 1, word == nullptr ? "200" : word);
         step(script, &input);
-        word = NULL;
+        word = nullptr;
     }
 }
 
@@ -312,10 +314,10 @@ static void feed(struct script *script, char *verb, char **words)
         input.headers.status = (uint16_t)number(words);
     } else if (text_equal(verb, "switch")) {
         input.kind = INPUT_SWITCH;
-        input.command.node = (uint16_t)(strtok_r(NULL, " ", words)[0] - 'A');
+        input.command.node = (uint16_t)(strtok_r(nullptr, " ", words)[0] - 'A');
     } else if (text_equal(verb, "isolate") || text_equal(verb, "release")) {
         input.kind = text_equal(verb, "isolate") ? INPUT_ISOLATE : INPUT_RELEASE;
-        input.command.node = (uint16_t)(strtok_r(NULL, " ", words)[0] - 'A');
+        input.command.node = (uint16_t)(strtok_r(nullptr, " ", words)[0] - 'A');
     } else if (!text_equal(verb, "reset")) {
         fail_msg("unknown verb '%s'", verb);
     }
@@ -326,16 +328,16 @@ static void feed(struct script *script, char *verb, char **words)
 static void feed_line(struct script *script, const char *line, size_t length)
 {
     char copy[200];
-    char *words = NULL;
+    char *words = nullptr;
 
     assert_true(length < sizeof(copy));
     memcpy(copy, line, length);
     copy[length] = '\0';
     char *time = strtok_r(copy + 1, " ", &words);
-    char *verb = strtok_r(NULL, " ", &words);
+    char *verb = strtok_r(nullptr, " ", &words);
     bool next = text_equal(time, "next");
     nanos at = next ? policy_deadline(script->policy)
-                    : (nanos)(strtod(time + (time[0] == '+'), NULL) * (double)NANOS_PER_MS);
+                    : (nanos)(strtod(time + (time[0] == '+'), nullptr) * (double)NANOS_PER_MS);
 
     assert_true(at != NANOS_NEVER);
     at += time[0] == '+' ? script->now : 0;

@@ -223,8 +223,8 @@ TEST(random_worlds)
 {
     const char *only = getenv("SEED");
 
-    if (only != NULL) {
-        run_seed(strtoull(only, NULL, 10));
+    if (only != nullptr) {
+        run_seed(strtoull(only, nullptr, 10));
         return;
     }
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {

@@ -90,7 +90,7 @@ TEST(clients_begin_to_probe_at_different_times)
 {
     struct client_settings settings = script_settings_probed(PROFILE_RESILIENT);
     struct outputs outputs;
-    nanos first[2] = {0};
+    nanos first[2] = {};
 
     settings.instances = 2;
     for (uint16_t client = 0; client < 2; client++) {

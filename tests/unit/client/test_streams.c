@@ -506,4 +506,4 @@ TEST(a_browser_leaves_a_closed_websocket_closed)
     assert_int_equal(streams_deadline(fixture->streams), NANOS_NEVER);
 }
 
-EACH_TEST(set_up, NULL)
+EACH_TEST(set_up, nullptr)

@@ -191,7 +191,7 @@ static void believe(const struct output *output)
 
     MUST(belief != node->belief);
     MUST(belief != BELIEF_PROBING || node->belief == BELIEF_FAILED);
-    MUST(output->belief.why != NULL);
+    MUST(output->belief.why != nullptr);
     node->belief = belief;
     node->failed += belief == BELIEF_FAILED;
     if (belief == BELIEF_FAILED && toy.held == output->node) {
@@ -328,7 +328,7 @@ static void end(struct toy_attempt *attempt, struct input input)
 
 static void pass_ends(void)
 {
-    for (struct alarm *alarm = alarms_take(&toy.ends, toy.now); alarm != NULL;
+    for (struct alarm *alarm = alarms_take(&toy.ends, toy.now); alarm != nullptr;
          alarm = alarms_take(&toy.ends, toy.now)) {
         struct toy_attempt *attempt = (void *)((char *)alarm - offsetof(struct toy_attempt, end));
         end(attempt, ending_of(attempt));

@@ -158,7 +158,7 @@ TEST(figures_that_order_all_runs_alike_count_once)
         total = compare_questions(questions, answers, 2);
         assert_int_equal(total.family, 2);
     }
-    questions[1].by_run = NULL;
+    questions[1].by_run = nullptr;
     total = compare_questions(questions, answers, 2);
     assert_int_equal(total.family, 2);
 }

@@ -195,11 +195,11 @@ static void print_row(const struct set *set, double factor, unsigned trials)
 TEST(the_table_of_the_manual)
 {
     const char *trials = getenv("TRIALS");
-    if (trials == NULL) {
+    if (trials == nullptr) {
         skip();
     }
     for (size_t i = 0; i <= 2 * NARROW + 1; i++) {
         const struct set *set = i / 2 < NARROW ? &narrow[i / 2] : &wide;
-        print_row(set, i % 2 == 0 ? 1.3 : 1, (unsigned)strtoul(trials, NULL, 10));
+        print_row(set, i % 2 == 0 ? 1.3 : 1, (unsigned)strtoul(trials, nullptr, 10));
     }
 }

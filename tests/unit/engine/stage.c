@@ -65,5 +65,5 @@ const struct event *stage_first(enum event_kind kind)
             return journal_at(&stage.journal, i);
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -27,7 +27,7 @@ int stage_run(struct world *world);
 /* Counts events in the journal of the run. */
 size_t stage_count(enum event_kind kind);
 size_t stage_count_ends(enum outcome outcome);
-/* Returns the first event of that kind, or NULL. */
+/* Returns the first event of that kind, or nullptr. */
 const struct event *stage_first(enum event_kind kind);
 
 #endif

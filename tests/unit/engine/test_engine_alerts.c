@@ -76,7 +76,7 @@ static const char dying_primary[] =
 
 TEST(invariant_36_one_alert_when_it_is_out_and_one_when_it_is_back)
 {
-    const struct event *alerts[2] = {NULL};
+    const struct event *alerts[2] = {nullptr};
 
     run(dying_primary, false);
     assert_int_equal(events(EVENT_ALERT, 0, alerts, 2), 2);
@@ -95,7 +95,7 @@ TEST(invariant_36_one_alert_when_it_is_out_and_one_when_it_is_back)
    back. */
 static void all_out_span(nanos *ret_from, nanos *ret_to)
 {
-    const struct event *beliefs[64] = {NULL};
+    const struct event *beliefs[64] = {nullptr};
     bool was_out[SCENARIO_CLIENTS_MAX] = {false};
     size_t count = events(EVENT_BELIEF, 0, beliefs, 64);
 
@@ -131,8 +131,8 @@ static bool is_trial(uint32_t request)
    callers are back once the alert is cleared. */
 TEST(invariant_36_the_status_is_what_execution_logs_show)
 {
-    const struct event *alerts[2] = {NULL};
-    const struct event *executed[4096] = {NULL};
+    const struct event *alerts[2] = {nullptr};
+    const struct event *executed[4096] = {nullptr};
     size_t served_again = 0;
     nanos out_from;
     nanos out_to;
@@ -156,7 +156,7 @@ TEST(invariant_36_the_status_is_what_execution_logs_show)
    ends in turn. */
 TEST(invariant_36_a_flapping_node_is_told_in_turn)
 {
-    const struct event *alerts[64] = {NULL};
+    const struct event *alerts[64] = {nullptr};
 
     run("name: case\nduration: 20s\ntraffic: {rate: 200/s}\nclient: {instances: 3}\n"
         "faults: [{at: 1s, flap: primary, every: 1s, down: 300ms, for: 10s}]\n",
@@ -171,7 +171,7 @@ TEST(invariant_36_a_flapping_node_is_told_in_turn)
 
 TEST(a_client_without_beliefs_alerts_nobody)
 {
-    const struct event *alerts[1] = {NULL};
+    const struct event *alerts[1] = {nullptr};
 
     run("name: case\nduration: 4s\nclient: {profile: none}\n"
         "faults: [{at: 1s, kill: primary, for: 1s}]\n",

@@ -8,7 +8,7 @@
 
 /* Says what a node answers to the question who leads; the answer takes its time. */
 struct voice {
-    const char *role; /* With NULL it never answers. */
+    const char *role; /* With nullptr it never answers. */
     nanos takes;
     nanos falls_silent; /* With 0 it never does. */
     uint16_t status;
@@ -46,7 +46,7 @@ static void toy_look_up(struct world *world, const struct world_lookup *lookup)
     (void)world;
     assert_string_equal(lookup->question->field, "role");
     toy.first_asked = toy.asked++ == 0 ? toy.agenda.now : toy.first_asked;
-    if (voice->role == NULL || silent) {
+    if (voice->role == nullptr || silent) {
         later(lookup->limit, (struct world_event){.kind = WORLD_EVENT_LOOKED_UP,
                                                   .node = lookup->node,
                                                   .looked_up = {.lookup = lookup->lookup}});
@@ -211,7 +211,7 @@ TEST(what_is_no_good_answer_does_not_count)
 
 TEST(a_node_that_never_answers_hinders_nobody)
 {
-    toy.voices[0].role = NULL;
+    toy.voices[0].role = nullptr;
     toy.voices[2].role = "leader";
     run();
     assert_int_equal(toy.hit, 2);
@@ -220,7 +220,7 @@ TEST(a_node_that_never_answers_hinders_nobody)
 /* Each node is compared with another field of its own answer. */
 TEST(same_as_another_field)
 {
-    stage.scenario.leader.is = NULL;
+    stage.scenario.leader.is = nullptr;
     stage.scenario.leader.same_as = "7"; /* The toy tells it as the value of that field. */
     toy.voices[1].role = "7";
     run();

@@ -25,7 +25,7 @@ static size_t answers(const struct event **ret, size_t max)
 
 static const struct event *answer_at(nanos at, uint16_t client, uint16_t node)
 {
-    const struct event *told[4096] = {NULL};
+    const struct event *told[4096] = {nullptr};
     size_t count = answers(told, 4096);
     for (size_t i = 0; i < count; i++) {
         if (told[i]->at == at && told[i]->status.client == client && told[i]->node == node) {
@@ -33,12 +33,12 @@ static const struct event *answer_at(nanos at, uint16_t client, uint16_t node)
         }
     }
     fail_msg("client %u did not tell of node %u at %.3f s", client, node, (double)at / 1e9);
-    return NULL;
+    return nullptr;
 }
 
 TEST(status_is_asked_each_second_of_traffic)
 {
-    const struct event *told[64] = {NULL};
+    const struct event *told[64] = {nullptr};
 
     run("name: case\nwarmup: 2s\nduration: 4s\ntraffic: {rate: 100/s}\n"
         "faults: [{at: 1500ms, kill: primary}]\n");
@@ -71,7 +71,7 @@ TEST(a_client_without_requests_knows_too)
 
 TEST(the_first_eight_clients_are_asked)
 {
-    const struct event *told[64] = {NULL};
+    const struct event *told[64] = {nullptr};
 
     run("name: case\nduration: 2s\nclient: {instances: 20}\ntraffic: {rate: 100/s}\n");
     assert_int_equal(answers(told, 64), 2 * 8 * 3);
@@ -81,7 +81,7 @@ TEST(the_first_eight_clients_are_asked)
 /* Only as many clients are asked as have 512 nodes together. */
 TEST(fewer_are_asked_about_many_nodes)
 {
-    const struct event *told[2048] = {NULL};
+    const struct event *told[2048] = {nullptr};
 
     run("name: case\nduration: 2s\nnodes: 200\nclient: {instances: 20}\ntraffic: {rate: 10/s}\n");
     assert_int_equal(answers(told, 2048), 2 * 2 * 200);
@@ -89,7 +89,7 @@ TEST(fewer_are_asked_about_many_nodes)
 
 TEST(the_control_has_nothing_to_tell)
 {
-    const struct event *told[1] = {NULL};
+    const struct event *told[1] = {nullptr};
 
     run("name: case\nduration: 2s\nclient: {profile: none}\ntraffic: {rate: 10/s}\n");
     assert_int_equal(answers(told, 1), 0);

@@ -12,13 +12,13 @@ static inline void check_value(struct figure actual, int64_t expected, const cha
     _assert_int_equal((LargestIntegralType)actual.value, (LargestIntegralType)expected, file, line);
 }
 
-/* why NULL: recovered, by that time. */
+/* why nullptr: recovered, by that time. */
 static inline void check_recovery(const struct disturbance *disturbance, nanos switchover,
                                   const char *why, const char *file, int line)
 {
-    _assert_int_equal(disturbance->recovered, why == NULL, file, line);
-    if (why == NULL) {
-        _assert_int_equal(disturbance->unrecovered_why == NULL, true, file, line);
+    _assert_int_equal(disturbance->recovered, why == nullptr, file, line);
+    if (why == nullptr) {
+        _assert_int_equal(disturbance->unrecovered_why == nullptr, true, file, line);
         check_value(disturbance->figures[METRIC_SWITCHOVER], switchover, file, line);
     } else {
         _assert_string_equal(disturbance->unrecovered_why, why, file, line);
@@ -31,7 +31,7 @@ static inline void check_recovery(const struct disturbance *disturbance, nanos s
 #define ASSERT_ABSENT(actual)          assert_int_equal((actual).state, FIGURE_ABSENT)
 #define ASSERT_NEVER(actual)           assert_int_equal((actual).state, FIGURE_UNRECOVERED)
 #define ASSERT_RECOVERED(disturbance, switchover)                                                  \
-    check_recovery((disturbance), (switchover), NULL, __FILE__, __LINE__)
+    check_recovery((disturbance), (switchover), nullptr, __FILE__, __LINE__)
 #define ASSERT_UNRECOVERED(disturbance, why)                                                       \
     check_recovery((disturbance), 0, (why), __FILE__, __LINE__)
 

@@ -29,10 +29,10 @@ TEST(an_entry_says_what_is_right)
         enum body_judgement body;
         enum fate fate;
     } cases[] = {
-        {NULL, 200, BODY_UNJUDGED, SERVED},      {NULL, 204, BODY_UNJUDGED, SERVED},
-        {NULL, 302, BODY_UNJUDGED, FAILED},      {NULL, 304, BODY_UNJUDGED, FAILED},
-        {NULL, 404, BODY_UNJUDGED, ANSWERED},    {NULL, 429, BODY_UNJUDGED, ANSWERED},
-        {NULL, 503, BODY_UNJUDGED, FAILED},      {&ok_only, 200, BODY_UNJUDGED, SERVED},
+        {nullptr, 200, BODY_UNJUDGED, SERVED},   {nullptr, 204, BODY_UNJUDGED, SERVED},
+        {nullptr, 302, BODY_UNJUDGED, FAILED},   {nullptr, 304, BODY_UNJUDGED, FAILED},
+        {nullptr, 404, BODY_UNJUDGED, ANSWERED}, {nullptr, 429, BODY_UNJUDGED, ANSWERED},
+        {nullptr, 503, BODY_UNJUDGED, FAILED},   {&ok_only, 200, BODY_UNJUDGED, SERVED},
         {&ok_only, 204, BODY_UNJUDGED, FAILED},  {&ok_only, 302, BODY_UNJUDGED, FAILED},
         {&ok_only, 404, BODY_UNJUDGED, FAILED},  {&missing, 404, BODY_UNJUDGED, SERVED},
         {&missing, 200, BODY_UNJUDGED, FAILED},  {&moved, 307, BODY_UNJUDGED, SERVED},
@@ -47,7 +47,7 @@ TEST(an_entry_says_what_is_right)
 
         builder_init(200, 1 * S);
         rule.answer.body = cases[i].body;
-        if (cases[i].right != NULL) {
+        if (cases[i].right != nullptr) {
             builder.mix[MIX_GET].right = *cases[i].right;
         }
         builder_request(0, MIX_GET, &rule);
@@ -66,10 +66,10 @@ TEST(what_is_not_right_disturbs)
         unsigned also;
         int64_t answered, failed, unavoidable;
     } cases[] = {
-        {NULL, 0, 400, 0, 0},
+        {nullptr, 0, 400, 0, 0},
         {&ok_only, 0, 0, 400, 0},
         {&ok_only, 1 << BACKUP_1 | 1 << BACKUP_2, 0, 0, 400},
-        {NULL, 1 << BACKUP_1 | 1 << BACKUP_2, 400, 0, 0},
+        {nullptr, 1 << BACKUP_1 | 1 << BACKUP_2, 400, 0, 0},
         {&missing, 1 << BACKUP_1 | 1 << BACKUP_2, 0, 1600, 0},
     };
 
@@ -86,7 +86,7 @@ TEST(what_is_not_right_disturbs)
         if (cases[i].also != 0) {
             builder_fault(FAULT_KILL, cases[i].also, 2 * S, 4 * S);
         }
-        if (cases[i].right != NULL) {
+        if (cases[i].right != nullptr) {
             builder.mix[MIX_GET].right = *cases[i].right;
         }
         builder_traffic();

@@ -37,7 +37,7 @@ static struct rule rule_of(const struct answer *answer, nanos from, nanos to)
 static const struct answer_change *only_change(const struct measurement *measured)
 {
     assert_true(measured->answer_change_count <= 1);
-    return measured->answer_change_count == 0 ? NULL : measured->answer_changes;
+    return measured->answer_change_count == 0 ? nullptr : measured->answer_changes;
 }
 
 /* From 2 s to `until` everybody gets `then`; of all others every so many-th gets `honest`. */
@@ -45,7 +45,7 @@ struct run {
     const struct answer usual, then, honest;
     nanos until;
     uint32_t every;
-    const char *found; /* NULL: nothing to tell */
+    const char *found; /* nullptr: nothing to tell */
     const char *instead_of;
 };
 
@@ -66,7 +66,7 @@ static void check(const struct run *run)
     builder_traffic();
     const struct answer_change *change = only_change(builder_measure());
 
-    if (run->found == NULL) {
+    if (run->found == nullptr) {
         assert_null(change);
     } else {
         assert_non_null(change);
@@ -87,7 +87,7 @@ TEST(another_status_is_told)
         {json, missing, none, 2200 * MS, 0, "404", "200"},  /* ten of them, then all is well */
         {json, missing, missing, 10 * S, 10, "404", "200"}, /* one in ten was missing before */
         {json, {429, ANSWER_TOLD, JSON, 30}, none, 10 * S, 0, "429", "200"},
-        {json, {204, ANSWER_TOLD | ANSWER_HOLLOW, NULL, 0}, none, 10 * S, 0, "204", "200"},
+        {json, {204, ANSWER_TOLD | ANSWER_HOLLOW, nullptr, 0}, none, 10 * S, 0, "204", "200"},
         {only_status, {.status = 401}, none, 10 * S, 0, "401", "200"},
         {{201, ANSWER_TOLD, JSON, 90}, json, none, 10 * S, 0, "200", "201"},
     };
@@ -104,10 +104,16 @@ TEST(another_body_is_told)
     const struct run runs[] = {
         {json, {200, ANSWER_TOLD | ANSWER_HOLLOW, JSON, 2}, none, 10 * S, 0, little, "200"},
         {json, {200, ANSWER_TOLD, JSON, 89}, none, 10 * S, 0, little, "200"},
-        {only_status, {200, ANSWER_HOLLOW, NULL, 0}, none, 10 * S, 0, little, "200"},
+        {only_status, {200, ANSWER_HOLLOW, nullptr, 0}, none, 10 * S, 0, little, "200"},
         {json, {200, ANSWER_TOLD, HTML, 900}, none, 10 * S, 0, "200 " HTML, "200 " JSON},
         {json, {200, ANSWER_TOLD, HTML, 900}, missing, 3 * S, 20, "200 " HTML, "200 " JSON},
-        {json, {200, ANSWER_TOLD, NULL, 900}, none, 10 * S, 0, "200 without a type", "200 " JSON},
+        {json,
+         {200, ANSWER_TOLD, nullptr, 900},
+         none,
+         10 * S,
+         0,
+         "200 without a type",
+         "200 " JSON},
     };
 
     for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++) {
@@ -120,16 +126,17 @@ TEST(honest_answers_are_left_alone)
     static const struct answer empty = {200, ANSWER_TOLD | ANSWER_HOLLOW, JSON, 2};
     static const struct answer packed = {200, ANSWER_TOLD | ANSWER_ENCODED, JSON, 60};
     const struct run runs[] = {
-        {json, none, none, 0, 0, NULL, NULL},
-        {json, none, missing, 0, 10, NULL, NULL},
-        {json, none, missing, 0, 100, NULL, NULL},
-        {json, none, missing, 0, 300, NULL, NULL},       /* one before, one since */
-        {json, missing, none, 2020 * MS, 0, NULL, NULL}, /* one alone, and none before */
-        {json, none, empty, 0, 7, NULL, NULL},           /* searches without a result */
-        {json, {200, ANSWER_TOLD, JSON, 90}, none, 10 * S, 0, NULL, NULL}, /* shorter, and right */
-        {json, packed, none, 10 * S, 0, NULL, NULL},
-        {missing, json, none, 10 * S, 0, NULL, NULL}, /* it has come into being */
-        {empty, json, none, 10 * S, 0, NULL, NULL},
+        {json, none, none, 0, 0, nullptr, nullptr},
+        {json, none, missing, 0, 10, nullptr, nullptr},
+        {json, none, missing, 0, 100, nullptr, nullptr},
+        {json, none, missing, 0, 300, nullptr, nullptr},       /* one before, one since */
+        {json, missing, none, 2020 * MS, 0, nullptr, nullptr}, /* one alone, and none before */
+        {json, none, empty, 0, 7, nullptr, nullptr},           /* searches without a result */
+        {json, {200, ANSWER_TOLD, JSON, 90}, none, 10 * S, 0, nullptr, nullptr}, /* shorter, and
+                                                                                    right */
+        {json, packed, none, 10 * S, 0, nullptr, nullptr},
+        {missing, json, none, 10 * S, 0, nullptr, nullptr}, /* it has come into being */
+        {empty, json, none, 10 * S, 0, nullptr, nullptr},
     };
 
     for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++) {
@@ -179,8 +186,8 @@ TEST(each_entry_is_for_itself)
         }
         const struct answer_change *change = only_change(builder_measure());
 
-        assert_int_equal(change == NULL, given);
-        assert_true(change == NULL || (change->mix == MIX_POST && change->count == 200));
+        assert_int_equal(change == nullptr, given);
+        assert_true(change == nullptr || (change->mix == MIX_POST && change->count == 200));
     }
 }
 
@@ -204,8 +211,8 @@ TEST(an_entry_without_2xx_served_nobody)
         }
         const struct answer_change *change = only_change(builder_measure());
 
-        assert_int_equal(change != NULL, cases[i].is_told);
-        if (change != NULL) {
+        assert_int_equal(change != nullptr, cases[i].is_told);
+        if (change != nullptr) {
             assert_null(change->usual);
             assert_string_equal(change->found, "404");
             assert_int_equal(change->mix, MIX_POST);

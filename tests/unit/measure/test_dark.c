@@ -25,31 +25,31 @@ TEST(which_faults_make_it_dark)
 {
     const char *get_path = "/api/raft/status"; /* of the builder's GET entry */
 
-    assert_true(is_excused(FAULT_KILL, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_TERMINATE, NULL, 0, MIX_POST));
-    assert_true(is_excused(FAULT_PAUSE, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_REFUSE, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_HANG, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_STALL, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_TRUNCATE, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_GRAY, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_RESPOND, NULL, 503, MIX_GET));
-    assert_false(is_excused(FAULT_RESPOND, NULL, 404, MIX_GET));
+    assert_true(is_excused(FAULT_KILL, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_TERMINATE, nullptr, 0, MIX_POST));
+    assert_true(is_excused(FAULT_PAUSE, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_REFUSE, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_HANG, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_STALL, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_TRUNCATE, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_GRAY, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_RESPOND, nullptr, 503, MIX_GET));
+    assert_false(is_excused(FAULT_RESPOND, nullptr, 404, MIX_GET));
     assert_true(is_excused(FAULT_RESPOND, get_path, 500, MIX_GET));
     assert_false(is_excused(FAULT_RESPOND, get_path, 500, MIX_POST));
-    assert_false(is_excused(FAULT_WRONG_ROLE, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_WRONG_ROLE, NULL, 0, MIX_POST));
-    assert_false(is_excused(FAULT_SLOW, NULL, 0, MIX_GET));
-    assert_false(is_excused(FAULT_TRICKLE, NULL, 0, MIX_GET));
-    assert_false(is_excused(FAULT_UNHEALTHY, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_FLAP, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_RESET, NULL, 0, MIX_GET));
-    assert_true(is_excused(FAULT_BLACKHOLE, NULL, 0, MIX_POST));
-    assert_false(is_excused(FAULT_DELAY, NULL, 0, MIX_GET));
-    assert_false(is_excused(FAULT_THROTTLE, NULL, 0, MIX_GET));
-    assert_false(is_excused(FAULT_CORRUPT, NULL, 0, MIX_GET));
-    assert_false(is_excused(FAULT_SLOW_CLOSE, NULL, 0, MIX_GET));
-    assert_false(is_excused(FAULT_PARTITION, NULL, 0, MIX_GET));
+    assert_false(is_excused(FAULT_WRONG_ROLE, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_WRONG_ROLE, nullptr, 0, MIX_POST));
+    assert_false(is_excused(FAULT_SLOW, nullptr, 0, MIX_GET));
+    assert_false(is_excused(FAULT_TRICKLE, nullptr, 0, MIX_GET));
+    assert_false(is_excused(FAULT_UNHEALTHY, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_FLAP, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_RESET, nullptr, 0, MIX_GET));
+    assert_true(is_excused(FAULT_BLACKHOLE, nullptr, 0, MIX_POST));
+    assert_false(is_excused(FAULT_DELAY, nullptr, 0, MIX_GET));
+    assert_false(is_excused(FAULT_THROTTLE, nullptr, 0, MIX_GET));
+    assert_false(is_excused(FAULT_CORRUPT, nullptr, 0, MIX_GET));
+    assert_false(is_excused(FAULT_SLOW_CLOSE, nullptr, 0, MIX_GET));
+    assert_false(is_excused(FAULT_PARTITION, nullptr, 0, MIX_GET));
 }
 
 /* What lets one connection, or the beginning of each, through leaves no node in the dark. */

@@ -58,12 +58,12 @@ TEST(a_late_return_belongs_to_the_phase_that_waits)
 {
     builder_init(200, 10 * S);
     builder_fault(FAULT_FLAP, 1 << PRIMARY, 2 * S, NANOS_NEVER);
-    fault_event(EVENT_FAULT_PLANNED, 3 * S, NULL);
+    fault_event(EVENT_FAULT_PLANNED, 3 * S, nullptr);
     fault_event(EVENT_FAULT_FAILED, 3 * S, "the node was down already");
-    fault_event(EVENT_FAULT_CLEARED, 3500 * MS, NULL);
-    fault_event(EVENT_FAULT_PLANNED, 4 * S, NULL);
-    fault_event(EVENT_FAULT_APPLIED, 4 * S, NULL);
-    fault_event(EVENT_FAULT_EFFECTIVE, 4 * S + 1, NULL);
+    fault_event(EVENT_FAULT_CLEARED, 3500 * MS, nullptr);
+    fault_event(EVENT_FAULT_PLANNED, 4 * S, nullptr);
+    fault_event(EVENT_FAULT_APPLIED, 4 * S, nullptr);
+    fault_event(EVENT_FAULT_EFFECTIVE, 4 * S + 1, nullptr);
     fault_event(EVENT_FAULT_FAILED, 5 * S, "it did not come back");
     builder_traffic();
     const struct measurement *measured = builder_measure();
@@ -87,12 +87,12 @@ TEST(the_onset_is_that_of_what_the_phase_does)
         builder_init(200, 10 * S);
         builder_fault(FAULT_FLAP, 1 << PRIMARY, 2 * S, 3 * S);
         builder.faults[0].parameters.how = pause ? FLAP_PAUSE : FLAP_KILL;
-        fault_event(EVENT_FAULT_PLANNED, 5 * S, NULL);
-        fault_event(EVENT_FAULT_APPLIED, 5 * S, NULL);
-        fault_event(EVENT_FAULT_PLANNED, 7 * S, NULL);
-        fault_event(EVENT_FAULT_APPLIED, 7 * S, NULL);
-        fault_event(EVENT_FAULT_EFFECTIVE, 5 * S + 3 * MS, NULL);
-        fault_event(EVENT_FAULT_EFFECTIVE, 7 * S + 4 * MS, NULL);
+        fault_event(EVENT_FAULT_PLANNED, 5 * S, nullptr);
+        fault_event(EVENT_FAULT_APPLIED, 5 * S, nullptr);
+        fault_event(EVENT_FAULT_PLANNED, 7 * S, nullptr);
+        fault_event(EVENT_FAULT_APPLIED, 7 * S, nullptr);
+        fault_event(EVENT_FAULT_EFFECTIVE, 5 * S + 3 * MS, nullptr);
+        fault_event(EVENT_FAULT_EFFECTIVE, 7 * S + 4 * MS, nullptr);
         builder_traffic();
         const struct measurement *measured = builder_measure();
 
@@ -107,9 +107,9 @@ TEST(lateness_stays_with_its_phase)
 {
     builder_init(200, 12 * S);
     builder_fault(FAULT_FLAP, 1 << PRIMARY, 2 * S, 3500 * MS);
-    fault_event(EVENT_FAULT_PLANNED, 6 * S, NULL);
-    fault_event(EVENT_FAULT_APPLIED, 6 * S + 7 * MS, NULL);
-    fault_event(EVENT_FAULT_CLEARED, 8 * S, NULL);
+    fault_event(EVENT_FAULT_PLANNED, 6 * S, nullptr);
+    fault_event(EVENT_FAULT_APPLIED, 6 * S + 7 * MS, nullptr);
+    fault_event(EVENT_FAULT_CLEARED, 8 * S, nullptr);
     builder_apply(0, 1 << PRIMARY, 10 * S, 11500 * MS);
     for (nanos at = 2 * S; at < 12 * S; at += 4 * S) {
         builder_answer(at, at + 2 * S, BACKUP_1, 2 * MS);

@@ -25,7 +25,7 @@ static bool is_queued(nanos wait_step, nanos starving_step)
             .due = i * S, .ended = i * S + repetitions[i].wait, .success = true};
     }
     measure_page_find_queue(&state);
-    return measured.page.queued != NULL;
+    return measured.page.queued != nullptr;
 }
 
 TEST(waits_that_grow_are_a_queue)

@@ -192,7 +192,7 @@ TEST(lateness_is_summed_up)
 
 TEST(the_timeline_adds_up)
 {
-    uint32_t totals[4] = {0};
+    uint32_t totals[4] = {};
 
     builder_init(200, 2050 * MS);
     builder_answer(500 * MS, 600 * MS, BACKUP_1, 700 * MS);
@@ -226,7 +226,7 @@ static const struct mark *find_mark(const struct measurement *measured, nanos at
             return &measured->marks[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Latency cells are quarters of octaves: 2 ms lies in [1.835008 ms, 2.097152 ms). */

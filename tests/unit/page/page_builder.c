@@ -12,7 +12,7 @@ void begin(void)
 
 void tell(nanos at, uint16_t node, struct page_facts facts)
 {
-    facts.text = facts.text != NULL ? facts.text : "so it was";
+    facts.text = facts.text != nullptr ? facts.text : "so it was";
     builder_event(
         (struct event){.at = at, .node = node, .kind = EVENT_CLIENT, .program = {.page = facts}});
 }

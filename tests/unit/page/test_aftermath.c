@@ -33,7 +33,7 @@ static bool is_missed(enum metric metric, int64_t at_most, nanos count, nanos wa
     builder.scenario.expectation_count = 2;
     struct run_result run = {.measurement = *builder_measure()};
     verdict_run(&builder.arena, &builder.scenario, &builder.journal, &run);
-    builder.scenario.expectations = NULL;
+    builder.scenario.expectations = nullptr;
     assert_true(run.verdict == VERDICT_PASS ||
                 reason_list_has(&run.reasons, REASON_UNBOUNDED_HARM));
     return run.verdict != VERDICT_PASS;
@@ -93,7 +93,7 @@ static bool is_budget_proved(enum metric metric, bool is_second_harmed)
     builder.scenario.expectation_count = 2;
     struct run_result run = {.measurement = *builder_measure()};
     verdict_run(&builder.arena, &builder.scenario, &builder.journal, &run);
-    builder.scenario.expectations = NULL;
+    builder.scenario.expectations = nullptr;
     assert_true(run.verdict == VERDICT_PASS || reason_list_has(&run.reasons, REASON_NOT_MEASURED));
     return run.verdict == VERDICT_PASS;
 }

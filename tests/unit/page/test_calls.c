@@ -244,7 +244,7 @@ TEST(one_of_the_questions_to_a_path_may_be_refused_or_empty_by_itself)
             facts.question = 1 + k % 2;
             tell(at, BACKUP_1, facts);
         }
-        assert_int_equal(builder_measure()->page.emptied != NULL, i < 2);
+        assert_int_equal(builder_measure()->page.emptied != nullptr, i < 2);
     }
 }
 
@@ -270,7 +270,7 @@ TEST(one_failure_is_enough_if_the_call_had_no_answer_under_that_fault)
         sign(5 * S, PAGE_UNANSWERED);
         sign(5500 * MS, PAGE_ACCEPTED); /* This answers another question to the path. */
         tell(answered, NODE_NONE, (struct page_facts){.sign = PAGE_ACCEPTED, .span = S});
-        assert_int_equal(builder_measure()->page.unanswered != NULL, answered > 7 * S);
+        assert_int_equal(builder_measure()->page.unanswered != nullptr, answered > 7 * S);
     }
 }
 
@@ -306,7 +306,7 @@ TEST(so_is_one_that_was_under_way_when_the_fault_came)
              (struct page_facts){.sign = PAGE_UNANSWERED, .span = 3 * S + 5 * MS});
         tell(7 * S, NODE_NONE,
              (struct page_facts){.sign = PAGE_ACCEPTED, .span = is_made_good ? 4 * S : 0});
-        assert_int_equal(builder_measure()->page.unanswered == NULL, is_made_good);
+        assert_int_equal(builder_measure()->page.unanswered == nullptr, is_made_good);
     }
 }
 

@@ -100,7 +100,7 @@ TEST(a_reload_that_happens_to_end_dark_time_is_no_pass)
     assert_verdict(METRIC_PAGE_BROKEN, RATIO_ONE / 2, VERDICT_PASS, REASONS);
     builder.scenario.client.page.changes = "#figure";
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
-    builder.scenario.client.page.changes = NULL;
+    builder.scenario.client.page.changes = nullptr;
     sign(5200 * MS, PAGE_RELOADED);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }

@@ -55,7 +55,7 @@ TEST(a_fault_that_takes_the_leader_away_spares_no_call)
         builder.faults[fault].target = is_leader ? TARGET_LEADER : builder.faults[fault].target;
         repetition(1 * S, 1100 * MS, BACKUP_1);
         repetition(4 * S, 4100 * MS, BACKUP_1);
-        assert_int_equal(builder_measure()->page.spared == NULL, is_leader);
+        assert_int_equal(builder_measure()->page.spared == nullptr, is_leader);
     }
 }
 

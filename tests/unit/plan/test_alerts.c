@@ -156,7 +156,7 @@ TEST(what_is_over_must_be_asked_for_first)
 {
     assert_true(believe(1 * S, A, 0, BELIEF_FAILED));
     assert_false(believe(2 * S, A, 0, BELIEF_HEALTHY));
-    assert_true(call_aborts(believe_past_the_deadline, NULL));
+    assert_true(call_aborts(believe_past_the_deadline, nullptr));
 }
 
-EACH_TEST(set_up, NULL)
+EACH_TEST(set_up, nullptr)

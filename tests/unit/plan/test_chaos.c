@@ -210,7 +210,7 @@ TEST(nodes_have_time_to_return)
 
     trial.scenario = scenario_of(crowded);
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        nanos free_at[4] = {0};
+        nanos free_at[4] = {};
         trial_draw(&trial, seed);
         for (size_t i = 0; i < drawn_count(&trial); i++) {
             const struct fault *fault = drawn(&trial, i);
@@ -226,7 +226,7 @@ TEST(nodes_have_time_to_return)
 TEST(no_stretch_is_left_out_where_there_is_room)
 {
     struct trial trial;
-    size_t hits[3] = {0};
+    size_t hits[3] = {};
 
     trial.scenario = scenario_of(roomy);
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
@@ -355,7 +355,8 @@ TEST(parameters_are_such_as_a_scenario_may_say)
     for (uint64_t seed = 0; seed < SEEDS / 10; seed++) {
         struct trial written;
         trial_draw(&trial, seed);
-        written.scenario = scenario_of(scenario_write(&test_arena, trial.resolved, NULL, NULL));
+        written.scenario =
+            scenario_of(scenario_write(&test_arena, trial.resolved, nullptr, nullptr));
         trial_draw(&written, seed);
         assert_true(same_schedule(trial.resolved, written.resolved));
     }
@@ -376,12 +377,12 @@ static void see(struct variety *variety, uint64_t value)
 TEST(parameters_vary)
 {
     struct trial trial;
-    struct variety status = {0};
-    struct variety by = {0};
-    struct variety rate = {0};
-    struct variety bytes = {0};
-    struct variety share = {0};
-    struct variety direction = {0};
+    struct variety status = {};
+    struct variety by = {};
+    struct variety rate = {};
+    struct variety bytes = {};
+    struct variety share = {};
+    struct variety direction = {};
 
     trial.scenario = scenario_of(every_kind);
     for (uint64_t seed = 0; seed < SEEDS; seed++) {

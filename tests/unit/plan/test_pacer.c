@@ -150,7 +150,7 @@ TEST(callers_give_up_by_ratio_and_seed)
     struct pacer pacer;
     struct pacer again;
     uint32_t request = 0;
-    uint16_t mix[3] = {0};
+    uint16_t mix[3] = {};
     uint32_t count = 0;
 
     pacer_init(&plain, &scenario, 7);
@@ -197,7 +197,7 @@ TEST(rotating_addresses_are_put_off_by_one_request_at_most)
     struct scenario_node node = {.name = "a", .kind = NODE_EXTERNAL};
     struct scenario scenario = scenario_of(400 * 1000000ULL, 0, NANOS_PER_S);
     struct pacer pacer;
-    uint32_t last[4] = {0};
+    uint32_t last[4] = {};
     uint32_t widest = 0;
 
     scenario.nodes = &node;

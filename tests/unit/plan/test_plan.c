@@ -117,7 +117,7 @@ TEST(a_flap_without_for_ends_with_the_traffic)
 
 TEST(no_faults_no_steps)
 {
-    struct scenario scenario = scenario_of(NULL, 0);
+    struct scenario scenario = scenario_of(nullptr, 0);
     struct plan plan;
 
     plan_make(&plan, &test_arena, &scenario, 1);
@@ -197,7 +197,7 @@ TEST(targets_that_are_not_random)
         {0, 6, TARGET_OTHERS, 3, {0, 1, 2, 4, 5, 6}},
         {0, 6, TARGET_OTHERS, NODE_NONE, {1, 2, 3, 4, 5, 6}},
     };
-    struct scenario scenario = scenario_of(NULL, 0);
+    struct scenario scenario = scenario_of(nullptr, 0);
     struct prng prng;
 
     prng_init(&prng, 1, PRNG_STREAM_TARGETS);
@@ -215,7 +215,7 @@ static void check_random_targets(enum target_kind target, size_t node_count, siz
 {
     struct scenario scenario = {.node_count = node_count, .process_count = node_count};
     struct fault fault = {.target = target};
-    unsigned drawn[NODES] = {0};
+    unsigned drawn[NODES] = {};
     struct prng prng;
 
     prng_init(&prng, 7, PRNG_STREAM_TARGETS);

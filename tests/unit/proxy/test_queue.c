@@ -7,7 +7,7 @@
 
 static void expect_due(const struct queue *queue, nanos now, const char *text)
 {
-    const void *data = NULL;
+    const void *data = nullptr;
     size_t size = queue_due(queue, now, &data);
 
     assert_int_equal(size, strlen(text));
@@ -18,7 +18,7 @@ static void expect_due(const struct queue *queue, nanos now, const char *text)
 
 TEST(empty)
 {
-    struct queue queue = {0};
+    struct queue queue = {};
 
     expect_due(&queue, NANOS_NEVER, "");
     assert_int_equal(queue_next(&queue), NANOS_NEVER);
@@ -29,7 +29,7 @@ TEST(empty)
 
 TEST(nothing_leaves_before_it_is_due)
 {
-    struct queue queue = {0};
+    struct queue queue = {};
 
     queue_push(&queue, 10, "first", 5);
     queue_push(&queue, 10, "second", 6);
@@ -49,7 +49,7 @@ TEST(nothing_leaves_before_it_is_due)
 
 TEST(parts_leave_in_order)
 {
-    struct queue queue = {0};
+    struct queue queue = {};
 
     queue_push(&queue, 1, "abcdef", 6);
     queue_sent(&queue, 2);
@@ -65,7 +65,7 @@ TEST(parts_leave_in_order)
 
 TEST(bytes_count_what_a_chunk_costs)
 {
-    struct queue queue = {0};
+    struct queue queue = {};
 
     for (int i = 0; i < 100; i++) {
         queue_push(&queue, i, "x", 1);

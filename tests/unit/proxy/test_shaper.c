@@ -26,7 +26,7 @@ static struct shaper shaper_with(enum proxy_direction direction, struct grip *gr
 
 TEST(without_fault_all_passes)
 {
-    struct shaper shaper = shaper_with(PROXY_OUT, NULL);
+    struct shaper shaper = shaper_with(PROXY_OUT, nullptr);
     unsigned char data[] = "data";
 
     assert_true(shaper.shape.plain);
@@ -109,11 +109,11 @@ TEST(delay_is_of_answers_and_keeps_order)
     fault.order.jitter = 30;
     in = shaper_with(PROXY_IN, &grip);
     out = shaper_with(PROXY_OUT, &grip);
-    assert_int_equal(shaper_take(&in, 5, NULL, 0), 5);
+    assert_int_equal(shaper_take(&in, 5, nullptr, 0), 5);
     assert_int_equal(fault.hits, 0);
     /* They are too far apart to wait for each other. */
     for (nanos now = 0; now < 100000; now += 100) {
-        nanos due = shaper_take(&out, now, NULL, 0);
+        nanos due = shaper_take(&out, now, nullptr, 0);
 
         assert_true(due >= last && due >= now + 70 && due <= now + 130);
         low = nanos_min(low, due - now);
@@ -122,9 +122,10 @@ TEST(delay_is_of_answers_and_keeps_order)
     }
     assert_true(low == 70 && high == 130);
     assert_int_equal(fault.hits, 1);
-    shaper_follow(&out, NULL, 0); /* New bytes are not delayed, but stay behind those that were. */
-    assert_int_equal(shaper_take(&out, last - 10, NULL, 0), last);
-    assert_int_equal(shaper_take(&out, last + 10, NULL, 0), last + 10);
+    shaper_follow(&out, nullptr,
+                  0); /* New bytes are not delayed, but stay behind those that were. */
+    assert_int_equal(shaper_take(&out, last - 10, nullptr, 0), last);
+    assert_int_equal(shaper_take(&out, last + 10, nullptr, 0), last + 10);
 }
 
 TEST(jitter_beyond_the_delay_never_sends_before_now)
@@ -137,7 +138,7 @@ TEST(jitter_beyond_the_delay_never_sends_before_now)
     fault.order.jitter = 50;
     shaper = shaper_with(PROXY_OUT, &grip);
     for (nanos now = 0; now < 1000; now++) {
-        assert_true(shaper_take(&shaper, now, NULL, 0) >= now);
+        assert_true(shaper_take(&shaper, now, nullptr, 0) >= now);
     }
 }
 
@@ -153,10 +154,10 @@ TEST(throttle_waits_and_touches_only_who_waits)
     answer = shaper_ask(&shaper, 0);
     assert_int_equal(answer.way, SHAPER_PASS);
     assert_int_equal(answer.bytes, 1000);
-    (void)shaper_take(&shaper, 0, NULL, 0);
+    (void)shaper_take(&shaper, 0, nullptr, 0);
     assert_int_equal(fault.hits, 0);
     for (uint64_t left = 1000; left > 0; left -= 250) {
-        unsigned char data[250] = {0};
+        unsigned char data[250] = {};
 
         (void)shaper_take(&shaper, 0, data, sizeof data);
     }
@@ -192,7 +193,7 @@ TEST(throttle_touches_at_any_speed)
                 continue;
             }
             uint64_t bytes = answer.bytes < left ? answer.bytes : left;
-            (void)shaper_take(&shaper, now, NULL, (size_t)bytes);
+            (void)shaper_take(&shaper, now, nullptr, (size_t)bytes);
             left -= bytes;
             reads++;
         }
@@ -206,11 +207,11 @@ TEST(reset_counts_from_its_beginning)
 {
     struct wire_fault fault = fault_of(1, PROXY_FAULT_RESET);
     struct grip grip = {.fault = &fault, .from_bytes = 50};
-    unsigned char data[100] = {0};
+    unsigned char data[100] = {};
     struct shaper shaper;
 
     fault.order.after_bytes = 30;
-    shaper = shaper_with(PROXY_OUT, NULL);
+    shaper = shaper_with(PROXY_OUT, nullptr);
     (void)shaper_take(&shaper, 0, data, 50);
     shaper_follow(&shaper, &grip, 0);
     assert_int_equal(shaper_ask(&shaper, 0).bytes, 30);
@@ -243,7 +244,7 @@ TEST(corrupt_flips_one_bit_a_byte)
     struct wire_fault fault = fault_of(1, PROXY_FAULT_CORRUPT);
     struct grip grip = {.fault = &fault};
     struct shaper shaper;
-    unsigned char data[10000] = {0};
+    unsigned char data[10000] = {};
     size_t changed = 0;
 
     shaper = shaper_with(PROXY_OUT, &grip);
@@ -273,12 +274,12 @@ TEST(slow_close_holds_ends_both_ways_and_touches_no_byte)
         shaper = shaper_with(directions[i], &grip);
         assert_true(shaper.shape.plain);
         assert_int_equal(shaper_take(&shaper, 7, data, 4), 7);
-        assert_int_equal(shaper_take(&shaper, 8, NULL, 0), 8);
+        assert_int_equal(shaper_take(&shaper, 8, nullptr, 0), 8);
         assert_int_equal(fault.hits, 0);
         assert_int_equal(shaper_hold(&shaper, 8), 108);
         assert_int_equal(shaper_hold(&shaper, 8), 108);
         assert_int_equal(fault.hits, 1);
-        shaper_follow(&shaper, NULL, 0);
+        shaper_follow(&shaper, nullptr, 0);
         assert_int_equal(shaper_hold(&shaper, 8), 0);
     }
 }
@@ -295,7 +296,7 @@ TEST(slow_close_leaves_other_faults_their_bytes)
     delay.order.by = 30;
     shaper = shaper_with(PROXY_OUT, &first);
     assert_false(shaper.shape.plain);
-    assert_int_equal(shaper_hold(&shaper, shaper_take(&shaper, 0, NULL, 0)), 130);
+    assert_int_equal(shaper_hold(&shaper, shaper_take(&shaper, 0, nullptr, 0)), 130);
 }
 
 TEST(of_one_kind_the_last_wins)
@@ -309,9 +310,9 @@ TEST(of_one_kind_the_last_wins)
     old.order.by = 10;
     new.order.by = 20;
     shaper = shaper_with(PROXY_OUT, &first);
-    assert_int_equal(shaper_take(&shaper, 0, NULL, 0), 20);
+    assert_int_equal(shaper_take(&shaper, 0, nullptr, 0), 20);
     assert_true(old.hits == 0 && new.hits == 1);
-    first.next = NULL;
+    first.next = nullptr;
     shaper_follow(&shaper, &first, 0);
-    assert_int_equal(shaper_take(&shaper, 100, NULL, 0), 110);
+    assert_int_equal(shaper_take(&shaper, 100, nullptr, 0), 110);
 }

@@ -5,7 +5,6 @@
 
 #include "base/nanos.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define DEEDS_MAX 128

@@ -28,7 +28,7 @@ static struct deed invoked(nanos now, const char *what, const char *value)
 static bool is_linearizable(const char *path)
 {
     struct deed deeds[DEEDS_MAX] = {{0}};
-    size_t deed_of[PROCESSES_MAX] = {0};
+    size_t deed_of[PROCESSES_MAX] = {};
     size_t count = 0;
     char who[4];
     char stage[16];
@@ -40,7 +40,7 @@ static bool is_linearizable(const char *path)
     for (nanos now = 0; fscanf(file, " INFO jepsen.util - %3[0-9] :%15s :%15s %15[^\n]", who, stage,
                                what, value) == 4;
          now++) {
-        size_t *index = &deed_of[strtoul(who, NULL, 10)];
+        size_t *index = &deed_of[strtoul(who, nullptr, 10)];
         struct deed *deed = &deeds[*index];
         if (strcmp(stage, "invoke") == 0) {
             assert_true(count < DEEDS_MAX);
@@ -62,13 +62,14 @@ static bool is_linearizable(const char *path)
 
 TEST(the_search_judges_all_known_histories_right)
 {
-    const char *folder = getenv("HISTORIES") != NULL ? getenv("HISTORIES") : "../shared/histories";
+    const char *folder =
+        getenv("HISTORIES") != nullptr ? getenv("HISTORIES") : "../shared/histories";
     FILE *verdicts = fopen(arena_printf(&test_arena, "%s/verdicts.tsv", folder), "re");
     char name[32];
     char verdict[32];
-    size_t counts[2] = {0};
+    size_t counts[2] = {};
 
-    if (verdicts == NULL) {
+    if (verdicts == nullptr) {
         print_message("# the histories of etcd are not in %s; set HISTORIES\n", folder);
         skip();
         return;

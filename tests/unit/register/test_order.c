@@ -13,7 +13,7 @@
 static size_t wanted(const char *name, size_t usual)
 {
     const char *text = getenv(name);
-    return text != NULL ? strtoul(text, NULL, 10) : usual;
+    return text != nullptr ? strtoul(text, nullptr, 10) : usual;
 }
 
 static int by_end(const void *left, const void *right)
@@ -28,7 +28,7 @@ static int by_end(const void *left, const void *right)
 static void invent(struct prng *prng, struct register_access *accesses, uint32_t count)
 {
     uint32_t values[KEYS][SHORT_MAX + 1] = {{REGISTER_NOTHING}, {REGISTER_NOTHING}};
-    size_t last[KEYS] = {0};
+    size_t last[KEYS] = {};
     const int64_t reach = prng_between(prng, 1, 7);
 
     for (uint32_t i = 0; i < count; i++) {
@@ -57,7 +57,7 @@ static void invent(struct prng *prng, struct register_access *accesses, uint32_t
 static bool search_allows(const struct register_history *history, nanos staleness)
 {
     struct deed deeds[KEYS][SHORT_MAX];
-    size_t counts[KEYS] = {0};
+    size_t counts[KEYS] = {};
 
     for (size_t i = 0; i < history->count; i++) {
         const struct register_access *access = &history->accesses[i];
@@ -77,7 +77,7 @@ TEST(the_sort_agrees_with_the_search_on_verdict_and_staleness)
 {
     const size_t rounds = wanted("REGISTER_HISTORIES", 30000);
     struct register_access accesses[SHORT_MAX];
-    struct arena scratch = {0};
+    struct arena scratch = {};
     struct prng prng;
     size_t good = 0;
 
@@ -88,7 +88,7 @@ TEST(the_sort_agrees_with_the_search_on_verdict_and_staleness)
         invent(&prng, accesses, count);
         const struct register_order order = register_order_judge(&scratch, &history);
         assert_int_equal(order.stale_reads == 0, search_allows(&history, 0));
-        assert_int_equal(order.stale_reads == 0, order.read == NULL);
+        assert_int_equal(order.stale_reads == 0, order.read == nullptr);
         assert_true(order.staleness == NANOS_NEVER || search_allows(&history, order.staleness));
         assert_true(order.staleness == 0 ||
                     !search_allows(&history, nanos_min(order.staleness - 1, 1000)));

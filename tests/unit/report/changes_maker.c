@@ -30,7 +30,7 @@ struct archive_report *add_report(struct archive *archive, const char *name, con
 {
     enum { REPORTS_MAX = 8 };
 
-    if (archive->items == NULL) {
+    if (archive->items == nullptr) {
         archive->items = ARENA_ARRAY(&test_arena, struct archive_report, REPORTS_MAX);
     }
     assert_true(archive->count < REPORTS_MAX);
@@ -91,7 +91,7 @@ const struct changes_row *row_of(const struct changes_scenario *scenario,
             return &scenario->rows[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool has_note(const struct changes_scenario *scenario, const char *note)

@@ -22,7 +22,7 @@ void set_run(struct archive_report *report, size_t run, enum archive_metric metr
 
 /* Compares with a threshold of 10 %, and fails the test if the comparison is refused. */
 struct changes compare_archives(struct archive *base, struct archive *head);
-/* Returns NULL if the scenario has no such row. */
+/* Returns nullptr if the scenario has no such row. */
 const struct changes_row *row_of(const struct changes_scenario *scenario,
                                  enum archive_metric metric);
 bool has_note(const struct changes_scenario *scenario, const char *note);

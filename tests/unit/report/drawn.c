@@ -102,7 +102,7 @@ int drawn_teardown(void **state)
 const char *drawn_text(struct drawn *drawn, enum render_format format)
 {
     struct error error = {.text = ""};
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
     FILE *out = open_memstream(&text, &length);
 
@@ -119,7 +119,7 @@ size_t drawn_times(const char *text, const char *part)
 {
     size_t count = 0;
 
-    for (const char *at = strstr(text, part); at != NULL; at = strstr(at + 1, part)) {
+    for (const char *at = strstr(text, part); at != nullptr; at = strstr(at + 1, part)) {
         count++;
     }
     return count;
@@ -127,7 +127,7 @@ size_t drawn_times(const char *text, const char *part)
 
 void drawn_assert_has(const char *text, const char *part)
 {
-    if (strstr(text, part) == NULL) {
+    if (strstr(text, part) == nullptr) {
         fail_msg("'%s' is not in:\n%s", part, text);
     }
 }

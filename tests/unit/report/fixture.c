@@ -233,7 +233,7 @@ int fixture_teardown(void **state)
     DIR *folder = opendir(fixture->folder);
 
     assert_non_null(folder);
-    for (struct dirent *entry = readdir(folder); entry != NULL; entry = readdir(folder)) {
+    for (struct dirent *entry = readdir(folder); entry != nullptr; entry = readdir(folder)) {
         if (!is_dots(entry->d_name)) {
             (void)remove(fixture_path(fixture, entry->d_name));
         }
@@ -256,7 +256,7 @@ size_t fixture_files(const struct fixture *fixture)
     size_t count = 0;
 
     assert_non_null(folder);
-    for (struct dirent *entry = readdir(folder); entry != NULL; entry = readdir(folder)) {
+    for (struct dirent *entry = readdir(folder); entry != nullptr; entry = readdir(folder)) {
         count += is_dots(entry->d_name) ? 0 : 1;
     }
     (void)closedir(folder);
@@ -302,7 +302,7 @@ char *fixture_read(struct fixture *fixture, const char *path)
     assert_non_null(file);
     assert_int_equal(fseek(file, 0, SEEK_END), 0);
     size_t size = (size_t)ftell(file);
-    rewind(file);
+    assert_int_equal(fseek(file, 0, SEEK_SET), 0);
     char *content = arena_alloc(&fixture->arena, size + 1);
     assert_int_equal(fread(content, 1, size, file), size);
     assert_int_equal(fclose(file), 0);
@@ -319,9 +319,9 @@ json_t *fixture_at(json_t *root, const char *path)
         assert_true(length < sizeof(key));
         memcpy(key, path, length);
         key[length] = '\0';
-        value = json_is_array(value) ? json_array_get(value, strtoul(key, NULL, 10))
+        value = json_is_array(value) ? json_array_get(value, strtoul(key, nullptr, 10))
                                      : json_object_get(value, key);
-        if (value == NULL) {
+        if (value == nullptr) {
             fail_msg("nothing at '%s'", key);
         }
         path += length + (path[length] == '/' ? 1 : 0);

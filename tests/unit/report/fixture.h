@@ -25,7 +25,7 @@ const char *fixture_path(struct fixture *fixture, const char *name);
 /* Counts the files in the folder, the hidden ones too. */
 size_t fixture_files(const struct fixture *fixture);
 
-/* Writes the report of the result into the folder; returns its path. logs may be NULL. */
+/* Writes the report of the result into the folder; returns its path. logs may be nullptr. */
 const char *fixture_report(struct fixture *fixture, const char *name, const char *logs);
 
 /* Writes a file of the folder; returns its path. */

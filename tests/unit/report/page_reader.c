@@ -109,7 +109,7 @@ void page_reader_assert_sound(const char *page)
     struct reading reading = {.depth = 0};
 
     drawn_assert_plain(page);
-    for (const char *at = strchr(page, '<'); at != NULL; at = strchr(at, '<')) {
+    for (const char *at = strchr(page, '<'); at != nullptr; at = strchr(at, '<')) {
         at = read_tag(&reading, at);
     }
     assert_int_equal(reading.depth, 0);

@@ -12,7 +12,7 @@
 /* Returns what bascule writes of the fixture, to be changed before it is saved. */
 static json_t *report_of(struct fixture *fixture)
 {
-    json_t *report = json_load_file(fixture_report(fixture, "made.json", NULL), 0, NULL);
+    json_t *report = json_load_file(fixture_report(fixture, "made.json", nullptr), 0, nullptr);
 
     assert_non_null(report);
     return report;

@@ -75,13 +75,13 @@ TEST(virtual_and_real_time_are_not_mixed)
     struct error error = {.text = ""};
     struct changes changes;
 
-    add_around(&base, "kill", 100, 1, 3)->started_at = NULL;
+    add_around(&base, "kill", 100, 1, 3)->started_at = nullptr;
     add_around(&head, "kill", 100, 1, 3);
     assert_int_equal(changes_make(&changes, &test_arena, &base, &head,
                                   (struct compare_rules){.threshold = 0.1}, &error),
                      -1);
     assert_non_null(strstr(error.text, "'kill' is simulated in kill-1.json but real in"));
-    head.items[0].started_at = NULL;
+    head.items[0].started_at = nullptr;
     assert_int_equal(switchover_of(&base, &head), COMPARE_SAME);
 }
 

@@ -196,4 +196,4 @@ TEST(how_it_was_decided_is_told)
                     "changes up to 10%, or within the resolution, are none");
 }
 
-EACH_TEST(begin, NULL)
+EACH_TEST(begin, nullptr)

@@ -20,7 +20,7 @@ static struct document read_back(struct fixture *fixture, const char *path)
 
 static struct document written(struct fixture *fixture)
 {
-    return read_back(fixture, fixture_report(fixture, "sample.json", NULL));
+    return read_back(fixture, fixture_report(fixture, "sample.json", nullptr));
 }
 
 static void assert_refused(struct fixture *fixture, const char *path, const char *expected)
@@ -29,7 +29,7 @@ static void assert_refused(struct fixture *fixture, const char *path, const char
     struct document document;
 
     assert_int_equal(document_read(&document, &fixture->arena, path, &error), -1);
-    if (strstr(error.text, expected) == NULL || strstr(error.text, path) == NULL) {
+    if (strstr(error.text, expected) == nullptr || strstr(error.text, path) == nullptr) {
         fail_msg("'%s' is not in: %s", expected, error.text);
     }
     for (const char *at = error.text; *at != '\0'; at++) {
@@ -38,27 +38,27 @@ static void assert_refused(struct fixture *fixture, const char *path, const char
 }
 
 /* Writes the report as bascule would, with the value at that place replaced, or removed if `json`
-   is NULL. */
+   is nullptr. */
 static const char *changed(struct fixture *fixture, const char *place, const char *json)
 {
     json_error_t error;
-    json_t *report = json_load_file(fixture_report(fixture, "sample.json", NULL), 0, &error);
+    json_t *report = json_load_file(fixture_report(fixture, "sample.json", nullptr), 0, &error);
     char *path = arena_copy(&fixture->arena, place, strlen(place));
     char *key = strrchr(path, '/');
 
     assert_non_null(report);
-    json_t *value = json == NULL ? NULL : json_loads(json, JSON_DECODE_ANY, &error);
-    assert_true(json == NULL || value != NULL);
+    json_t *value = json == nullptr ? nullptr : json_loads(json, JSON_DECODE_ANY, &error);
+    assert_true(json == nullptr || value != nullptr);
     json_t *holder = report;
-    if (key != NULL) {
+    if (key != nullptr) {
         *key++ = '\0';
         holder = fixture_at(report, path);
     } else {
         key = path;
     }
     if (json_is_array(holder)) {
-        assert_int_equal(json_array_set_new(holder, strtoul(key, NULL, 10), value), 0);
-    } else if (value == NULL) {
+        assert_int_equal(json_array_set_new(holder, strtoul(key, nullptr, 10), value), 0);
+    } else if (value == nullptr) {
         assert_int_equal(json_object_del(holder, key), 0);
     } else {
         assert_int_equal(json_object_set_new(holder, key, value), 0);
@@ -408,10 +408,10 @@ TEST(missing_and_other_types)
 {
     static const struct {
         const char *place;
-        const char *json; /* NULL removes the member. */
+        const char *json; /* nullptr removes the member. */
         const char *error;
     } cases[] = {
-        {"tool", NULL, "tool is missing"},
+        {"tool", nullptr, "tool is missing"},
         {"tool/version", "1", "tool.version is no text"},
         {"scenario/name", "null", "scenario.name is no text"},
         {"scenario/settings", "[1]", "scenario.settings[0] is no text"},
@@ -422,12 +422,12 @@ TEST(missing_and_other_types)
         {"environment", "[]", "environment is no object"},
         {"environment/cpus", "1.5", "environment.cpus is no count"},
         {"environment/cpus", "-1", "environment.cpus is no count"},
-        {"started_at", NULL, "started_at is missing"},
+        {"started_at", nullptr, "started_at is missing"},
         {"wall_ms", "true", "wall_ms is no number"},
         {"verdict", "\"good\"", "verdict is 'good', which is none of its words"},
         {"reasons", "{}", "reasons is no list"},
         {"reasons", "[1]", "reasons[0].code is missing"},
-        {"known_issue", NULL, "known_issue is missing"},
+        {"known_issue", nullptr, "known_issue is missing"},
         {"known_issue", "{\"why\":1}", "known_issue.why is no text"},
         {"expectations/1/op", "\"!=\"", "expectations[1].op is '!='"},
         {"expectations/0/actual", "\"recovered\"", "expectations[0].actual is no number"},
@@ -454,7 +454,7 @@ TEST(missing_and_other_types)
         {"runs/0/marks/1/outcome", "\"bad\"", "runs[0].marks[1].outcome is 'bad'"},
         {"summary", "[]", "summary is no object"},
         {"summary/requests", "1", "summary.requests is no object"},
-        {"summary/requests/p95", NULL, "summary.requests.p95 is missing"},
+        {"summary/requests/p95", nullptr, "summary.requests.p95 is missing"},
     };
     struct fixture *fixture = *state;
 
@@ -474,7 +474,7 @@ TEST(huge_numbers)
     assert_refused(fixture, changed(fixture, "environment/cpus", "9007199254740993"),
                    "environment.cpus is no count");
     assert_refused(fixture, changed(fixture, "runs/0/marks/0/count", "-5"), "count is no count");
-    const char *whole = fixture_read(fixture, fixture_report(fixture, "sample.json", NULL));
+    const char *whole = fixture_read(fixture, fixture_report(fixture, "sample.json", nullptr));
     const char *at = strstr(whole, "\"wall_ms\": 11000");
     assert_non_null(at);
     const char *text = arena_printf(&fixture->arena, "%.*s\"wall_ms\": 1e999%s", (int)(at - whole),
@@ -492,7 +492,7 @@ TEST(further_members_are_no_error)
     (void)read_back(fixture, changed(fixture, "runs/0/faults/0/leader", "{}"));
     struct document document =
         /* Older reports lack it. */
-        read_back(fixture, changed(fixture, "expectations/0/why", NULL));
+        read_back(fixture, changed(fixture, "expectations/0/why", nullptr));
     assert_null(document.expectations[0].why);
 }
 

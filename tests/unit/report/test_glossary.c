@@ -11,9 +11,9 @@
 
 static void assert_told(const char *word, const char *meaning)
 {
-    if (meaning == NULL || meaning[0] == '\0') {
+    if (meaning == nullptr || meaning[0] == '\0') {
         fail_msg("nobody says what '%s' means", word);
-    } else if (strpbrk(meaning, "<>&\"'|`*\n") != NULL) {
+    } else if (strpbrk(meaning, "<>&\"'|`*\n") != nullptr) {
         fail_msg("'%s' means something to a format", meaning);
     }
 }

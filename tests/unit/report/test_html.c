@@ -80,7 +80,7 @@ TEST(it_says_what_a_reviewer_asks)
     const char *page = drawn_text(drawn, RENDER_HTML);
     page_reader_assert_sound(page);
     for (size_t i = 0; i < sizeof(said) / sizeof(said[0]); i++) {
-        if (strstr(page, said[i]) == NULL) {
+        if (strstr(page, said[i]) == nullptr) {
             fail_msg("not on the page: %s", said[i]);
         }
     }
@@ -222,7 +222,7 @@ TEST(odd_documents_are_drawn_too)
     drawn->document.run_count = 1;
     scene->fault.applied_ms = scene->fault.effective_ms = scene->fault.cleared_ms =
         (struct document_figure){.state = DOCUMENT_ABSENT};
-    scene->fault.confirmed_by = NULL;
+    scene->fault.confirmed_by = nullptr;
     drawn->run.duration_ms = 0;
     drawn->run.bucket_count = drawn->run.mark_count = 0;
     page_reader_assert_sound(drawn_text(drawn, RENDER_HTML));
@@ -242,7 +242,7 @@ TEST(the_policy_lets_only_its_own_script_run)
     unsigned count = 0;
 
     assert_int_equal(EVP_Digest(script, (size_t)(strstr(script, "</script>") - script), digest,
-                                &count, EVP_sha256(), NULL),
+                                &count, EVP_sha256(), nullptr),
                      1);
     (void)EVP_EncodeBlock(base64, digest, (int)count);
     const char *policy =
@@ -257,7 +257,7 @@ TEST(the_index_leads_to_pages_the_worst_first)
     struct drawn *drawn = *state;
     struct error error = {.text = ""};
     struct document documents[2];
-    char *text = NULL;
+    char *text = nullptr;
     size_t length = 0;
 
     scene_stage(drawn);

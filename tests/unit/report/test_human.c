@@ -93,7 +93,7 @@ TEST(json_milliseconds)
         nanos us = (time + 500) / 1000;
         (void)snprintf(expected, sizeof(expected), "%d.%03d", (int)(us / 1000), (int)(us % 1000));
         json_t *value = value_ms(time);
-        assert_true(json_real_value(value) == strtod(expected, NULL));
+        assert_true(json_real_value(value) == strtod(expected, nullptr));
         json_decref(value);
     }
 }

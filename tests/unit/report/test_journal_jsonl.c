@@ -24,7 +24,7 @@ static json_t *line_of(const struct fixture *fixture, struct event event)
     assert_false(line.overflowed);
     assert_true(line.length <= JOURNAL_EVENT_BYTES_MAX);
     assert_int_equal(strcspn(line.data, "\n"), line.length - 1);
-    json_t *value = json_loads(line.data, JSON_REJECT_DUPLICATES, NULL);
+    json_t *value = json_loads(line.data, JSON_REJECT_DUPLICATES, nullptr);
     assert_non_null(value);
     return value;
 }
@@ -172,7 +172,7 @@ TEST(faults)
     assert_line(*state, (struct event){.kind = EVENT_FAULT_APPLIED, .fault = {.was_up = true}},
                 "{\"at\":0,\"seq\":0,\"event\":\"fault_applied\",\"node\":\"primary\","
                 "\"fault\":0,\"was_up\":true}");
-    assert_line(*state, (struct event){.kind = EVENT_FAULT_FAILED, .fault = {.text = NULL}},
+    assert_line(*state, (struct event){.kind = EVENT_FAULT_FAILED, .fault = {.text = nullptr}},
                 "{\"at\":0,\"seq\":0,\"event\":\"fault_failed\",\"node\":\"primary\","
                 "\"fault\":0,\"text\":null}");
 }
@@ -322,10 +322,10 @@ TEST(runs_follow_one_another)
     char *text = fixture_read(fixture, path);
     size_t lines = 0;
     uint32_t runs = 0;
-    for (char *line = strtok(text, "\n"); line != NULL; line = strtok(NULL, "\n"), lines++) {
-        if (strstr(line, "\"event\":\"run\"") != NULL) {
+    for (char *line = strtok(text, "\n"); line != nullptr; line = strtok(nullptr, "\n"), lines++) {
+        if (strstr(line, "\"event\":\"run\"") != nullptr) {
             assert_int_equal(lines, runs * (EVENTS + 1));
-            json_t *head = json_loads(line, JSON_REJECT_DUPLICATES, NULL);
+            json_t *head = json_loads(line, JSON_REJECT_DUPLICATES, nullptr);
             assert_int_equal(json_integer_value(json_object_get(head, "run")), runs);
             assert_int_equal(json_is_null(json_object_get(head, "rerun_of")), runs == 0);
             assert_string_equal(json_string_value(json_object_get(head, "seed")),
@@ -365,7 +365,7 @@ TEST(the_run_tells_what_is_right)
         journal_jsonl_add(&writer, &fixture->scenario, &fixture->result.runs[0], &journal, &error),
         0);
     assert_int_equal(journal_jsonl_commit(&writer, &error), 0);
-    json_t *head = json_loads(fixture_read(fixture, path), JSON_DISABLE_EOF_CHECK, NULL);
+    json_t *head = json_loads(fixture_read(fixture, path), JSON_DISABLE_EOF_CHECK, nullptr);
     assert_true(json_is_null(fixture_at(head, "scenario/requests/0/right")));
     assert_int_equal(json_integer_value(fixture_at(head, "scenario/requests/1/right/statuses/1")),
                      404);

@@ -132,7 +132,7 @@ TEST(simulated_has_no_time_of_day)
 {
     struct drawn *drawn = *state;
 
-    drawn->document.started_at = NULL;
+    drawn->document.started_at = nullptr;
     drawn->document.wall_ms = (struct document_figure){.state = DOCUMENT_ABSENT};
     drawn->run.duration_ms = 14000;
     const char *text = drawn_text(drawn, RENDER_JUNIT);

@@ -17,7 +17,8 @@ TEST(a_failure)
     drawn_assert_has(text, "- **missed** failed&#95;requests: 1,234, expected == 0\n");
     drawn_assert_has(text, "- <code>within&#95;error</code>: too close → too close to tell");
     drawn_assert_has(text, "\n```sh\nbascule replay r/kill.json\n```\n");
-    drawn_assert_has(text, "| ✅ | <code>switchover</code> | &#60; 5s | 1.500 s | fault kill-1 |\n");
+    drawn_assert_has(text,
+                     "| ✅ | <code>switchover</code> | &#60; 5s | 1.500 s | fault kill-1 |\n");
     drawn_assert_has(text, "| ❔ | <code>outage</code> | &#60; 10ms | 10.001ms |  |\n");
     drawn_assert_has(text, "- Debian, 6.1, 2 processors, isolation: none\n");
 }
@@ -95,7 +96,7 @@ TEST(text_means_nothing)
 
     drawn_assert_plain(text);
     assert_null(strpbrk(text, "<>|`*_[]()\"'\\$~!\n"));
-    for (const char *at = strchr(text, '#'); at != NULL; at = strchr(at + 1, '#')) {
+    for (const char *at = strchr(text, '#'); at != nullptr; at = strchr(at + 1, '#')) {
         assert_true(at > text && at[-1] == '&');
     }
     assert_null(strstr(text, "://"));

@@ -6,7 +6,7 @@
 TEST(characters_of_html_become_references)
 {
     assert_string_equal(markup_text(&test_arena, "a<b>&\"'`c"), "a&lt;b&gt;&amp;&quot;&#39;&#96;c");
-    assert_string_equal(markup_text(&test_arena, NULL), "");
+    assert_string_equal(markup_text(&test_arena, nullptr), "");
     assert_string_equal(markup_text(&test_arena, ""), "");
     assert_string_equal(markup_text(&test_arena, "Größe 5\n\tµs"), "Größe 5\n\tµs");
 }

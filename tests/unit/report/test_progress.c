@@ -59,8 +59,8 @@ TEST(warm_up_runs_and_nothing_to_come)
     status.now = -1;
     status.run = 4;
     status.run_count = 20;
-    status.serving = NULL;
-    status.next_fault = NULL;
+    status.serving = nullptr;
+    status.next_fault = nullptr;
     assert_text(status, 200,
                 "kill-primary 5/20  warming up  200/s  ok 1,655  failed 3  in flight 2");
 }

@@ -9,7 +9,7 @@
 
 static char *whole_report(struct fixture *fixture)
 {
-    return fixture_read(fixture, fixture_report(fixture, "sample.json", NULL));
+    return fixture_read(fixture, fixture_report(fixture, "sample.json", nullptr));
 }
 
 static const char *written(struct fixture *fixture, const char *text, size_t length)
@@ -79,7 +79,7 @@ TEST(written_otherwise)
     struct error error = {.text = ""};
 
     fixture->result.seed = UINT64_MAX / 2; /* A double would lose it. */
-    json_t *whole = json_loads(whole_report(fixture), JSON_DECODE_INT_AS_REAL, NULL);
+    json_t *whole = json_loads(whole_report(fixture), JSON_DECODE_INT_AS_REAL, nullptr);
     char *text = json_dumps(whole, JSON_SORT_KEYS | JSON_ENSURE_ASCII | JSON_INDENT(4));
     json_t *report =
         report_file_read(&fixture->arena, written(fixture, text, strlen(text)), &error);
@@ -104,7 +104,7 @@ TEST(cut_short_anywhere)
     for (size_t kept = 1; kept + 2 < length; kept += kept < 600 ? 1 : length / 500) {
         struct error error = {.text = ""};
         assert_null(report_file_read(&fixture->arena, written(fixture, whole, kept), &error));
-        if (strstr(error.text, "the file ends here, but its JSON does not") == NULL) {
+        if (strstr(error.text, "the file ends here, but its JSON does not") == nullptr) {
             fail_msg("of %zu bytes %zu: %s", length, kept, error.text);
         }
     }

@@ -18,7 +18,7 @@ static json_t *written(struct fixture *fixture, const char *logs)
 
     assert_int_equal(fixture_files(fixture), 1);
     json_t *report = json_load_file(path, JSON_REJECT_DUPLICATES, &json_error);
-    if (report == NULL) {
+    if (report == nullptr) {
         fail_msg("line %d: %s", json_error.line, json_error.text);
     }
     return report;
@@ -75,7 +75,7 @@ TEST_WITH(target_is_5_s_without_an_upper_bound, fixture_setup, fixture_teardown)
     struct fixture *fixture = *state;
 
     fixture->scenario.expectations[0].comparison = COMPARISON_GREATER;
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_number(report, "scenario/target_ms", 5000);
     assert_no_value(report, "logs");
     json_decref(report);
@@ -83,7 +83,7 @@ TEST_WITH(target_is_5_s_without_an_upper_bound, fixture_setup, fixture_teardown)
 
 TEST_WITH(expectations, fixture_setup, fixture_teardown)
 {
-    json_t *report = written(*state, NULL);
+    json_t *report = written(*state, nullptr);
 
     assert_text(report, "expectations/0/metric", "switchover");
     assert_text(report, "expectations/0/op", "<");
@@ -118,7 +118,7 @@ TEST_WITH(alerts, fixture_setup, fixture_teardown)
 
     fixture->result.runs[0].measurement.alerts = alerts;
     fixture->result.runs[0].measurement.alert_count = 3;
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_text(report, "runs/0/alerts/0/node", "backup-1");
     assert_number(report, "runs/0/alerts/0/raised_ms", 1501.034);
     assert_number(report, "runs/0/alerts/0/cleared_ms", 2000);
@@ -147,7 +147,7 @@ TEST_WITH(status, fixture_setup, fixture_teardown)
     fixture->result.runs[0].measurement.statuses = statuses;
     fixture->result.runs[0].measurement.status_count = 2;
     fixture->result.runs[0].measurement.statuses_left_out = 7;
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_number(report, "runs/0/status/0/at_ms", 2000);
     assert_number(report, "runs/0/status/0/client", 3);
     assert_text(report, "runs/0/status/0/active", "backup-1");
@@ -167,9 +167,9 @@ TEST_WITH(faults_of_the_run, fixture_setup, fixture_teardown)
     struct scenario resolved = fixture->scenario;
 
     fixture->scenario.fault_count = 0;
-    fixture->scenario.faults = NULL;
+    fixture->scenario.faults = nullptr;
     fixture->result.runs[0].scenario = &resolved;
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_text(report, "expectations/0/fault", "kill-1");
     assert_text(report, "runs/0/faults/1/id", "respond-2");
     assert_text(report, "runs/0/disturbances/0/faults/1", "respond-2");
@@ -178,7 +178,7 @@ TEST_WITH(faults_of_the_run, fixture_setup, fixture_teardown)
 
 TEST_WITH(a_run, fixture_setup, fixture_teardown)
 {
-    json_t *report = written(*state, NULL);
+    json_t *report = written(*state, nullptr);
     json_t *params = fixture_at(report, "runs/0/faults/1/params");
 
     /* This seed is beyond what JSON readers hold exactly. */
@@ -213,7 +213,7 @@ TEST_WITH(a_run, fixture_setup, fixture_teardown)
 
 TEST_WITH(metrics_of_a_run, fixture_setup, fixture_teardown)
 {
-    json_t *report = written(*state, NULL);
+    json_t *report = written(*state, nullptr);
     json_t *metrics = fixture_at(report, "runs/0/metrics");
 
     assert_number(metrics, "requests", 2000);
@@ -227,7 +227,7 @@ TEST_WITH(metrics_of_a_run, fixture_setup, fixture_teardown)
 
 TEST_WITH(summary_pools_what_has_values, fixture_setup, fixture_teardown)
 {
-    json_t *report = written(*state, NULL);
+    json_t *report = written(*state, nullptr);
     json_t *summary = fixture_at(report, "summary");
 
     assert_number(summary, "requests/n", 1);
@@ -242,7 +242,7 @@ TEST_WITH(times_are_written_as_by_hand, fixture_setup, fixture_teardown)
 {
     struct fixture *fixture = *state;
 
-    json_decref(written(fixture, NULL));
+    json_decref(written(fixture, nullptr));
     const char *text = fixture_read(fixture, fixture_path(fixture, "sample.json"));
     assert_non_null(strstr(text, "\"applied_ms\": 3000.035,"));
     assert_non_null(strstr(text, "\"first_success_ms\": 1501.034,"));
@@ -256,9 +256,9 @@ TEST_WITH(the_same_result_gives_the_same_bytes, fixture_setup, fixture_teardown)
 {
     struct fixture *fixture = *state;
 
-    json_decref(written(fixture, NULL));
+    json_decref(written(fixture, nullptr));
     const char *first = fixture_read(fixture, fixture_path(fixture, "sample.json"));
-    json_decref(written(fixture, NULL));
+    json_decref(written(fixture, nullptr));
     assert_string_equal(first, fixture_read(fixture, fixture_path(fixture, "sample.json")));
 }
 
@@ -270,7 +270,7 @@ TEST_WITH(hostile_strings, fixture_setup, fixture_teardown)
     fixture->scenario.file = "\xC3(\x1b[2J\".yaml";
     fixture->scenario.known_why = "\xF0\x9F\x92\xA5 \xED\xA0\x80";
     fixture->result.reasons = (struct reason_list){.items = &reason, .count = 1};
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_text(report, "reasons/0/text", "a\"b\\c\n\x01\xEF\xBF\xBD");
     assert_text(report, "scenario/file", "\xEF\xBF\xBD(\x1b[2J\".yaml");
     assert_text(report, "known_issue/why", "\xF0\x9F\x92\xA5 \xEF\xBF\xBD\xEF\xBF\xBD\xEF\xBF\xBD");
@@ -285,7 +285,7 @@ TEST_WITH(a_scenario_that_was_not_run, fixture_setup, fixture_teardown)
         .scenario = &fixture->scenario,
         .verdict = VERDICT_SKIPPED,
     };
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_text(report, "verdict", "skipped");
     assert_int_equal(json_array_size(fixture_at(report, "runs")), 0);
     assert_int_equal(json_object_size(fixture_at(report, "summary")), 0);
@@ -297,7 +297,7 @@ TEST_WITH(a_run_without_any_measurement, fixture_setup, fixture_teardown)
     struct fixture *fixture = *state;
 
     fixture->result.runs[0].measurement = (struct measurement){.resolution = 0};
-    json_t *report = written(fixture, NULL);
+    json_t *report = written(fixture, nullptr);
     assert_no_value(report, "runs/0/harness/resolution_ms");
     assert_number(report, "runs/0/nodes/1/requests", 0);
     json_decref(report);
@@ -310,7 +310,7 @@ TEST_WITH(a_failure_names_path_and_reason, fixture_setup, fixture_teardown)
     struct error error = {.text = ""};
     const char *path = fixture_path(fixture, "missing/sample.json");
 
-    assert_int_equal(report_json_write(path, &fixture->result, &machine, NULL, &error), -1);
+    assert_int_equal(report_json_write(path, &fixture->result, &machine, nullptr, &error), -1);
     assert_non_null(strstr(error.text, path));
     assert_non_null(strstr(error.text, "No such file or directory"));
 }
@@ -329,7 +329,7 @@ TEST_WITH(latest_names_the_reports, fixture_setup, fixture_teardown)
     };
 
     assert_int_equal(latest_write(fixture->folder, &latest, &error), 0);
-    json_t *value = json_load_file(fixture_path(fixture, "latest.json"), 0, NULL);
+    json_t *value = json_load_file(fixture_path(fixture, "latest.json"), 0, nullptr);
     assert_non_null(value);
     assert_text(value, "schema", "bascule/latest/1");
     assert_text(value, "started_at", "1970-01-01T00:00:00.000Z");
@@ -342,7 +342,7 @@ TEST_WITH(latest_names_the_reports, fixture_setup, fixture_teardown)
 /* The schema must not lack a metric. */
 TEST(the_schema_knows_every_metric)
 {
-    json_t *schema = json_load_file("schemas/report.schema.json", 0, NULL);
+    json_t *schema = json_load_file("schemas/report.schema.json", 0, nullptr);
     json_t *of_run = fixture_at(schema, "definitions/run/properties/metrics/properties");
     json_t *pooled = fixture_at(schema, "properties/summary/properties");
 
@@ -353,7 +353,7 @@ TEST(the_schema_knows_every_metric)
         }
         assert_non_null(json_object_get(pooled, metric_word(metric)));
         bool run = metric_scope(metric) == METRIC_SCOPE_RUN;
-        assert_int_equal(json_object_get(of_run, metric_word(metric)) != NULL, run);
+        assert_int_equal(json_object_get(of_run, metric_word(metric)) != nullptr, run);
     }
     json_decref(schema);
 }

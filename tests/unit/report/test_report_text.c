@@ -177,7 +177,7 @@ TEST_WITH(colours_only_when_asked, fixture_setup, fixture_teardown)
         report_text_table_row(printed.out, &table, &headline);
         report_text_line(printed.out, &headline, colour == 1);
         print_details(printed.out, fixture, "x", colour == 1);
-        assert_int_equal(strchr(printed_end(&printed), '\033') != NULL, colour);
+        assert_int_equal(strchr(printed_end(&printed), '\033') != nullptr, colour);
         free(printed.text);
     }
 }
@@ -200,7 +200,7 @@ TEST_WITH(a_near_miss_does_not_look_like_a_hit, fixture_setup, fixture_teardown)
 
     fixture->result.results[0].actual = figure_of(3 * NANOS_PER_S + 100 * NANOS_PER_US);
     assert_non_null(
-        strstr(details_of(fixture, NULL), "switchover: 3.0001s, expected < 3s, fault kill-1\n"));
+        strstr(details_of(fixture, nullptr), "switchover: 3.0001s, expected < 3s, fault kill-1\n"));
 }
 
 TEST_WITH(reasons_come_with_advice_once, fixture_setup, fixture_teardown)
@@ -214,7 +214,7 @@ TEST_WITH(reasons_come_with_advice_once, fixture_setup, fixture_teardown)
     fixture->result.verdict = VERDICT_INCONCLUSIVE;
     fixture->result.result_count = 0;
     fixture->result.reasons = (struct reason_list){.items = reasons, .count = 2};
-    const char *text = details_of(fixture, NULL);
+    const char *text = details_of(fixture, nullptr);
     assert_non_null(strstr(text, "  node_died: node a exited with status 1\n"));
     assert_non_null(strstr(text, "by ?[2J\xC3\xA9\n"));
     const char *advice = strstr(text, advice_for("node_died", ""));
@@ -232,7 +232,7 @@ TEST_WITH(long_reasons_are_wrapped, fixture_setup, fixture_teardown)
         text[i] = i % 7 == 6 ? ' ' : 'x';
     }
     fixture->result.reasons = (struct reason_list){.items = &reason, .count = 1};
-    const char *details = details_of(fixture, NULL);
+    const char *details = details_of(fixture, nullptr);
     assert_fits_terminal(details);
     assert_true(strlen(details) > 1000);
 }
@@ -246,7 +246,7 @@ TEST_WITH(what_is_quoted_stays_on_one_line, fixture_setup, fixture_teardown)
     struct reason_text reason = {REASON_UNBOUNDED_HARM, "unbounded_harm", text};
 
     fixture->result.reasons = (struct reason_list){.items = &reason, .count = 1};
-    const char *details = details_of(fixture, NULL);
+    const char *details = details_of(fixture, nullptr);
     assert_non_null(strstr(details, "'unavoidable: at most 890'"));
     assert_fits_terminal(details);
 }

@@ -102,7 +102,7 @@ TEST_WITH(what_to_type, fixture_setup, fixture_teardown)
     document.run_count = 0;
     assert_int_equal(story_of(&fixture->arena, &document).again_count, 1);
     /* Right after a run, its own command takes the place of a replay. */
-    story_run_again(&fixture->arena, &story, &fixture->result, NULL);
+    story_run_again(&fixture->arena, &story, &fixture->result, nullptr);
     assert_int_equal(story.again_count, 1);
     assert_string_equal(story.again[0].text, "bascule run --seed 42 dir/sample.yaml");
 }

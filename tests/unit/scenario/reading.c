@@ -26,7 +26,7 @@ void reading_valid(const char *text)
 {
     char *whole = arena_printf(&test_arena, NAME_LINE "%s", text);
     reading_done(&valid);
-    reading_take(&valid, whole, strlen(whole), NULL);
+    reading_take(&valid, whole, strlen(whole), nullptr);
     if (valid.result != 0) {
         print_error("%s",
                     diagnostics_render(&valid.arena, &valid.diagnostics, whole, strlen(whole)));
@@ -42,11 +42,11 @@ void reading_refused(const char *text, unsigned line, unsigned column, const cha
 {
     struct reading reading;
     char *whole = arena_printf(&test_arena, NAME_LINE "%s", text);
-    reading_take(&reading, whole, strlen(whole), NULL);
+    reading_take(&reading, whole, strlen(whole), nullptr);
     const struct diagnostics *list = &reading.diagnostics;
-    const struct diagnostic *first = list->count > 0 ? &list->items[0] : NULL;
+    const struct diagnostic *first = list->count > 0 ? &list->items[0] : nullptr;
     bool expected = reading.result == -1 && list->count == 1 && first->at.line == line &&
-                    first->at.column == column && strstr(first->text, part) != NULL;
+                    first->at.column == column && strstr(first->text, part) != nullptr;
     if (!expected) {
         print_error("expected %u:%u: ...%s..., but\n%s", line, column, part,
                     diagnostics_render(&reading.arena, list, whole, strlen(whole)));

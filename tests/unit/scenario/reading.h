@@ -7,7 +7,6 @@
 #include "base/error.h"
 #include "scenario/read/scenario_read.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct reading {

@@ -14,8 +14,8 @@
 
 static void same_text(const char *a, const char *b)
 {
-    assert_true((a == NULL) == (b == NULL));
-    if (a != NULL) {
+    assert_true((a == nullptr) == (b == nullptr));
+    if (a != nullptr) {
         assert_string_equal(a, b);
     }
 }
@@ -91,7 +91,7 @@ static void same_value(enum setting_type type, const void *a, const void *b)
 // NOLINTNEXTLINE(misc-no-recursion): mappings are not deep
 static void same_settings(const struct setting *settings, const void *a, const void *b)
 {
-    for (const struct setting *setting = settings; setting->key != NULL; setting++) {
+    for (const struct setting *setting = settings; setting->key != nullptr; setting++) {
         const char *own = (const char *)a + setting->offset;
         const char *other = (const char *)b + setting->offset;
         bool is_on = setting->enabled == 0 || *(const bool *)(own + setting->enabled);
@@ -178,8 +178,8 @@ static void same_fault(const struct fault *a, const struct fault *b, size_t node
     for (uint32_t i = 0; i < a->parameters.status_count; i++) {
         SAME(parameters.statuses[i]);
     }
-    assert_true((a->parameters.groups == NULL) == (b->parameters.groups == NULL));
-    if (a->parameters.groups != NULL) {
+    assert_true((a->parameters.groups == nullptr) == (b->parameters.groups == nullptr));
+    if (a->parameters.groups != nullptr) {
         assert_memory_equal(a->parameters.groups, b->parameters.groups, node_count);
     }
 }
@@ -242,13 +242,13 @@ void same_when_written(const struct scenario *scenario)
     struct scenario again;
     arena_init(&arena, 0);
     diagnostics_init(&diagnostics, &arena);
-    const char *text = scenario_write(&arena, scenario, NULL, NULL);
+    const char *text = scenario_write(&arena, scenario, nullptr, nullptr);
     struct scenario_source source = {.file = "written", .bytes = text, .length = strlen(text)};
-    if (scenario_read(&arena, &source, NULL, &diagnostics, &again) < 0) {
+    if (scenario_read(&arena, &source, nullptr, &diagnostics, &again) < 0) {
         print_error("%s", diagnostics_render(&arena, &diagnostics, text, strlen(text)));
         fail_msg("what was written of '%s' is not valid:\n%s", scenario->name, text);
     }
     same_scenario(scenario, &again);
-    assert_string_equal(text, scenario_write(&arena, &again, NULL, NULL));
+    assert_string_equal(text, scenario_write(&arena, &again, nullptr, nullptr));
     arena_done(&arena);
 }

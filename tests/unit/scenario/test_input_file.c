@@ -72,7 +72,7 @@ TEST(a_writer_is_heard_to_the_end)
         _exit(0);
     }
     assert_string_equal(whole(fifo), "name: x");
-    assert_int_equal(waitpid(writer, NULL, 0), writer);
+    assert_int_equal(waitpid(writer, nullptr, 0), writer);
 }
 
 /* The pipe is named as `<(...)` names it. Its writer may be there or gone. */

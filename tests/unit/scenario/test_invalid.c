@@ -36,7 +36,7 @@ static void test_case(void **state)
     char *expected = reading_file(path, &expected_length);
 
     struct reading reading;
-    reading_take(&reading, bytes, length, NULL);
+    reading_take(&reading, bytes, length, nullptr);
     assert_int_equal(reading.result, -1);
     assert_string_equal(diagnostics_render(&reading.arena, &reading.diagnostics, bytes, length),
                         expected);
@@ -55,15 +55,16 @@ static int is_case(const struct dirent *entry)
     return entry->d_name[0] != '.';
 }
 
-__attribute__((constructor)) static void find_cases(void)
+[[gnu::constructor]] static void find_cases(void)
 {
-    struct dirent **entries = NULL;
+    struct dirent **entries = nullptr;
     int count = scandir(folder, &entries, is_case, alphasort);
     for (int i = 0; i < count; i++) {
         if (case_count < CASES_MAX) {
             char *name = strdup(entries[i]->d_name);
             struct test *test = &cases[case_count++];
-            *test = (struct test){.file = __FILE__, .unit = {name, test_case, NULL, NULL, name}};
+            *test =
+                (struct test){.file = __FILE__, .unit = {name, test_case, nullptr, nullptr, name}};
             test_register(test);
         }
         free(entries[i]);

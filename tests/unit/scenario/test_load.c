@@ -15,7 +15,7 @@ static void load(struct reading *reading, const char *path)
     arena_init(&reading->arena, 0);
     diagnostics_init(&reading->diagnostics, &reading->arena);
     reading->result =
-        scenario_load(&reading->arena, path, NULL, &reading->diagnostics, &reading->scenario);
+        scenario_load(&reading->arena, path, nullptr, &reading->diagnostics, &reading->scenario);
 }
 
 static void refuse_file(const char *path, const char *part)
@@ -60,10 +60,10 @@ TEST(size_limit_is_exact)
 {
     struct reading reading;
     char *bytes = padded(SCENARIO_FILE_BYTES_MAX + (size_t)1);
-    reading_take(&reading, bytes, SCENARIO_FILE_BYTES_MAX, NULL);
+    reading_take(&reading, bytes, SCENARIO_FILE_BYTES_MAX, nullptr);
     assert_int_equal(reading.result, 0);
     reading_done(&reading);
-    reading_take(&reading, bytes, SCENARIO_FILE_BYTES_MAX + (size_t)1, NULL);
+    reading_take(&reading, bytes, SCENARIO_FILE_BYTES_MAX + (size_t)1, nullptr);
     assert_int_equal(reading.result, -1);
     assert_non_null(strstr(reading.diagnostics.items[0].text, "larger than 1 MiB"));
     reading_done(&reading);
@@ -129,7 +129,7 @@ TEST(bombs_end)
         struct reading reading;
         size_t length = 0;
         char *bytes = repeated(bombs[i][0], bombs[i][1], bombs[i][2], &length);
-        reading_take(&reading, bytes, length, NULL);
+        reading_take(&reading, bytes, length, nullptr);
         const struct diagnostics *list = &reading.diagnostics;
         assert_true(reading.result == 0 || list->count > 0);
         assert_non_null(diagnostics_render(&reading.arena, list, bytes, length));
@@ -153,7 +153,7 @@ TEST(bodies_behind_aliases_are_bounded)
     }
     text_add(&text, "]}");
     assert_false(text.overflowed);
-    reading_take(&reading, bytes, text.length, NULL);
+    reading_take(&reading, bytes, text.length, nullptr);
     assert_int_equal(reading.result, -1);
     assert_non_null(strstr(reading.diagnostics.items[0].text, "the bodies of all requests"));
     assert_true(reading.arena.used < (size_t)64 * 1048576);

@@ -58,15 +58,15 @@ TEST(must)
         enum must must;
         const char *reason;
     } samples[] = {
-        {"must: fail\nexpect: {failed_requests: 0}\n", MUST_FAIL, NULL},
-        {"must: inconclusive\n", MUST_INCONCLUSIVE, NULL},
+        {"must: fail\nexpect: {failed_requests: 0}\n", MUST_FAIL, nullptr},
+        {"must: inconclusive\n", MUST_INCONCLUSIVE, nullptr},
         {"must: inconclusive:no_traffic\n", MUST_INCONCLUSIVE, "no_traffic"},
         {"must: \"inconclusive:client_died\"\n", MUST_INCONCLUSIVE, "client_died"},
     };
     for (size_t i = 0; i < sizeof(samples) / sizeof(samples[0]); i++) {
         reading_valid(samples[i].text);
         assert_int_equal(valid.scenario.must, samples[i].must);
-        if (samples[i].reason != NULL) {
+        if (samples[i].reason != nullptr) {
             assert_string_equal(valid.scenario.must_reason, samples[i].reason);
         } else {
             assert_null(valid.scenario.must_reason);
@@ -307,7 +307,7 @@ TEST(line_ends_and_byte_order_mark)
 {
     static const char text[] = "\xEF\xBB\xBFname: case\r\nduration: 5s\r\n";
     struct reading reading;
-    reading_take(&reading, text, sizeof(text) - 1, NULL);
+    reading_take(&reading, text, sizeof(text) - 1, nullptr);
     assert_int_equal(reading.result, 0);
     assert_int_equal(reading.scenario.duration, 5 * NANOS_PER_S);
     reading_done(&reading);
@@ -317,7 +317,7 @@ TEST(what_is_read_outlives_the_bytes)
 {
     char text[] = "name: case\ntags: [gate]\n";
     struct reading reading;
-    reading_take(&reading, text, sizeof(text) - 1, NULL);
+    reading_take(&reading, text, sizeof(text) - 1, nullptr);
     memset(text, 'x', sizeof(text));
     assert_string_equal(reading.scenario.name, "case");
     assert_string_equal(reading.scenario.tags[0], "gate");

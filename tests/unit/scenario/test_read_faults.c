@@ -32,7 +32,7 @@ TEST(every_kind_is_known_by_its_key)
         const char *word = fault_kind_word((enum fault_kind)kind);
         assert_true(snprintf(item, sizeof(item), "{at: 1500ms, %s: %s%s}", word,
                              kind == FAULT_RESET_FAILED ? "true" : "backup-1",
-                             rest[kind] != NULL ? rest[kind] : "") > 0);
+                             rest[kind] != nullptr ? rest[kind] : "") > 0);
         assert_true(snprintf(id, sizeof(id), "%s-1", word) > 0);
         const struct fault *fault = read_fault(item);
         assert_int_equal(fault->kind, kind);
@@ -179,7 +179,7 @@ TEST(parameters_of_flap)
 static void assert_groups(const char *item, const uint8_t *expected)
 {
     const struct fault *fault = read_fault(item);
-    if (expected == NULL) {
+    if (expected == nullptr) {
         assert_null(fault->parameters.groups);
     } else {
         assert_memory_equal(fault->parameters.groups, expected, 3);
@@ -191,8 +191,8 @@ TEST(groups_of_partition)
 {
     assert_groups("{at: 1s, partition: primary}", (const uint8_t[]){0, 1, 1});
     assert_groups("{at: 1s, partition: [backup-2, primary]}", (const uint8_t[]){0, 1, 0});
-    assert_groups("{at: 1s, partition: minority}", NULL);
-    assert_groups("{at: 1s, partition: majority, direction: in}", NULL);
+    assert_groups("{at: 1s, partition: minority}", nullptr);
+    assert_groups("{at: 1s, partition: majority, direction: in}", nullptr);
     assert_groups("{at: 1s, partition: primary, groups: [[primary], [backup-1, backup-2]]}",
                   (const uint8_t[]){0, 1, 1});
     assert_groups("{at: 1s, partition: backup-2, groups: [[primary], [backup-1], [backup-2]]}",

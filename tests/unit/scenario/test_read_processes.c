@@ -157,7 +157,7 @@ static void set(const char *yaml, const char *setting, uint16_t port_base)
 {
     const struct scenario_overrides overrides = {
         .settings = &setting,
-        .setting_count = setting != NULL ? 1 : 0,
+        .setting_count = setting != nullptr ? 1 : 0,
         .port_base = port_base,
     };
     reading_done(&valid);
@@ -182,13 +182,13 @@ TEST(the_port_base_moves_what_is_started)
                                "  - {name: b, port: 9001, external: true}\n"
                                "  - {name: c}\n"
                                "services: [{name: s, port: 9005, command: [s]}]\n";
-    set(yaml, NULL, 9100);
+    set(yaml, nullptr, 9100);
     assert_int_equal(valid.result, 0);
     assert_int_equal(valid.scenario.nodes[0].port, 9100);
     assert_string_equal(valid.scenario.nodes[0].url.text, "http://localhost:9100/v1");
     assert_int_equal(valid.scenario.nodes[1].port, 9001);
     assert_int_equal(valid.scenario.nodes[2].url.port, 9102);
     assert_int_equal(valid.scenario.nodes[3].port, 9005);
-    set(yaml, NULL, 9005);
+    set(yaml, nullptr, 9005);
     assert_int_equal(valid.result, -1);
 }

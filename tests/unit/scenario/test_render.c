@@ -119,9 +119,9 @@ TEST(without_source)
     diagnostics_add(&board->diagnostics, whole, "it cannot be opened");
     diagnostics_add(&board->diagnostics, setting, "unknown");
     add(board, 1, 1, 1);
-    assert_string_equal(render(board, NULL, 0), "gone.yaml: error: it cannot be opened\n"
-                                                "--set a=b: error: unknown\n"
-                                                "s.yaml:1:1: error: wrong\n");
+    assert_string_equal(render(board, nullptr, 0), "gone.yaml: error: it cannot be opened\n"
+                                                   "--set a=b: error: unknown\n"
+                                                   "s.yaml:1:1: error: wrong\n");
 }
 
 TEST(the_rest_is_counted)
@@ -134,4 +134,4 @@ TEST(the_rest_is_counted)
     assert_non_null(strstr(text, "      | ^\nand 7 more mistakes\n"));
 }
 
-EACH_TEST(set_up, NULL)
+EACH_TEST(set_up, nullptr)

@@ -53,7 +53,7 @@ static void read_copy(const char *bytes, size_t length)
     struct reading reading;
     assert_non_null(copy);
     memcpy(copy, bytes, length);
-    reading_take(&reading, copy, length, NULL);
+    reading_take(&reading, copy, length, nullptr);
     if (reading.result != 0) {
         check_places(&reading.diagnostics, copy, length);
         const char *text = diagnostics_render(&reading.arena, &reading.diagnostics, copy, length);
@@ -107,7 +107,7 @@ TEST(misplaced_signs)
 TEST(whole_is_valid)
 {
     struct reading reading;
-    reading_take(&reading, everything, everything_length, NULL);
+    reading_take(&reading, everything, everything_length, nullptr);
     assert_int_equal(reading.result, 0);
     reading_done(&reading);
 }

@@ -16,7 +16,7 @@ static void try_file(const char *path)
     struct reading reading;
     size_t length = 0;
     char *bytes = reading_file(path, &length);
-    reading_take(&reading, bytes, length, NULL);
+    reading_take(&reading, bytes, length, nullptr);
     free(bytes);
     if (reading.result != 0) {
         fail_msg("%s is not valid", path);
@@ -30,7 +30,7 @@ static void try_file(const char *path)
 TEST(every_scenario)
 {
     glob_t files = {.gl_pathc = 0};
-    assert_int_equal(glob("scenarios/*/*.yaml", 0, NULL, &files), 0);
+    assert_int_equal(glob("scenarios/*/*.yaml", 0, nullptr, &files), 0);
     assert_true(files.gl_pathc > 30);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         try_file(files.gl_pathv[i]);
@@ -44,8 +44,8 @@ TEST(every_scenario)
 static void written_as(const char *yaml, const char *part)
 {
     reading_valid(yaml);
-    const char *text = scenario_write(&valid.arena, &valid.scenario, NULL, NULL);
-    if (strstr(text, part) == NULL) {
+    const char *text = scenario_write(&valid.arena, &valid.scenario, nullptr, nullptr);
+    if (strstr(text, part) == nullptr) {
         fail_msg("no '%s' in:\n%s", part, text);
     }
 }
@@ -53,7 +53,7 @@ static void written_as(const char *yaml, const char *part)
 TEST(the_plainest)
 {
     reading_valid("");
-    assert_string_equal(scenario_write(&valid.arena, &valid.scenario, NULL, NULL),
+    assert_string_equal(scenario_write(&valid.arena, &valid.scenario, nullptr, nullptr),
                         "schema: bascule/scenario/1\n"
                         "name: case\n"
                         "warmup: 1s\n"
@@ -70,7 +70,7 @@ TEST(the_plainest)
 
 TEST(comments)
 {
-    static const char *const faults[] = {NULL, "the backup goes too"};
+    static const char *const faults[] = {nullptr, "the backup goes too"};
     struct reading again;
     reading_valid("faults: [{at: 1s, kill: primary}, {at: 2s, kill: backup-1}]\n");
     const char *text = scenario_write(&valid.arena, &valid.scenario, "One.\n\nTwo: #3", faults);
@@ -79,7 +79,7 @@ TEST(comments)
                                  "  - {at: 1s, kill: primary}\n"
                                  "  # the backup goes too\n"
                                  "  - {at: 2s, kill: backup-1}\n"));
-    reading_take(&again, text, strlen(text), NULL);
+    reading_take(&again, text, strlen(text), nullptr);
     assert_int_equal(again.result, 0);
     reading_done(&again);
 }
@@ -225,7 +225,7 @@ TEST(names_versions_and_loss)
         "{at: 2s, upgrade: a, each: 1s, back: true, to: {command: [two]}}",
         "{at: 3s, loss: b, ratio: 5%, between: nodes}",
     };
-    struct arena arena = {0};
+    struct arena arena = {};
     const char *yaml =
         arena_printf(&arena, "%s\nnodes: [{name: a, command: [one]}, %s]\nfaults: [%s, %s, %s]\n",
                      parts[0], parts[1], parts[2], parts[3], parts[4]);

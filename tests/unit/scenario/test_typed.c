@@ -8,7 +8,7 @@
 static const char *tidy(const char *text)
 {
     static char buffer[40];
-    return typed_tidy(text, buffer, sizeof(buffer)) ? buffer : NULL;
+    return typed_tidy(text, buffer, sizeof(buffer)) ? buffer : nullptr;
 }
 
 TEST(tidy)

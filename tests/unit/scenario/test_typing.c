@@ -32,7 +32,7 @@ static size_t made;
 static void split_templates(char *bytes)
 {
     static char line[] = "\n---\n";
-    for (char *at = strstr(bytes, line); at != NULL; at = strstr(at, line)) {
+    for (char *at = strstr(bytes, line); at != nullptr; at = strstr(at, line)) {
         *at = '\0';
         at += strlen(line);
         assert_in_range(template_count, 0, TEMPLATES_MAX - 1);
@@ -82,9 +82,9 @@ static void take_slip(char *line)
 
 static void split_slips(char *bytes)
 {
-    char *rest = NULL;
-    for (char *line = strtok_r(bytes, "\n", &rest); line != NULL;
-         line = strtok_r(NULL, "\n", &rest)) {
+    char *rest = nullptr;
+    for (char *line = strtok_r(bytes, "\n", &rest); line != nullptr;
+         line = strtok_r(nullptr, "\n", &rest)) {
         take_slip(line);
     }
 }
@@ -96,7 +96,7 @@ static const char *find(const char *template, const char *text)
 {
     size_t length = strlen(text);
     const char *at = strstr(template, text);
-    while (at != NULL && (isalnum((unsigned char)at[length]) || at[length] == '/')) {
+    while (at != nullptr && (isalnum((unsigned char)at[length]) || at[length] == '/')) {
         at = strstr(at + 1, text);
     }
     return at;
@@ -105,7 +105,7 @@ static const char *find(const char *template, const char *text)
 static void check_same(const char *template, struct reading *slipped)
 {
     struct reading right;
-    reading_take(&right, template, strlen(template), NULL);
+    reading_take(&right, template, strlen(template), nullptr);
     assert_int_equal(right.result, 0);
     assert_int_equal(right.scenario.expectation_count, slipped->scenario.expectation_count);
     same_when_written(&slipped->scenario);
@@ -120,16 +120,16 @@ static void check_same(const char *template, struct reading *slipped)
 static void make(const struct slip *slip, const char *template, const char *at)
 {
     struct reading reading;
-    char *text = NULL;
+    char *text = nullptr;
     int length = asprintf(&text, "%.*s%s%s", (int)(at - template), template, slip->instead,
                           at + strlen(slip->text));
     assert_true(length > 0);
-    reading_take(&reading, text, (size_t)length, NULL);
+    reading_take(&reading, text, (size_t)length, nullptr);
     const char *complaints =
         diagnostics_render(&reading.arena, &reading.diagnostics, text, (size_t)length);
     bool is_same = strcmp(slip->outcome, "same") == 0;
     if (is_same ? reading.result != 0
-                : reading.result == 0 || strstr(complaints, slip->outcome) == NULL) {
+                : reading.result == 0 || strstr(complaints, slip->outcome) == nullptr) {
         fail_msg("expected: %s, but\n%s%s", slip->outcome, complaints,
                  reading.result == 0 ? text : "");
     }
@@ -147,21 +147,21 @@ static void test_slip(void **state)
     size_t before = made;
     for (size_t i = 0; i < template_count; i++) {
         const char *at = find(templates[i], slip->text);
-        if (at != NULL) {
+        if (at != nullptr) {
             make(slip, templates[i], at);
         }
     }
     assert_true(made > before); /* Otherwise the slip fits nowhere. */
 }
 
-__attribute__((constructor)) static void find_slips(void)
+[[gnu::constructor]] static void find_slips(void)
 {
     size_t length = 0;
     split_templates(reading_file("tests/typing/templates.yaml", &length));
     split_slips(reading_file("tests/typing/slips", &length));
     for (size_t i = 0; i < slip_count; i++) {
-        tests[i] = (struct test){.file = __FILE__,
-                                 .unit = {slips[i].instead, test_slip, NULL, NULL, &slips[i]}};
+        tests[i] = (struct test){
+            .file = __FILE__, .unit = {slips[i].instead, test_slip, nullptr, nullptr, &slips[i]}};
         test_register(&tests[i]);
     }
 }

@@ -6,12 +6,12 @@
 
 #include <string.h>
 
-/* If `expected` is NULL, there must be nothing to mend. */
+/* If `expected` is nullptr, there must be nothing to mend. */
 static void check(const char *text, const char *expected)
 {
     size_t length = 0;
     const char *mended = yaml_mend(&test_arena, text, strlen(text), &length);
-    if (expected == NULL) {
+    if (expected == nullptr) {
         assert_null(mended);
     } else {
         assert_non_null(mended);
@@ -34,18 +34,18 @@ TEST(what_is_mended)
 
 TEST(what_is_left_alone)
 {
-    check("", NULL);
-    check("a: b\n", NULL);
-    check("a: '\u00A0'\nb: \"\u201C \\\" \u00A0\"\n", NULL);
-    check("a: l\u2019h\u00F4te\n", NULL);
-    check("a: \u201Cb\u201D c\n", NULL);
-    check("a: b \u2013 c\n", NULL);
-    check("a: b # \u00A0 \u201Cc\u201D\n", NULL);
-    check("a: |\n  b:\u00A0c\n\n  \u201Cd\u201D\n", NULL);
-    check("a: >-\n  b:\u00A0c\n", NULL);
+    check("", nullptr);
+    check("a: b\n", nullptr);
+    check("a: '\u00A0'\nb: \"\u201C \\\" \u00A0\"\n", nullptr);
+    check("a: l\u2019h\u00F4te\n", nullptr);
+    check("a: \u201Cb\u201D c\n", nullptr);
+    check("a: b \u2013 c\n", nullptr);
+    check("a: b # \u00A0 \u201Cc\u201D\n", nullptr);
+    check("a: |\n  b:\u00A0c\n\n  \u201Cd\u201D\n", nullptr);
+    check("a: >-\n  b:\u00A0c\n", nullptr);
     check("a:\n  b: |\n    x:\u00A0y\n  c:\u00A0d\n", "a:\n  b: |\n    x:\u00A0y\n  c: d\n");
-    check("\tname: a\n", NULL);
-    check("a: 'never closed\n", NULL);
+    check("\tname: a\n", nullptr);
+    check("a: 'never closed\n", nullptr);
 }
 
 TEST(a_file_that_can_be_read_keeps_its_characters)

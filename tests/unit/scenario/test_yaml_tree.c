@@ -90,7 +90,7 @@ TEST(numbers_have_their_value)
 static const char *text_of(const struct yaml_value *map, const char *key)
 {
     const struct yaml_value *value = yaml_value_get(map, key);
-    return value != NULL ? value->text : "(none)";
+    return value != nullptr ? value->text : "(none)";
 }
 
 TEST(aliases_share_values)

@@ -15,7 +15,7 @@ const enum fault_kind player_faults[PLAYER_FAULTS] = {FAULT_KILL, FAULT_ISOLATE,
 
 static uint32_t number(const struct player *player, size_t word)
 {
-    return (uint32_t)strtoul(player->words[word], NULL, 10);
+    return (uint32_t)strtoul(player->words[word], nullptr, 10);
 }
 
 static uint16_t node(const struct player *player, size_t word)

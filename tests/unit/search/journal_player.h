@@ -5,7 +5,6 @@
 
 #include "sim/search/invariants.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PLAYER_ATTEMPTS_MAX 512

@@ -71,13 +71,13 @@ static struct scenario scenario_of(unsigned with)
 
 static void play_line(struct player *player, char *line)
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     char *time = strtok_r(line, " ", &rest);
-    nanos now = strtol(time, NULL, 10) * MS;
+    nanos now = strtol(time, nullptr, 10) * MS;
 
     for (size_t i = 0; i < PLAYER_WORDS_MAX; i++) {
-        char *word = strtok_r(NULL, " ", &rest);
-        player->words[i] = word == NULL ? "" : word;
+        char *word = strtok_r(nullptr, " ", &rest);
+        player->words[i] = word == nullptr ? "" : word;
     }
     if (now != player->now) {
         invariants_turn_end(player->invariants, player->now);
@@ -89,14 +89,14 @@ static void play_line(struct player *player, char *line)
 /* "*COUNT LINE" plays the line that many times, with 00, 01, ... in the place of '#'. */
 static void play_lines(struct player *player, const char *line)
 {
-    char *rest = NULL;
+    char *rest = nullptr;
     uint32_t count = *line == '*' ? (uint32_t)strtoul(line + 1, &rest, 10) : 1;
 
     for (uint32_t i = 0; i < count; i++) {
         char buffer[LINE_MAX];
         struct text text;
         text_init(&text, buffer, sizeof buffer);
-        for (const char *at = rest == NULL ? line : rest; *at != '\0'; at++) {
+        for (const char *at = rest == nullptr ? line : rest; *at != '\0'; at++) {
             if (*at == '#') {
                 text_printf(&text, "%02" PRIu32, i);
             } else {
@@ -119,13 +119,13 @@ static void end_play(struct player *player)
     invariants_finish(player->invariants);
 }
 
-/* Returns the complaint of the invariants, or NULL if no rule is broken. */
+/* Returns the complaint of the invariants, or nullptr if no rule is broken. */
 static const char *play(struct arena *arena, const struct script *script, bool bad)
 {
     struct scenario *scenario = ARENA_NEW(arena, struct scenario);
     struct player *player = ARENA_NEW(arena, struct player);
     char *text = arena_copy(arena, script->text, strlen(script->text));
-    char *rest = NULL;
+    char *rest = nullptr;
 
     *scenario = scenario_of(script->with);
     player->invariants =
@@ -136,8 +136,8 @@ static const char *play(struct arena *arena, const struct script *script, bool b
     player_tell(player,
                 (struct event){.kind = EVENT_PHASE, .phase = {.phase = PHASE_TRAFFIC_BEGIN}});
     player_tell(player, (struct event){.kind = EVENT_FAULT_CLEARED});
-    for (char *line = strtok_r(text, "\n", &rest); line != NULL;
-         line = strtok_r(NULL, "\n", &rest)) {
+    for (char *line = strtok_r(text, "\n", &rest); line != nullptr;
+         line = strtok_r(nullptr, "\n", &rest)) {
         if (*line == (bad ? '=' : '!')) {
             continue;
         }
@@ -153,11 +153,11 @@ void script_check(const struct script *script)
 
     arena_init(&arena, 0);
     const char *good = play(&arena, script, false);
-    if (good != NULL) {
+    if (good != nullptr) {
         fail_msg("%s: the good journal breaks a rule: %s\n%s", script->rule, good, script->text);
     }
     const char *bad = play(&arena, script, true);
-    if (bad == NULL) {
+    if (bad == nullptr) {
         fail_msg("%s: the bad journal breaks no rule\n%s", script->rule, script->text);
     }
     assert_true(text_has_prefix(bad, script->rule));

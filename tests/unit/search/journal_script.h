@@ -9,7 +9,6 @@
 #ifndef BASCULE_TESTS_JOURNAL_SCRIPT_H
 #define BASCULE_TESTS_JOURNAL_SCRIPT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* These flags add features to the client or the scenario. */

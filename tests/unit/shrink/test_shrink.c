@@ -71,7 +71,7 @@ static const char *text_of(struct shrinking *shrinking)
 
 static void holds(const char *text, const char *part)
 {
-    if (strstr(text, part) == NULL) {
+    if (strstr(text, part) == nullptr) {
         fail_msg("no '%s' in:\n%s", part, text);
     }
 }

@@ -11,8 +11,8 @@
 /* Asserts that the written scenario contains that part. */
 static void expect_part(const struct scenario *scenario, const char *part)
 {
-    const char *text = scenario_write(&test_arena, scenario, NULL, NULL);
-    if (strstr(text, part) == NULL) {
+    const char *text = scenario_write(&test_arena, scenario, nullptr, nullptr);
+    if (strstr(text, part) == nullptr) {
         fail_msg("expected:\n%s\nin:\n%s", part, text);
     }
 }

@@ -26,7 +26,7 @@ struct trying {
 static void begin(struct trying *trying, const char *yaml, uint64_t seed)
 {
     struct error error = {.os_errno = 0};
-    const char *names = NULL;
+    const char *names = nullptr;
     *trying = (struct trying){.options = {.seed = seed}};
     trying->scenario = scenario_of(yaml);
     trying->shrinker = (struct shrinker){

@@ -79,11 +79,11 @@ static void written_runs_the_same(const char *path)
     struct scenario again;
     arena_init(&arena, 0);
     diagnostics_init(&diagnostics, &arena);
-    assert_int_equal(scenario_load(&arena, path, NULL, &diagnostics, &scenario), 0);
+    assert_int_equal(scenario_load(&arena, path, nullptr, &diagnostics, &scenario), 0);
     const struct scenario *drawn = chaos_resolve(&arena, &scenario, SEED);
-    const char *text = scenario_write(&arena, drawn, "A comment.", NULL);
+    const char *text = scenario_write(&arena, drawn, "A comment.", nullptr);
     struct scenario_source source = {.file = path, .bytes = text, .length = strlen(text)};
-    assert_int_equal(scenario_read(&arena, &source, NULL, &diagnostics, &again), 0);
+    assert_int_equal(scenario_read(&arena, &source, nullptr, &diagnostics, &again), 0);
     for (size_t i = 0; i < again.fault_count; i++) { /* A file does not say who chose its faults. */
         again.faults[i].by_chance = drawn->faults[i].by_chance;
     }
@@ -101,7 +101,7 @@ TEST(written_runs_the_same)
 {
     glob_t files = {.gl_pathc = 0};
     /* The scenarios of page/ and real/ cannot be simulated. */
-    assert_int_equal(glob("scenarios/[!pr]*/*.yaml", 0, NULL, &files), 0);
+    assert_int_equal(glob("scenarios/[!pr]*/*.yaml", 0, nullptr, &files), 0);
     assert_true(files.gl_pathc > 30);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         written_runs_the_same(files.gl_pathv[i]);

@@ -103,7 +103,7 @@ const struct world_event *bench_end_of(const struct bench *bench, uint32_t attem
             return &bench->seen[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct world_event *bench_seen(const struct bench *bench, enum world_event_kind kind,
@@ -114,7 +114,7 @@ const struct world_event *bench_seen(const struct bench *bench, enum world_event
             return &bench->seen[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct world_event *bench_answer(struct bench *bench, uint16_t node, size_t mix)
@@ -138,5 +138,5 @@ const struct event *bench_executed(const struct bench *bench, size_t number)
             return event;
         }
     }
-    return NULL;
+    return nullptr;
 }

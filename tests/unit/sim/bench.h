@@ -6,8 +6,6 @@
 
 #include "world/sim/sim.h"
 
-#include <stdbool.h>
-
 #define BENCH_SEEN_MAX 4096
 
 struct bench {
@@ -36,9 +34,9 @@ void bench_clear(struct bench *bench, uint32_t fault, uint16_t node);
 void bench_run(struct bench *bench, nanos until);
 nanos bench_now(const struct bench *bench);
 
-/* How the attempt ended; NULL: not yet. */
+/* How the attempt ended; nullptr: not yet. */
 const struct world_event *bench_end_of(const struct bench *bench, uint32_t attempt);
-/* The n-th, from 0, of that kind; NULL: there are fewer. */
+/* The n-th, from 0, of that kind; nullptr: there are fewer. */
 const struct world_event *bench_seen(const struct bench *bench, enum world_event_kind kind,
                                      size_t number);
 

@@ -35,15 +35,15 @@ TEST(facts)
         {GET, "application/json", 513, ANSWER_TOLD},
         {HEAD, "application/json", 0, ANSWER_TOLD},
         {EMPTY_LIST, "application/json", 2, ANSWER_TOLD | ANSWER_HOLLOW},
-        {OPTIONS, NULL, 0, ANSWER_TOLD},
+        {OPTIONS, nullptr, 0, ANSWER_TOLD},
     };
     bench_open(&bench, NODES TRAFFIC, 1);
     for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
         const struct world_event *end = bench_answer(&bench, SOUND, wanted[i].mix);
         ASSERT_OUTCOME(end, OUTCOME_ANSWER);
         const struct answer_facts *facts = &end->attempt.answer;
-        assert_int_equal(facts->media_type == NULL, wanted[i].media_type == NULL);
-        if (facts->media_type != NULL) {
+        assert_int_equal(facts->media_type == nullptr, wanted[i].media_type == nullptr);
+        if (facts->media_type != nullptr) {
             assert_string_equal(facts->media_type, wanted[i].media_type);
         }
         assert_int_equal(facts->length, wanted[i].length);
@@ -62,9 +62,9 @@ TEST(corrupt_media_type)
     bench_run(&bench, NANOS_PER_MS);
     for (int i = 0; i < ASKED; i++) {
         const struct world_event *end = bench_answer(&bench, SOUND, GET);
-        if (end != NULL && end->attempt.outcome == OUTCOME_ANSWER) {
-            typed += end->attempt.answer.media_type != NULL;
-            untyped += end->attempt.answer.media_type == NULL;
+        if (end != nullptr && end->attempt.outcome == OUTCOME_ANSWER) {
+            typed += end->attempt.answer.media_type != nullptr;
+            untyped += end->attempt.answer.media_type == nullptr;
         }
     }
     assert_true(typed > ASKED / 3);

@@ -44,7 +44,7 @@ static void attend(void *context, struct engine *engine, nanos now)
 
 static void run_twins(struct twins *twins, const struct scenario *written, uint64_t seed)
 {
-    *twins = (struct twins){0};
+    *twins = (struct twins){};
     const struct scenario *scenario = chaos_resolve(&twins->arena, written, seed);
     const struct world_settings world = {
         .arena = &twins->arena, .scenario = scenario, .seed = seed};
@@ -116,7 +116,7 @@ static struct scenario read_text(struct arena *arena, const char *text)
     struct scenario scenario;
 
     diagnostics_init(&diagnostics, arena);
-    if (scenario_read(arena, &source, &(struct scenario_overrides){0}, &diagnostics, &scenario) <
+    if (scenario_read(arena, &source, &(struct scenario_overrides){}, &diagnostics, &scenario) <
         0) {
         fail_msg("%s", diagnostics.items[0].text);
     }
@@ -125,16 +125,16 @@ static struct scenario read_text(struct arena *arena, const char *text)
 
 TEST(they_agree_on_the_gate_and_the_findings)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     size_t compared = 0;
     glob_t files;
 
-    assert_int_equal(glob("scenarios/{gate,findings}/*.yaml", GLOB_BRACE, NULL, &files), 0);
+    assert_int_equal(glob("scenarios/{gate,findings}/*.yaml", GLOB_BRACE, nullptr, &files), 0);
     for (size_t i = 0; i < files.gl_pathc; i++) {
         struct diagnostics diagnostics;
         struct scenario scenario;
         diagnostics_init(&diagnostics, &arena);
-        assert_int_equal(scenario_load(&arena, files.gl_pathv[i], &(struct scenario_overrides){0},
+        assert_int_equal(scenario_load(&arena, files.gl_pathv[i], &(struct scenario_overrides){},
                                        &diagnostics, &scenario),
                          0);
         if (scenario_client_is_seen(&scenario.client) &&
@@ -152,11 +152,11 @@ TEST(they_agree_under_random_faults)
     static const char *const clients[] = {"profile: resilient", "profile: apiservice",
                                           "profile: none", "order: round-robin, instances: 2"};
     const char *wanted = getenv("SEEDS");
-    uint64_t seeds = wanted != NULL ? strtoull(wanted, NULL, 10) : 60;
+    uint64_t seeds = wanted != nullptr ? strtoull(wanted, nullptr, 10) : 60;
     size_t compared = 0;
 
     for (uint64_t seed = 0; seed < seeds; seed++) {
-        struct arena arena = {0};
+        struct arena arena = {};
         struct scenario scenario = read_text(
             &arena,
             arena_printf(&arena,
@@ -173,7 +173,7 @@ TEST(they_agree_under_random_faults)
 TEST(the_journal_stays_small_while_callers_fail_for_minutes)
 {
     static struct twins twins;
-    struct arena arena = {0};
+    struct arena arena = {};
     struct scenario scenario =
         read_text(&arena, "name: long\nduration: 5m\nclient: {profile: none}\n"
                           "faults: [{at: 1m, kill: primary}]\n");
@@ -189,7 +189,7 @@ TEST(the_journal_stays_small_while_callers_fail_for_minutes)
 
 TEST(requests_that_never_end_do_not_hold_the_journal)
 {
-    struct arena arena = {0};
+    struct arena arena = {};
     struct scenario scenario =
         read_text(&arena, "name: stuck\nduration: 1h\ntraffic: {rate: 1000/s}\n");
     struct journal journal;

@@ -52,7 +52,7 @@ static struct stream_ref open_and_hit(struct bench *bench, const char *fault)
 static size_t events(const struct bench *bench)
 {
     size_t count = 0;
-    while (bench_seen(bench, WORLD_EVENT_STREAM_EVENT, count) != NULL) {
+    while (bench_seen(bench, WORLD_EVENT_STREAM_EVENT, count) != nullptr) {
         count++;
     }
     return count;
@@ -211,7 +211,7 @@ TEST(faults_of_the_answer_meet_an_open_stream)
         bench_clear(bench, 0, 0);
         bench_run(bench, 2500 * MS);
         assert_int_equal(events(bench), before);
-        assert_int_equal(bench_seen(bench, WORLD_EVENT_STREAM_ENDED, 0) != NULL, cases[i].ends);
+        assert_int_equal(bench_seen(bench, WORLD_EVENT_STREAM_ENDED, 0) != nullptr, cases[i].ends);
         bench_close(bench);
     }
     open_bench(bench, "sse", "");

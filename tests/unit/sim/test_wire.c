@@ -141,7 +141,7 @@ TEST(corrupt_bytes_show_or_break_the_answer)
     for (size_t i = 0; i < 300; i++) {
         uint32_t attempt = bench_ask(&bench, 0, GET);
         bench_run(&bench, bench_now(&bench) + NANOS_PER_S);
-        if (bench_end_of(&bench, attempt) == NULL) {
+        if (bench_end_of(&bench, attempt) == nullptr) {
             bench_cancel(&bench, attempt);
         }
     }
@@ -150,7 +150,7 @@ TEST(corrupt_bytes_show_or_break_the_answer)
         const struct world_event *end = bench_end_of(&bench, i);
         const struct event *executed = bench_executed(&bench, i);
         assert_int_equal(executed->executed.request, i);
-        if (end == NULL || end->attempt.outcome != OUTCOME_ANSWER) {
+        if (end == nullptr || end->attempt.outcome != OUTCOME_ANSWER) {
             broken++;
         } else if (end->attempt.body_hash != executed->executed.answer_hash) {
             changed++;

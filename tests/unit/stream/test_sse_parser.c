@@ -45,10 +45,10 @@ static void feed_in_pieces(const char *bytes, size_t length, const size_t cuts[2
     text_init(&shown, ret, SHOWN_MAX);
     sse_parser_init(&parser, data, sizeof data);
     show(&parser, bytes, cuts[0], &shown);
-    if (parser.why == NULL) {
+    if (parser.why == nullptr) {
         show(&parser, bytes + cuts[0], cuts[1] - cuts[0], &shown);
     }
-    if (parser.why == NULL) {
+    if (parser.why == nullptr) {
         show(&parser, bytes + cuts[1], length - cuts[1], &shown);
     }
 }

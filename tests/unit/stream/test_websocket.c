@@ -35,7 +35,7 @@ static void expect_with_rest(const char *text, enum websocket_step expected, siz
             step = websocket_answer_step(&answer, &at, text + length);
         }
         assert_int_equal(step, expected);
-        assert_int_equal(answer.why != NULL, expected == WEBSOCKET_BROKEN);
+        assert_int_equal(answer.why != nullptr, expected == WEBSOCKET_BROKEN);
         assert_true(expected == WEBSOCKET_BROKEN || at == text + length - rest);
         last = answer;
     }

@@ -40,7 +40,7 @@ static int teardown(void **state)
 
 static json_t *parsed(struct api_answer answer)
 {
-    json_t *json = json_loadb(answer.body, answer.body_length, JSON_REJECT_DUPLICATES, NULL);
+    json_t *json = json_loadb(answer.body, answer.body_length, JSON_REJECT_DUPLICATES, nullptr);
 
     assert_non_null(json);
     assert_int_equal(json_array_append_new(answers, json), 0);
@@ -53,7 +53,7 @@ static json_t *ask(struct api *api, enum http_method method, const char *path, c
 {
     const struct api_request request = {
         .method = method, .path = path, .object = piece_of(body), .user = "me"};
-    struct api_answer answer = api_execute(api, request, &(struct api_wish){0});
+    struct api_answer answer = api_execute(api, request, &(struct api_wish){});
 
     if (answer.status != status) {
         fail_msg("%s: %u %s", path, answer.status, answer.body);
@@ -63,7 +63,7 @@ static json_t *ask(struct api *api, enum http_method method, const char *path, c
 
 static json_t *get(const char *path)
 {
-    return ask(&first, METHOD_GET, path, NULL, 200);
+    return ask(&first, METHOD_GET, path, nullptr, 200);
 }
 
 static json_t *post(const char *path, const char *body, unsigned status)
@@ -94,14 +94,14 @@ static const char *path_of(const struct api_route *route)
     const char *open = strchr(route->path, '{');
     const char *id = "0-0-1";
 
-    if (open == NULL) {
+    if (open == nullptr) {
         return route->path;
     }
-    if (strstr(route->path, "vehicles/") != NULL) {
+    if (strstr(route->path, "vehicles/") != nullptr) {
         id = first.vehicles[0].id;
-    } else if (strstr(route->path, "byUser") != NULL) {
+    } else if (strstr(route->path, "byUser") != nullptr) {
         id = "me";
-    } else if (strstr(open, "uuid") != NULL || strstr(open, "vehicles") != NULL) {
+    } else if (strstr(open, "uuid") != nullptr || strstr(open, "vehicles") != nullptr) {
         id = first.accounts[0].id;
     }
     return TEXT("%.*s%s%s", (int)(open - route->path), route->path, id, strchr(open, '}') + 1);
@@ -116,7 +116,7 @@ TEST(every_row_is_reached_and_its_shape_is_json)
     first.value_capacity = 2;
     first.values = arena_alloc(&arena, shared_values_bytes(first.value_capacity));
     *usual = first;
-    for (const struct api_route *route = api_routes; route->path != NULL; route++) {
+    for (const struct api_route *route = api_routes; route->path != nullptr; route++) {
         first = *usual;
         const char *body =
             TEXT("{\"value\":1,\"email\":\"a@b\",\"seatId\":\"%s\",\"vehicleId\":\"%s\"}",
@@ -132,7 +132,8 @@ TEST(every_row_is_reached_and_its_shape_is_json)
         assert_ptr_equal(call.route, route);
         if (api_route_is_stream(route)) {
             api_call_event(&first, route, UINT64_MAX - 1, &call);
-            assert_true(api_call_body(&call, NULL, 0) < STREAM_BYTES_MAX - 200); /* counts grow */
+            assert_true(api_call_body(&call, nullptr, 0) <
+                        STREAM_BYTES_MAX - 200); /* counts grow */
             api_call_event(&first, route, 1, &call);
         }
         json_t *json = parsed(api_answer_of(&call));
@@ -185,8 +186,8 @@ TEST(a_seat_is_taken_listed_and_given_back)
         text_of(made, "providerId"));
     assert_int_equal(number_of(get("/api/admin/stats"), "availableSeats"), 23);
     assert_int_equal(number_of(get("/api/metrics/reservations/current"), "successRate"), 50);
-    ask(&first, METHOD_DELETE, path, NULL, 200);
-    ask(&first, METHOD_DELETE, path, NULL, 404);
+    ask(&first, METHOD_DELETE, path, nullptr, 200);
+    ask(&first, METHOD_DELETE, path, nullptr, 404);
     post("/api/reservations", wish_for(8), 201);
 }
 
@@ -198,8 +199,8 @@ TEST(another_node_knows_the_first_seats_and_nothing_that_was_written)
     ask(&second, METHOD_POST, VEHICLES, "{}", 201);
     ask(&second, METHOD_POST, "/reservations/", wish_for(0), 201);
     ask(&second, METHOD_POST, "/reservations/", wish_for(24), 404);
-    ask(&second, METHOD_GET, TEXT(VEHICLES "/%s/seats", vehicle), NULL, 404);
-    ask(&second, METHOD_DELETE, TEXT("/reservations/%s", reservation), NULL, 404);
+    ask(&second, METHOD_GET, TEXT(VEHICLES "/%s/seats", vehicle), nullptr, 404);
+    ask(&second, METHOD_DELETE, TEXT("/reservations/%s", reservation), nullptr, 404);
 }
 
 TEST(a_caller_without_a_name_sees_all_reservations)
@@ -209,7 +210,7 @@ TEST(a_caller_without_a_name_sees_all_reservations)
     post("/api/reservations", TEXT("{\"seatId\":\"%s\",\"userId\":\"you\"}", first.seats[0].id),
          201);
     assert_int_equal(json_array_size(get(nameless.path)), 0);
-    assert_int_equal(json_array_size(parsed(api_execute(&first, nameless, &(struct api_wish){0}))),
+    assert_int_equal(json_array_size(parsed(api_execute(&first, nameless, &(struct api_wish){}))),
                      1);
 }
 
@@ -229,7 +230,7 @@ TEST(a_vehicle_is_published_changed_and_deleted_with_its_reservations)
              text_of(post(VEHICLES, "{\"name\":\"Bus\",\"capacity\":\"40\"}", 201), "id"));
 
     assert_int_equal(number_of(get("/api/admin/stats"), "totalSeats"), 24);
-    post(TEXT("%s/publish", path), NULL, 200);
+    post(TEXT("%s/publish", path), nullptr, 200);
     assert_int_equal(number_of(get("/api/admin/stats"), "totalSeats"), 64);
     post("/reservations/", wish_for(24), 201);
     ask(&first, METHOD_PUT, path, "{\"name\":\"Tram\",\"capacity\":-1}", 400);
@@ -237,7 +238,7 @@ TEST(a_vehicle_is_published_changed_and_deleted_with_its_reservations)
                         "Bus");
     assert_int_equal(json_array_size(get(TEXT("%s/seats", path))), 2);
     assert_int_equal(json_array_size(get("/reservations/")), 1);
-    ask(&first, METHOD_DELETE, path, NULL, 200);
+    ask(&first, METHOD_DELETE, path, nullptr, 200);
     assert_int_equal(json_array_size(get("/reservations/")), 0);
 }
 

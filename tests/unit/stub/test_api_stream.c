@@ -14,7 +14,7 @@ TEST(intervals)
 {
     static const char *const wrong[] = {"", "100", "0s", "999us", "61m", "-1s", "1s ", "x"};
 
-    assert_true(interval_of(NULL) == NANOS_PER_S);
+    assert_true(interval_of(nullptr) == NANOS_PER_S);
     assert_true(interval_of("1ms") == NANOS_PER_MS);
     assert_true(interval_of("1h") == NANOS_PER_HOUR);
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
@@ -37,7 +37,7 @@ TEST(last_events)
     assert_true(last_event_of("0") == 0);
     assert_true(last_event_of("0041") == 41);
     assert_true(last_event_of("18446744073709551614") == UINT64_MAX - 1);
-    assert_true(last_event_of(NULL) == UINT64_MAX);
+    assert_true(last_event_of(nullptr) == UINT64_MAX);
     for (size_t i = 0; i < sizeof none / sizeof none[0]; i++) {
         assert_true(last_event_of(none[i]) == UINT64_MAX);
     }
@@ -52,10 +52,10 @@ static const struct api_wish right = {
 
 static unsigned refused(struct api_wish wish, enum http_method method)
 {
-    const char *why = NULL;
+    const char *why = nullptr;
     unsigned status = api_wish_refused(&wish, API_WEBSOCKET, method, &why);
 
-    assert_int_equal(status != 0, why != NULL);
+    assert_int_equal(status != 0, why != nullptr);
     return status;
 }
 
@@ -81,13 +81,13 @@ TEST(what_opens_a_websocket)
     wish.interval = "x";
     assert_int_equal(refused(wish, METHOD_GET), 400);
     assert_int_equal(refused(right, METHOD_HEAD), 400);
-    assert_int_equal(refused((struct api_wish){0}, METHOD_GET), 426);
+    assert_int_equal(refused((struct api_wish){}, METHOD_GET), 426);
 }
 
 TEST(events_need_no_upgrade)
 {
-    const struct api_wish nothing = {0};
-    const char *why = NULL;
+    const struct api_wish nothing = {};
+    const char *why = nullptr;
 
     assert_int_equal(api_wish_refused(&nothing, API_EVENTS, METHOD_GET, &why), 0);
 }

@@ -13,7 +13,7 @@ static const struct behaviour_request post = {.method = METHOD_POST, .path = "/a
 static int setup(void **state)
 {
     *state = calloc(1, sizeof(struct behaviours));
-    return *state == NULL;
+    return *state == nullptr;
 }
 
 static int teardown(void **state)

@@ -30,7 +30,7 @@ TEST(orders_arrive_one_by_one_then_the_end)
     struct pair pair = pair_new();
     struct control_order order = {.version = CONTROL_VERSION, .kind = CONTROL_CLEAR};
     struct control_order got;
-    struct error error = {0};
+    struct error error = {};
 
     assert_int_equal(control_receive(pair.stub, &got, &error), -1);
     assert_false(error_is_set(&error));
@@ -57,7 +57,7 @@ TEST(wrong_packets_are_errors)
     struct control_order got;
 
     for (int i = 0; i < 3; i++) {
-        struct error error = {0};
+        struct error error = {};
         size_t length = i == 0   ? sizeof sent.order - 1
                         : i == 1 ? sizeof sent.order + 1
                                  : sizeof sent.order;

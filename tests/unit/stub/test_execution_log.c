@@ -17,7 +17,7 @@ struct fixture {
 static struct fixture fixture_new(uint32_t capacity)
 {
     struct fixture made = {.fd = -1};
-    struct error error = {0};
+    struct error error = {};
 
     assert_int_equal(execution_log_create(&made.log, capacity, 2, 3, &made.fd, &error), 0);
     return made;
@@ -47,9 +47,9 @@ TEST(a_new_log_is_empty_and_sealed)
 TEST(records_are_seen_by_the_other_side)
 {
     struct fixture made = fixture_new(10);
-    struct execution_log other = {0};
-    struct execution_record *record = NULL;
-    struct error error = {0};
+    struct execution_log other = {};
+    struct execution_record *record = nullptr;
+    struct error error = {};
 
     assert_int_equal(execution_log_open(&other, made.fd, &error), 0);
     record = execution_log_begin(&other);
@@ -106,8 +106,8 @@ TEST(a_lying_count_is_bounded)
 
 static void write_until_killed(int fd)
 {
-    struct execution_log log = {0};
-    struct error error = {0};
+    struct execution_log log = {};
+    struct error error = {};
 
     if (execution_log_open(&log, fd, &error) != 0) {
         _exit(1);
@@ -115,7 +115,7 @@ static void write_until_killed(int fd)
     for (uint32_t number = 0;; number++) {
         struct execution_record *record = execution_log_begin(&log);
 
-        if (record == NULL) {
+        if (record == nullptr) {
             (void)raise(SIGKILL);
             _exit(1);
         }
@@ -145,8 +145,8 @@ TEST(records_survive_sigkill)
 
 static void refused(int fd, const char *reason)
 {
-    struct execution_log log = {0};
-    struct error error = {0};
+    struct execution_log log = {};
+    struct error error = {};
 
     assert_int_equal(execution_log_open(&log, fd, &error), -1);
     assert_non_null(strstr(error.text, reason));

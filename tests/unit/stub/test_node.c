@@ -14,9 +14,9 @@ struct fixture {
 static int setup(void **state)
 {
     struct fixture *fixture = calloc(1, sizeof *fixture);
-    struct error error = {0};
+    struct error error = {};
 
-    if (fixture == NULL) {
+    if (fixture == nullptr) {
         return -1;
     }
     *state = fixture;
@@ -44,7 +44,7 @@ static struct node_request request(const char *method, const char *path, const c
         .path = path,
         .id = "5-6",
         .body = body,
-        .body_length = body == NULL ? 0 : strlen(body),
+        .body_length = body == nullptr ? 0 : strlen(body),
     };
 }
 
@@ -56,7 +56,7 @@ static unsigned status_of(struct node *node, const char *method, const char *pat
     node_execute(node, request(method, path, body), &exchange);
     status = exchange.answer.status;
     assert_true(exchange.answer.body_length ==
-                (exchange.answer.body == NULL ? 0 : strlen(exchange.answer.body)));
+                (exchange.answer.body == nullptr ? 0 : strlen(exchange.answer.body)));
     exchange_done(&exchange);
     return status;
 }
@@ -73,14 +73,14 @@ TEST(statuses_of_the_api)
 {
     struct node *node = &((struct fixture *)*state)->node;
 
-    assert_int_equal(status_of(node, "GET", "/api/raft/status", NULL), 200);
+    assert_int_equal(status_of(node, "GET", "/api/raft/status", nullptr), 200);
     assert_int_equal(status_of(node, "POST", "/api/reservations", "{}"), 201);
     assert_int_equal(status_of(node, "POST", "/api/reservations", "{"), 400);
-    assert_int_equal(status_of(node, "POST", "/api/reservations", NULL), 400);
-    assert_int_equal(status_of(node, "OPTIONS", "/api/providers", NULL), 204);
-    assert_int_equal(status_of(node, "OPTIONS", "*", NULL), 204);
+    assert_int_equal(status_of(node, "POST", "/api/reservations", nullptr), 400);
+    assert_int_equal(status_of(node, "OPTIONS", "/api/providers", nullptr), 204);
+    assert_int_equal(status_of(node, "OPTIONS", "*", nullptr), 204);
     assert_int_equal(status_of(node, "POST", "/api/providers", "{}"), 405);
-    assert_int_equal(status_of(node, "GET", "/api/providers/", NULL), 404);
+    assert_int_equal(status_of(node, "GET", "/api/providers/", nullptr), 404);
 }
 
 TEST(a_record_is_whole_before_the_answer_leaves)
@@ -89,7 +89,7 @@ TEST(a_record_is_whole_before_the_answer_leaves)
     const struct execution_record *record = &node->log.records[0];
     struct exchange exchange;
 
-    node_execute(node, request("DELETE", "/api/reservations/3", NULL), &exchange);
+    node_execute(node, request("DELETE", "/api/reservations/3", nullptr), &exchange);
     assert_ptr_equal(exchange.record, record);
     assert_int_equal(record->committed, 1);
     assert_int_equal(record->run, 5);

@@ -30,7 +30,7 @@ static uint64_t decide(struct stub_stream *stream, const struct decision *decisi
 
 static void send_rest(struct stub_stream *stream, nanos now)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
 
     assert_int_equal(stream_turn(stream, now), STREAM_SEND);
     stream_sent(stream, stream_ready(stream, now, &bytes), now);
@@ -163,7 +163,7 @@ TEST(a_late_event_does_not_make_the_next_later)
 
 static size_t send_some(struct stub_stream *stream, nanos now)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = 0;
 
     if (stream_turn(stream, now) != STREAM_SEND) {

@@ -37,10 +37,10 @@ static void tell(void)
     assert_true(told.count > 0);
 }
 
-/* Asserts the lines of the story from that one on; NULL ends the list. */
+/* Asserts the lines of the story from that one on; nullptr ends the list. */
 static void assert_told(size_t from, const char *const *lines)
 {
-    for (size_t i = 0; lines[i] != NULL; i++) {
+    for (size_t i = 0; lines[i] != nullptr; i++) {
         assert_true(from + i < told.count);
         assert_string_equal(told.lines[from + i], lines[i]);
     }
@@ -49,7 +49,7 @@ static void assert_told(size_t from, const char *const *lines)
 static size_t line_with(const char *part)
 {
     for (size_t i = 0; i < told.count; i++) {
-        if (strstr(told.lines[i], part) != NULL) {
+        if (strstr(told.lines[i], part) != nullptr) {
             return i;
         }
     }
@@ -113,7 +113,7 @@ TEST(the_same_is_counted_and_the_rest_told)
          "primary refused, backup-1 200"),
         "    1.301..1.401  2 probes of primary failed: refused",
         "        2.000000  phase traffic_end",
-        NULL,
+        nullptr,
     };
     const struct rule usual = builder_status(200);
 
@@ -200,7 +200,7 @@ TEST(executions_are_told_where_they_tell_something)
     tell();
     size_t told_count = 0;
     for (size_t i = 0; i < told.count; i++) {
-        told_count += strstr(told.lines[i], "executed by") != NULL;
+        told_count += strstr(told.lines[i], "executed by") != nullptr;
     }
     assert_int_equal(told_count, 3);
     (void)line_with("0.006500  request 1 (POST) executed by backup-1 once more");
@@ -223,7 +223,8 @@ TEST(no_request_gets_lost_between_many_kinds)
     for (size_t i = 0; i < told.count; i++) {
         unsigned long part;
         bool timed = told.lines[i][0] == ' ';
-        if (timed && sscanf(told.lines[i], "%*s %lu", &part) == 1) { // NOLINT(cert-err34-c)
+        /* NOLINTNEXTLINE(*-string-to-number-conversion) */
+        if (timed && sscanf(told.lines[i], "%*s %lu", &part) == 1) {
             count += part;
         }
     }
@@ -244,7 +245,7 @@ TEST(every_kind_of_event_has_its_words)
         "        0.100000  hook of alert 5: timeout",
         "        0.100000  the harness stood still for 300.000 ms",
         "        0.100000  problem node_died of backup-2: alone",
-        NULL,
+        nullptr,
     };
     const struct event events[] = {
         {.node = PRIMARY,
@@ -351,7 +352,7 @@ TEST(the_end_tells_what_came_of_it)
          "latency.max 3.000 ms"),
         "expected switchover < 2ms: 3.000 ms, fail",
         "verdict of built, seed 7: fail",
-        NULL,
+        nullptr,
     };
     struct expectation expectation = {.metric = METRIC_SWITCHOVER,
                                       .comparison = COMPARISON_LESS,
@@ -369,5 +370,5 @@ TEST(the_end_tells_what_came_of_it)
     builder_traffic();
     tell();
     assert_told(line_with("disturbance"), lines);
-    assert_ptr_not_equal(strstr(told.lines[told.count - 1], "verdict of "), NULL);
+    assert_non_null(strstr(told.lines[told.count - 1], "verdict of "));
 }

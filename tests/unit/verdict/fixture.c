@@ -144,7 +144,7 @@ const char *fixture_reason(const struct reason_list *list, const char *code)
             return list->items[i].text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void fixture_check_doubt(void (*spoil)(void), const char *code, const char *text, bool is_noise)

@@ -41,7 +41,7 @@ void fixture_event(struct event event);
 void fixture_problem(nanos at, enum reason reason, const char *text);
 struct expectation *fixture_expect(enum metric metric, enum comparison comparison, int64_t limit);
 enum verdict fixture_judge(void);
-/* The text of the first reason of that code; NULL if there is none. */
+/* The text of the first reason of that code; nullptr if there is none. */
 const char *fixture_reason(const struct reason_list *list, const char *code);
 
 /* ---- Doubts ---- */

@@ -8,7 +8,7 @@ static const struct traffic_request mix[] = {
     {.method = METHOD_POST, .path = "/orders", .right = {.given = true, .has = "id"}},
 };
 
-/* The text of the doubt, NULL if there is none. */
+/* The text of the doubt, nullptr if there is none. */
 static const char *doubt(const char *code)
 {
     struct review review = {
@@ -23,7 +23,7 @@ static const char *doubt(const char *code)
     bool doubted = verdict_find_wrong_answers(&review);
     const char *text = fixture_reason(&fixture.run.reasons, code);
 
-    assert_int_equal(doubted, text != NULL);
+    assert_int_equal(doubted, text != nullptr);
     assert_int_equal(fixture.run.reasons.count, doubted);
     return text;
 }
@@ -38,7 +38,7 @@ static void check_text(const struct answer_change *change, enum metric bounded,
     fixture.run.measurement.metrics[METRIC_ANSWERED_4XX] = figure_of(304);
     const char *text = doubt("unbounded_harm");
 
-    if (expected == NULL) {
+    if (expected == nullptr) {
         assert_null(text);
     } else {
         assert_non_null(text);
@@ -90,9 +90,9 @@ TEST(the_line_that_is_missing_is_told)
     check_text(&emptied, METRIC_FAILED_REQUESTS, emptied_text);
     check_text(&typo, METRIC_FAILED_REQUESTS, typo_text);
     /* What the scenario bounds itself is its own business. */
-    check_text(&missing, METRIC_ANSWERED_4XX, NULL);
-    check_text(&missing, METRIC_SUCCESS_RATIO, NULL);
-    check_text(&typo, METRIC_ANSWERED_4XX, NULL);
+    check_text(&missing, METRIC_ANSWERED_4XX, nullptr);
+    check_text(&missing, METRIC_SUCCESS_RATIO, nullptr);
+    check_text(&typo, METRIC_ANSWERED_4XX, nullptr);
     check_text(&typo, METRIC_SUCCESS_RATIO, typo_text);
     check_text(&page, METRIC_ANSWERED_4XX, page_text);
 }

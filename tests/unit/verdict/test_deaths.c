@@ -31,17 +31,17 @@ static const struct {
     bool may_end;
     enum verdict kept;   /* of a run that keeps its bound */
     enum verdict missed; /* of one that misses it */
-    const char *text;    /* NULL: not a word */
+    const char *text;    /* nullptr: not a word */
 } cases[] = {
     {2, 0, false, false, VERDICT_INCONCLUSIVE, VERDICT_INCONCLUSIVE, "node 'balancer' ended"},
     {2, SIGSEGV, false, true, VERDICT_INCONCLUSIVE, VERDICT_INCONCLUSIVE, "node 'balancer' ended"},
     {5, 0, false, false, VERDICT_INCONCLUSIVE, VERDICT_FAIL, "may_end: true"},
     {5, SIGSEGV, false, false, VERDICT_INCONCLUSIVE, VERDICT_FAIL, "may_end: true"},
     {5, SIGPIPE, false, false, VERDICT_INCONCLUSIVE, VERDICT_FAIL, "may_end: true"},
-    {5, SIGABRT, false, true, VERDICT_PASS, VERDICT_FAIL, NULL},
+    {5, SIGABRT, false, true, VERDICT_PASS, VERDICT_FAIL, nullptr},
     {5, SIGKILL, false, false, VERDICT_INCONCLUSIVE, VERDICT_INCONCLUSIVE, "outside this run"},
     {5, SIGKILL, true, false, VERDICT_INCONCLUSIVE, VERDICT_INCONCLUSIVE, "out of memory"},
-    {5, SIGTERM, false, true, VERDICT_PASS, VERDICT_FAIL, NULL},
+    {5, SIGTERM, false, true, VERDICT_PASS, VERDICT_FAIL, nullptr},
 };
 
 TEST(a_node_that_ends_by_itself)
@@ -54,8 +54,8 @@ TEST(a_node_that_ends_by_itself)
         fixture_expect(METRIC_SLOW_REQUESTS, COMPARISON_AT_MOST, misses ? 0 : 5);
         assert_int_equal(fixture_judge(), misses ? cases[i / 2].missed : cases[i / 2].kept);
         const char *text = fixture_reason(&fixture.run.reasons, "node_died");
-        assert_true(cases[i / 2].text == NULL ? text == NULL
-                                              : strstr(text, cases[i / 2].text) != NULL);
+        assert_true(cases[i / 2].text == nullptr ? text == nullptr
+                                                 : strstr(text, cases[i / 2].text) != nullptr);
     }
 }
 
@@ -100,6 +100,7 @@ TEST(chaos_that_meets_nobody)
         fixture.run.measurement.met_nobody = active == 0;
         assert_int_equal(fixture_judge(), active == 1 ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
         const char *text = fixture_reason(&fixture.run.reasons, "fault_unconfirmed");
-        assert_true(active == 1 ? text == NULL : strstr(text, "no fault met a caller") != NULL);
+        assert_true(active == 1 ? text == nullptr
+                                : strstr(text, "no fault met a caller") != nullptr);
     }
 }

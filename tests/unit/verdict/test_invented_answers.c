@@ -118,7 +118,7 @@ TEST(client_that_invents_events)
         assert_int_equal(verdict, i == 0   ? VERDICT_INCONCLUSIVE
                                   : i == 1 ? VERDICT_FAIL
                                            : VERDICT_PASS);
-        assert_true(i == 2 ? text == NULL : strstr(text, "4 events of streams") != NULL);
+        assert_true(i == 2 ? text == nullptr : strstr(text, "4 events of streams") != nullptr);
     }
 }
 

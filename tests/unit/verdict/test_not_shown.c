@@ -39,8 +39,8 @@ TEST(what_a_client_does_not_tell)
         assert_int_equal(series_judge(), cases[i].verdict);
         const char *text = fixture_reason(&series.result.reasons, "not_shown");
         bool is_told = cases[i].verdict == VERDICT_SKIPPED;
-        assert_true(is_told ? strstr(text, "would have to tell each attempt") != NULL
-                            : text == NULL);
+        assert_true(is_told ? strstr(text, "would have to tell each attempt") != nullptr
+                            : text == nullptr);
     }
 }
 

@@ -26,8 +26,8 @@ TEST(without_a_success)
         without_success();
         assert_int_equal(fixture_judge(), failing == 1 ? VERDICT_FAIL : VERDICT_INCONCLUSIVE);
         const char *text = fixture_reason(&fixture.run.reasons, "baseline_unhealthy");
-        assert_int_equal(text != NULL, failing == 0);
-        assert_true(text == NULL || strstr(text, "not one request succeeded") != NULL);
+        assert_int_equal(text != nullptr, failing == 0);
+        assert_true(text == nullptr || strstr(text, "not one request succeeded") != nullptr);
         assert_int_equal(fixture.run.hollow, failing == 0);
     }
 }
@@ -90,7 +90,7 @@ TEST(undisturbed_and_unhealthy)
         fixture.run.measurement.metrics[cases[i].metric] = figure_of(0);
         assert_int_equal(fixture_judge(), cases[i].is_bound ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
         const char *text = fixture_reason(&fixture.run.reasons, "baseline_unhealthy");
-        assert_true(cases[i].is_bound ? text == NULL : strstr(text, cases[i].text) != NULL);
+        assert_true(cases[i].is_bound ? text == nullptr : strstr(text, cases[i].text) != nullptr);
     }
 }
 

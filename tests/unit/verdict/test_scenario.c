@@ -85,7 +85,7 @@ TEST(runs_whose_random_faults_met_nobody)
             series.disturbances[i][0].was_active = false;
         }
         assert_int_equal(series_judge(), idle < 3 ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
-        assert_true((series_reason("fault_unconfirmed") != NULL) == (idle == 3));
+        assert_true((series_reason("fault_unconfirmed") != nullptr) == (idle == 3));
         assert_true(idle == 0 || series.runs[0].verdict == VERDICT_INCONCLUSIVE);
     }
 }
@@ -137,15 +137,15 @@ TEST(known_issue)
         enum verdict verdict;
         const char *text;
     } cases[] = {
-        {SPOIL_SWITCHOVER, SPOIL_SWITCHOVER, VERDICT_KNOWN, NULL},
-        {SPOIL_SWITCHOVER, 0, VERDICT_KNOWN, NULL},
+        {SPOIL_SWITCHOVER, SPOIL_SWITCHOVER, VERDICT_KNOWN, nullptr},
+        {SPOIL_SWITCHOVER, 0, VERDICT_KNOWN, nullptr},
         {0, 0, VERDICT_FAIL, "remove known_issue"},
         {SPOIL_SLOW, 0, VERDICT_FAIL, "announced: slow_requests; announced but did not fail: swi"},
         {SPOIL_SWITCHOVER, SPOIL_SLOW, VERDICT_FAIL, "without being announced: slow_requests"},
         {SPOIL_SWITCHOVER, SPOIL_CLIENT, VERDICT_FAIL, "without being announced: the client"},
-        {SPOIL_DOUBT, SPOIL_DOUBT, VERDICT_INCONCLUSIVE, NULL},
-        {SPOIL_DOUBT, 0, VERDICT_INCONCLUSIVE, NULL},
-        {SPOIL_SWITCHOVER, SPOIL_INTERRUPT, VERDICT_INCONCLUSIVE, NULL},
+        {SPOIL_DOUBT, SPOIL_DOUBT, VERDICT_INCONCLUSIVE, nullptr},
+        {SPOIL_DOUBT, 0, VERDICT_INCONCLUSIVE, nullptr},
+        {SPOIL_SWITCHOVER, SPOIL_INTERRUPT, VERDICT_INCONCLUSIVE, nullptr},
     };
 
     for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
@@ -157,8 +157,8 @@ TEST(known_issue)
         spoil(0, cases[i].first);
         spoil(1, cases[i].second);
         assert_int_equal(series_judge(), cases[i].verdict);
-        assert_int_equal(series.result.must_unmet, cases[i].text != NULL);
-        if (cases[i].text != NULL) {
+        assert_int_equal(series.result.must_unmet, cases[i].text != nullptr);
+        if (cases[i].text != nullptr) {
             assert_non_null(strstr(series_reason("known_issue"), cases[i].text));
         }
     }
@@ -222,18 +222,19 @@ TEST(must)
         unsigned first, second;
         bool met;
     } cases[] = {
-        {NULL, "failed, as it must: switchover was 9s (limit < 5s)", MUST_FAIL, SPOIL_SWITCHOVER,
+        {nullptr, "failed, as it must: switchover was 9s (limit < 5s)", MUST_FAIL, SPOIL_SWITCHOVER,
          SPOIL_SLOW, true},
-        {NULL, "failed, as it must: the client broke", MUST_FAIL, SPOIL_CLIENT, SPOIL_CLIENT, true},
-        {NULL, "it had to fail in every run, but run 1 passed", MUST_FAIL, SPOIL_SLOW, 0, false},
-        {NULL, "it had to fail in every run, but run 0 was inconclusive", MUST_FAIL, SPOIL_DOUBT,
+        {nullptr, "failed, as it must: the client broke", MUST_FAIL, SPOIL_CLIENT, SPOIL_CLIENT,
+         true},
+        {nullptr, "it had to fail in every run, but run 1 passed", MUST_FAIL, SPOIL_SLOW, 0, false},
+        {nullptr, "it had to fail in every run, but run 0 was inconclusive", MUST_FAIL, SPOIL_DOUBT,
          SPOIL_SLOW, false},
-        {NULL, "it had to fail, but it passed", MUST_FAIL, 0, 0, false},
-        {NULL, "but it was inconclusive: starts_late", MUST_FAIL, SPOIL_DOUBT, 0, false},
-        {NULL, "inconclusive, as it must", MUST_INCONCLUSIVE, SPOIL_DOUBT, SPOIL_TRAFFIC, true},
-        {NULL, "it had to be inconclusive, but", MUST_INCONCLUSIVE, SPOIL_DOUBT, 0, false},
-        {NULL, "it had to be inconclusive, but it passed", MUST_INCONCLUSIVE, 0, 0, false},
-        {NULL, "but it failed: slow_requests was 99", MUST_INCONCLUSIVE, SPOIL_SLOW, 0, false},
+        {nullptr, "it had to fail, but it passed", MUST_FAIL, 0, 0, false},
+        {nullptr, "but it was inconclusive: starts_late", MUST_FAIL, SPOIL_DOUBT, 0, false},
+        {nullptr, "inconclusive, as it must", MUST_INCONCLUSIVE, SPOIL_DOUBT, SPOIL_TRAFFIC, true},
+        {nullptr, "it had to be inconclusive, but", MUST_INCONCLUSIVE, SPOIL_DOUBT, 0, false},
+        {nullptr, "it had to be inconclusive, but it passed", MUST_INCONCLUSIVE, 0, 0, false},
+        {nullptr, "but it failed: slow_requests was 99", MUST_INCONCLUSIVE, SPOIL_SLOW, 0, false},
         {"no_traffic", "inconclusive for 'no_traffic', as it must", MUST_INCONCLUSIVE,
          SPOIL_TRAFFIC, SPOIL_TRAFFIC, true},
         {"no_traffic", "for 'no_traffic', but", MUST_INCONCLUSIVE, SPOIL_TRAFFIC, SPOIL_DOUBT,

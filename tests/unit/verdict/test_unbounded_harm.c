@@ -143,7 +143,7 @@ TEST(what_nothing_bounds)
             }
             assert_int_equal(fixture_judge(), is_bounded ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
             const char *text = fixture_reason(&fixture.run.reasons, "unbounded_harm");
-            assert_true(is_bounded ? text == NULL : strstr(text, cases[i].line) != NULL);
+            assert_true(is_bounded ? text == nullptr : strstr(text, cases[i].line) != nullptr);
         }
     }
 }
@@ -315,7 +315,7 @@ TEST(a_rare_entry_that_is_refused_slowly_needs_a_bound_on_its_wait)
                                   .scenario = &fixture.scenario,
                                   .measurement = &fixture.run.measurement};
     const char *text = verdict_diluted_downtime(&review);
-    assert_true(text != NULL && strstr(text, "'latency.max: <") != NULL);
+    assert_true(text != nullptr && strstr(text, "'latency.max: <") != nullptr);
     fixture_expect(METRIC_LATENCY_MAX, COMPARISON_LESS, 2 * S);
     assert_null(verdict_diluted_downtime(&review));
 }

@@ -81,7 +81,8 @@ static void check_note(const char *text)
     assert_int_equal(fixture_judge(), VERDICT_PASS);
     verdict_take_notes(&fixture.arena, &fixture.journal, &fixture.run);
     const char *note = fixture_reason(&fixture.run.notes, "fault");
-    assert_true(text == NULL ? note == NULL : note != NULL && strstr(note, text) != NULL);
+    assert_true(text == nullptr ? note == nullptr
+                                : note != nullptr && strstr(note, text) != nullptr);
 }
 
 static void open_fault(nanos hold)
@@ -96,7 +97,7 @@ static void open_fault(nanos hold)
 TEST(no_note_of_a_fault_that_met_callers)
 {
     open_fault(NANOS_NEVER);
-    check_note(NULL);
+    check_note(nullptr);
 }
 
 TEST(note_of_a_node_that_did_not_come_back)

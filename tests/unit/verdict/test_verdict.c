@@ -49,7 +49,7 @@ TEST(words)
 
 TEST(reason_list_grows_and_says_each_thing_once)
 {
-    struct reason_list list = {0};
+    struct reason_list list = {};
     struct arena arena;
 
     arena_init(&arena, 0);

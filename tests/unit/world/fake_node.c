@@ -99,17 +99,17 @@ static void clear(struct fake *fake, const struct control_order *order)
     report(CONTROL_ACK, order->sequence, execution_log_hits(&fake->log, order->clear), 0);
 }
 
-__attribute__((constructor)) static void play_part(void)
+[[gnu::constructor]] static void play_part(void)
 {
     const char *part = getenv(variable);
     struct fake fake = {.part = FAKE_NODE_OBEYS};
     struct error error = {.text = ""};
     struct control_order order;
-    if (part == NULL) {
+    if (part == nullptr) {
         return;
     }
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    fake.part = (enum fake_node)strtoul(part, NULL, 10);
+    fake.part = (enum fake_node)strtoul(part, nullptr, 10);
     if (execution_log_open(&fake.log, CONTROL_LOG_FD, &error) < 0) {
         _exit(2);
     }

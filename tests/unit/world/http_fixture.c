@@ -34,7 +34,7 @@ int open_descriptors(void)
     int count = 0;
     DIR *folder = opendir("/proc/self/fd");
     assert_non_null(folder);
-    while (readdir(folder) != NULL) {
+    while (readdir(folder) != nullptr) {
         count++;
     }
     closedir(folder);
@@ -50,7 +50,7 @@ static void take_report(void *context, const struct world_event *event)
 
 void fixture_renew_client(struct http_fixture *fixture)
 {
-    struct error error = {0};
+    struct error error = {};
     fixture->http = http_client_free(fixture->http);
     for (int i = 0; i < 2; i++) {
         fixture->nodes[i].port = fixture->server[i].port;
@@ -69,7 +69,7 @@ void fixture_renew_client(struct http_fixture *fixture)
 
 int http_fixture_setup(void **state)
 {
-    struct error error = {0};
+    struct error error = {};
     int before = open_descriptors();
     struct http_fixture *fixture = calloc(1, sizeof *fixture);
     assert_non_null(fixture);

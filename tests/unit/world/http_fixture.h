@@ -6,7 +6,6 @@
 #include "raw_server.h"
 #include "world/http/client.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 enum {

@@ -116,7 +116,8 @@ int nodes_set_up(void **state)
         .fault_count = FAULT_INDEXES,
     };
     assert_int_equal(
-        node_places_init(&nodes->places, &nodes->scenario, NULL, false, &nodes->arena, &error), 0);
+        node_places_init(&nodes->places, &nodes->scenario, nullptr, false, &nodes->arena, &error),
+        0);
     open_both(nodes);
     *state = nodes;
     return 0;
@@ -148,7 +149,7 @@ static const struct process_event *find_event(const struct nodes *nodes,
             return &nodes->events[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const struct world_event *find(const struct nodes *nodes, enum world_event_kind kind)
@@ -158,13 +159,13 @@ static const struct world_event *find(const struct nodes *nodes, enum world_even
             return &nodes->world_events[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const struct process_event *nodes_await_event(struct nodes *nodes, enum process_event_kind kind)
 {
     nanos limit = loop_clock() + PATIENCE;
-    while (find_event(nodes, kind) == NULL) {
+    while (find_event(nodes, kind) == nullptr) {
         assert_true(loop_clock() < limit);
         turn(nodes, limit);
     }
@@ -174,7 +175,7 @@ const struct process_event *nodes_await_event(struct nodes *nodes, enum process_
 const struct world_event *nodes_await(struct nodes *nodes, enum world_event_kind kind)
 {
     nanos limit = loop_clock() + PATIENCE;
-    while (find(nodes, kind) == NULL) {
+    while (find(nodes, kind) == nullptr) {
         assert_true(loop_clock() < limit);
         turn(nodes, limit);
     }

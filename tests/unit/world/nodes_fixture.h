@@ -7,7 +7,6 @@
 #include "world/fault/injector.h"
 #include "world/process/supervisor.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -14,7 +14,7 @@
 
 static void watch(struct loop *loop, struct loop_watch *watch, unsigned interest)
 {
-    struct error error = {0};
+    struct error error = {};
     assert_int_equal(loop_watch(loop, watch, interest, &error), 0);
 }
 
@@ -78,13 +78,13 @@ void raw_answer_and_reset(struct raw_connection *connection)
 static size_t whole_request(const char *request)
 {
     const char *end = strstr(request, "\r\n\r\n");
-    if (end == NULL) {
+    if (end == nullptr) {
         return 0;
     }
     size_t body = 0;
     const char *line = strcasestr(request, "\r\nContent-Length:");
-    if (line != NULL && line < end) {
-        body = strtoul(line + strlen("\r\nContent-Length:"), NULL, 10);
+    if (line != nullptr && line < end) {
+        body = strtoul(line + strlen("\r\nContent-Length:"), nullptr, 10);
     }
     size_t whole = (size_t)(end - request) + strlen("\r\n\r\n") + body;
     return strlen(request) >= whole ? whole : 0;
@@ -117,7 +117,7 @@ static void connection_ready(struct loop_watch *ready, unsigned events)
     connection->requests++;
     server->requests++;
     connection->length = 0;
-    if (server->serve != NULL) {
+    if (server->serve != nullptr) {
         server->serve(connection);
     }
 }
@@ -128,7 +128,7 @@ static void listener_ready(struct loop_watch *ready, unsigned events)
     const int yes = 1;
     (void)events;
 
-    int fd = accept4(ready->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    int fd = accept4(ready->fd, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (fd < 0) {
         return;
     }
@@ -141,7 +141,7 @@ static void listener_ready(struct loop_watch *ready, unsigned events)
     server->connections = connection;
     server->accepted++;
     watch(server->loop, &connection->watch, LOOP_READ);
-    if (server->greet != NULL) {
+    if (server->greet != nullptr) {
         server->greet(connection);
     }
 }
@@ -174,7 +174,7 @@ void raw_server_close_listener(struct raw_server *server)
 void raw_server_done(struct raw_server *server)
 {
     raw_server_close_listener(server);
-    while (server->connections != NULL) {
+    while (server->connections != nullptr) {
         struct raw_connection *connection = server->connections;
         server->connections = connection->next;
         raw_close(connection);

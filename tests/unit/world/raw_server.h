@@ -5,7 +5,6 @@
 
 #include "ipc/loop.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -27,7 +26,7 @@ struct raw_server {
     struct loop *loop;
     struct loop_watch listener; /* It comes second. Its fd is -1 once closed. */
     uint16_t port;
-    /* Both may be NULL. `serve` sees a whole request in `request`. */
+    /* Both may be nullptr. `serve` sees a whole request in `request`. */
     void (*greet)(struct raw_connection *connection);
     void (*serve)(struct raw_connection *connection);
     void *context;                      /* It belongs to the test. */

@@ -78,9 +78,9 @@ static int set_up(void **state)
 static void open_ability(void)
 {
     struct error error = {.text = ""};
-    assert_int_equal(
-        node_places_init(&fixture.places, &fixture.scenario, NULL, false, &fixture.arena, &error),
-        0);
+    assert_int_equal(node_places_init(&fixture.places, &fixture.scenario, nullptr, false,
+                                      &fixture.arena, &error),
+                     0);
     const struct http_client_settings http = {.loop = fixture.loop,
                                               .scenario = &fixture.scenario,
                                               .places = &fixture.places,
@@ -223,7 +223,7 @@ TEST(without_a_get_something_else_is_asked)
     apply(TERMINATE, 0);
     expect(0, OUTCOME_ANSWER, 200, true);
     assert_non_null(strstr(fixture.heard, "GET /health HTTP/1.1"));
-    fixture.nodes[0].ready.http = NULL;
+    fixture.nodes[0].ready.http = nullptr;
     (void)await(fixture.told_count + 2);
     expect(fixture.told_count - 1, OUTCOME_ANSWER, 0, true);
     raw_server_close_listener(&fixture.server);
@@ -235,7 +235,7 @@ TEST(one_question_at_a_time_for_as_long_as_slow_says)
 {
     fixture.scenario.traffic.slow = 3 * ABILITY_INTERVAL;
     open_ability();
-    fixture.server.serve = NULL; /* It hears, and says nothing. */
+    fixture.server.serve = nullptr; /* It hears, and says nothing. */
     apply(TERMINATE, 0);
     expect(0, OUTCOME_TIMEOUT, 0, false);
     assert_true(fixture.told[0].asked.end - fixture.told[0].at >= 3 * ABILITY_INTERVAL);
@@ -246,7 +246,7 @@ TEST(one_question_at_a_time_for_as_long_as_slow_says)
 TEST(a_question_is_let_go)
 {
     open_ability();
-    fixture.server.serve = NULL;
+    fixture.server.serve = nullptr;
     apply(RESTART, 0);
     UNTIL(fixture.server.requests != 0);
     ability_let_go(fixture.ability, 0);

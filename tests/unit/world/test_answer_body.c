@@ -25,14 +25,14 @@ TEST(what_is_hollow)
         "",       "[]",   " [\n ]\r\n",     "{}",        "{ }",        "null",
         "null\n", " \n ", "\xef\xbb\xbf[]", ")]}',\n[]", "while(1);{}"};
     static const char *const full[] = {"0", "[0]", "[[]]", "{\"a\":1}", "nul", "nulls", "[}", "x"};
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
     for (size_t piece = 1; piece < 4; piece++) {
         for (size_t i = 0; i < sizeof hollow / sizeof *hollow; i++) {
-            assert_int_equal(judge_pieces(&body, NULL, hollow[i], piece), BODY_UNJUDGED);
+            assert_int_equal(judge_pieces(&body, nullptr, hollow[i], piece), BODY_UNJUDGED);
             assert_true(answer_body_is_hollow(&body));
         }
         for (size_t i = 0; i < sizeof full / sizeof *full; i++) {
-            assert_int_equal(judge_pieces(&body, NULL, full[i], piece), BODY_UNJUDGED);
+            assert_int_equal(judge_pieces(&body, nullptr, full[i], piece), BODY_UNJUDGED);
             assert_false(answer_body_is_hollow(&body));
         }
     }
@@ -41,7 +41,7 @@ TEST(what_is_hollow)
 
 static bool is_unclosed(const char *text, size_t length, uint16_t status, const char *type)
 {
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
 
     for (size_t i = 0; i < length; i++) {
         answer_body_add(&body, text + i, 1);
@@ -67,13 +67,13 @@ TEST(other_texts_are_never_unclosed)
 {
     assert_false(is_unclosed("[1", 2, 206, "application/json"));
     assert_false(is_unclosed("[1", 2, 200, "text/plain"));
-    assert_false(is_unclosed("[1", 2, 200, NULL));
+    assert_false(is_unclosed("[1", 2, 200, nullptr));
     assert_false(is_unclosed("\"[\"", 3, 200, "application/json"));
 }
 
 static bool shows_end(const char *text, const char *type)
 {
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
 
     answer_body_add(&body, text, strlen(text));
     return answer_body_shows_end(&body, 200, type);
@@ -139,7 +139,7 @@ TEST(json_may_break_off_behind_a_mistake_or_at_any_depth)
 static void assert_judged(const struct right_answer *right, const char *text,
                           enum body_judgement judgement)
 {
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
 
     for (size_t piece = 1; piece < 8; piece += 3) {
         assert_int_equal(judge_pieces(&body, right, text, piece), judgement);
@@ -173,7 +173,7 @@ TEST(has_and_field)
 TEST(too_long_to_judge)
 {
     const struct right_answer has = {.given = true, .has = "end"};
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
     char *block = calloc(1, ANSWER_BODY_KEPT_MAX);
     assert_non_null(block);
     memset(block, 'x', ANSWER_BODY_KEPT_MAX);
@@ -206,10 +206,10 @@ TEST(json_is_read_behind_an_endless_loop)
 
 static bool is_garbled(const char *bytes, const char *media_type)
 {
-    struct answer_body body = {.right = NULL};
+    struct answer_body body = {.right = nullptr};
     struct answer_facts facts = {.media_type = media_type};
 
-    (void)judge_pieces(&body, NULL, bytes, 1);
+    (void)judge_pieces(&body, nullptr, bytes, 1);
     answer_body_tell_mistakes(&body, 200, &facts);
     return answer_has_flaw(&facts, JSON_GARBLED);
 }
@@ -219,6 +219,6 @@ TEST(only_text_is_garbled_by_being_binary)
     assert_true(is_garbled("\x1f\x8b\x08", "text/html"));
     assert_true(is_garbled("(\xb5/\xfd\x04", "image/svg+xml"));
     assert_false(is_garbled("\x1f\x8b\x08", "application/gzip"));
-    assert_false(is_garbled("\x1f\x8b\x08", NULL));
+    assert_false(is_garbled("\x1f\x8b\x08", nullptr));
     assert_false(is_garbled("\t\033[1mcaf\xe9\r\n", "text/plain"));
 }

@@ -75,7 +75,7 @@ static void connect_to(size_t node, uint16_t from)
     const struct sockaddr_in where = on_loopback(fixture.nodes[node].port);
     fixture.clients[node] = socket_at(from);
     WANT(connect(fixture.clients[node], (const struct sockaddr *)&where, sizeof where) == 0);
-    fixture.servers[node] = accept(fixture.listeners[node], NULL, NULL);
+    fixture.servers[node] = accept(fixture.listeners[node], nullptr, nullptr);
 }
 
 static void open_fixture(void)
@@ -92,7 +92,7 @@ static void open_fixture(void)
                                          .node_count = NODES,
                                          .process_count = NODES,
                                          .client = {.profile = PROFILE_EXEC}};
-    WANT(node_places_init(&fixture.places, &fixture.scenario, NULL, false, &fixture.arena,
+    WANT(node_places_init(&fixture.places, &fixture.scenario, nullptr, false, &fixture.arena,
                           &error) == 0);
     const struct arrivals_settings settings = {.loop = fixture.loop,
                                                .arena = &fixture.arena,
@@ -163,7 +163,7 @@ static int requests_are_seen_on_their_way(void)
     arrivals_tell_watched(fixture.arrivals, 10);
     expect(FIRST, REQUEST_NONE);
     expect(SECOND, REQUEST_NONE);
-    WANT(packet_tap_free(fixture.packets) == NULL);
+    WANT(packet_tap_free(fixture.packets) == nullptr);
     return 0;
 }
 
@@ -189,7 +189,7 @@ static int packets_without_a_number(void)
     arrivals_tell_watched(fixture.arrivals, 10);
     expect(FIRST, REQUEST_NONE);
     expect(SECOND, REQUEST_NONE);
-    WANT(packet_tap_free(fixture.packets) == NULL);
+    WANT(packet_tap_free(fixture.packets) == nullptr);
     return 0;
 }
 
@@ -277,8 +277,8 @@ TEST(nobody_to_watch)
     const struct node_places own = {.own = places};
     const struct scenario scenario = {.nodes = nodes, .node_count = 2};
     const struct arrivals_settings settings = {.scenario = &scenario, .places = &own};
-    assert_null(packet_tap_new(&settings, NULL));
-    assert_null(packet_tap_free(NULL));
+    assert_null(packet_tap_new(&settings, nullptr));
+    assert_null(packet_tap_free(nullptr));
 }
 
 #define IS_TLS_OVERHEAD(text)                                                                      \

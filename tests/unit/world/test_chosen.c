@@ -13,7 +13,8 @@ static void assert_chosen(const char *service, const char *expected)
     const char *keys = "";
 
     assert_string_equal(error.text, "");
-    for (void *at = json_object_iter(chosen); at != NULL; at = json_object_iter_next(chosen, at)) {
+    for (void *at = json_object_iter(chosen); at != nullptr;
+         at = json_object_iter_next(chosen, at)) {
         keys = arena_printf(&test_arena, "%s%s ", keys, json_object_iter_key(at));
     }
     json_decref(chosen);

@@ -18,7 +18,7 @@ static int set_up(void **state)
 {
     (void)state;
     struct error error = {.text = ""};
-    return node_places_init(&places, &scenario, NULL, false, &test_arena, &error);
+    return node_places_init(&places, &scenario, nullptr, false, &test_arena, &error);
 }
 
 static struct command_line_values values_of(uint16_t node)
@@ -82,7 +82,7 @@ TEST(of_nobody_there_is_only_the_folder)
 
 TEST(words)
 {
-    static const char *const line[] = {"serve", "", "$(port)", NULL};
+    static const char *const line[] = {"serve", "", "$(port)", nullptr};
     const struct command_line command = {.words = line, .count = 3};
     const struct command_line_values values = values_of(1);
     struct error error = {.text = ""};
@@ -96,12 +96,12 @@ TEST(words)
 static const char *find(const char *const *environment, const char *name)
 {
     size_t length = strlen(name);
-    for (; *environment != NULL; environment++) {
+    for (; *environment != nullptr; environment++) {
         if (strncmp(*environment, name, length) == 0 && (*environment)[length] == '=') {
             return *environment + length + 1;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 TEST(environment)
@@ -131,10 +131,10 @@ TEST(environment)
     assert_null(find(environment, "TMPDIR"));
     assert_null(find(environment, "UNRELATED"));
     size_t count = 0;
-    while (environment[count] != NULL) {
+    while (environment[count] != nullptr) {
         count++;
     }
     assert_int_equal(count, 5); /* HOME is there only once. */
 }
 
-ALL_TESTS(set_up, NULL)
+ALL_TESTS(set_up, nullptr)

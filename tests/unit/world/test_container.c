@@ -25,7 +25,7 @@ static struct engine_api answering(const char *bytes, size_t length)
     if (fork() == 0) {
         char request[1024];
         alarm(60);
-        int fd = accept4(listener, NULL, NULL, SOCK_CLOEXEC);
+        int fd = accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
         (void)unlink(place.sun_path);
         (void)rmdir(folder);
         (void)!read(fd, request, sizeof request);
@@ -45,7 +45,7 @@ static const char *inspect(const char *answer, struct container *ret)
     struct error *error = ARENA_NEW(&test_arena, struct error);
     char *bytes = arena_printf(&test_arena, "%s", answer);
 
-    for (char *at; (at = strchr(bytes, '\'')) != NULL;) {
+    for (char *at; (at = strchr(bytes, '\'')) != nullptr;) {
         *at = '"';
     }
     struct engine_api api = answering(bytes, strlen(bytes));
@@ -112,7 +112,7 @@ static void assert_poured(const char *answer, size_t length)
     int ends[2];
 
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends), 0);
-    assert_int_equal(api_pour(&api, NULL, ends[1], "GET /logs", &(struct error){0}), 0);
+    assert_int_equal(api_pour(&api, nullptr, ends[1], "GET /logs", &(struct error){}), 0);
     close(ends[1]);
     (void)recv(ends[0], text, sizeof text - 1, MSG_WAITALL);
     close(ends[0]);

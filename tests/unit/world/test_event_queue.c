@@ -88,4 +88,4 @@ TEST(a_closed_stream_is_never_told)
     assert_int_equal(taken(), -1);
 }
 
-EACH_TEST(set_up, NULL)
+EACH_TEST(set_up, nullptr)

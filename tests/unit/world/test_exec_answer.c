@@ -96,7 +96,7 @@ TEST(answers_that_hold_nothing)
         struct text text;
         text_init(&text, member, sizeof member);
         assert_int_equal(
-            EVP_Digest(nothing[i], strlen(nothing[i]), digest, NULL, EVP_sha256(), NULL), 1);
+            EVP_Digest(nothing[i], strlen(nothing[i]), digest, nullptr, EVP_sha256(), nullptr), 1);
         text_add(&text, ",\"body_sha256\":\"");
         for (size_t digit = 0; digit < 32; digit++) {
             text_printf(&text, "%02x", digest[digit]);
@@ -158,7 +158,7 @@ TEST(redirects)
         const char *member = arena_printf(&arena, ",\"location\":\"%s\"", redirects[i].location);
         struct answer_facts facts = told(PLAIN, redirects[i].status, member);
         int otherwise = redirects[i].status == 200 ? 0 : ANSWER_LEADS_AWAY;
-        otherwise |= strstr(member, "127.0.0.1:9999") != NULL ? ANSWER_LEADS_INWARD : 0;
+        otherwise |= strstr(member, "127.0.0.1:9999") != nullptr ? ANSWER_LEADS_INWARD : 0;
         assert_int_equal(facts.flags, redirects[i].to < 0 ? otherwise : ANSWER_LEADS_ON);
         assert_int_equal(facts.leads_to, redirects[i].to < 0 ? 0 : redirects[i].to);
     }

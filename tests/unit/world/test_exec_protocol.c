@@ -197,7 +197,7 @@ TEST(what_is_not_of_the_protocol)
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         struct error error = {.text = ""};
         assert_int_equal(exec_line_read(&line, lines[i].text, strlen(lines[i].text), &error), -1);
-        if (strstr(error.text, lines[i].why) == NULL) {
+        if (strstr(error.text, lines[i].why) == nullptr) {
             fail_msg("%s: %s", lines[i].text, error.text);
         }
     }
@@ -240,7 +240,7 @@ TEST(request_is_written_with_its_number)
     size_t length = http_client_body_write(&cut, 4000000000, bytes);
     assert_int_equal(bytes[length - 1], '\n');
     assert_null(memchr(bytes, '\n', length - 1));
-    json_t *value = json_loadb(bytes, length, 0, NULL);
+    json_t *value = json_loadb(bytes, length, 0, nullptr);
     assert_non_null(value);
     assert_string_equal(string_at(value, "op"), "request");
     assert_int_equal(json_integer_value(json_object_get(value, "id")), 4000000000);
@@ -268,9 +268,9 @@ TEST(a_body_is_wanted_where_it_is_judged)
         char bytes[256];
         struct http_client_body cut = exec_protocol_request(&arena, &requests[i], 0);
         size_t length = http_client_body_write(&cut, 1, bytes);
-        json_t *value = json_loadb(bytes, length, 0, NULL);
+        json_t *value = json_loadb(bytes, length, 0, nullptr);
         const char *want = string_at(value, "want");
-        assert_true(i == 0 ? want == NULL : strcmp(want, "body") == 0);
+        assert_true(i == 0 ? want == nullptr : strcmp(want, "body") == 0);
         json_decref(value);
     }
     arena_done(&arena);
@@ -300,7 +300,7 @@ TEST(orders_are_written)
         .kind = STREAM_WEBSOCKET, .path = "/ws?x=1", .interval = 100 * NANOS_PER_MS};
     text_init(&text, buffer, sizeof buffer);
     exec_protocol_order(&text, CLIENT_ORDER_SWITCH, "backup-1");
-    exec_protocol_order(&text, CLIENT_ORDER_STATUS, NULL);
+    exec_protocol_order(&text, CLIENT_ORDER_STATUS, nullptr);
     exec_protocol_cancel(&text, 17);
     exec_protocol_close(&text, 3);
     exec_protocol_stop(&text);

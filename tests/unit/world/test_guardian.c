@@ -22,7 +22,7 @@ enum plan {
     PLAN_FREE,         /* It frees the guardian in good order. */
 };
 
-_Noreturn static void live_for_ever(int ready)
+[[noreturn]] static void live_for_ever(int ready)
 {
     (void)signal(SIGTERM, SIG_IGN);
     (void)signal(SIGINT, SIG_IGN);
@@ -52,11 +52,11 @@ static pid_t start_node(void)
     return leader;
 }
 
-_Noreturn static void be_harness(enum plan plan, int report)
+[[noreturn]] static void be_harness(enum plan plan, int report)
 {
     struct error error = {.text = ""};
     pid_t group = start_node(); /* The node starts first, since it is not told what to close. */
-    struct guardian *guardian = guardian_new(1, NULL, NULL, &error);
+    struct guardian *guardian = guardian_new(1, nullptr, nullptr, &error);
     guardian_add(guardian, group);
     if (plan == PLAN_TELL_STOPPED) {
         (void)kill(-group, SIGSTOP);
@@ -98,7 +98,7 @@ static pid_t run_harness(enum plan plan, int *ret_life)
     close(report[1]);
     assert_int_equal(read(report[0], &group, sizeof group), (ssize_t)sizeof group);
     close(report[0]);
-    assert_int_equal(waitpid(harness, NULL, 0), harness);
+    assert_int_equal(waitpid(harness, nullptr, 0), harness);
     *ret_life = life[0];
     return group;
 }
@@ -109,7 +109,7 @@ static void await_end(int life)
     char byte;
     assert_int_equal(read(life, &byte, 1), 0);
     close(life);
-    while (waitpid(-1, NULL, 0) > 0) {
+    while (waitpid(-1, nullptr, 0) > 0) {
     }
     assert_int_equal(errno, ECHILD);
 }
@@ -133,7 +133,7 @@ TEST(a_group_that_has_ended_is_nobodys)
 {
     int life;
     pid_t group = run_harness(PLAN_TELL_ENDED, &life);
-    pid_t first = waitpid(-1, NULL, 0);
+    pid_t first = waitpid(-1, nullptr, 0);
     assert_true(first > 0 && first != group);
     assert_int_equal(kill(-group, 0), 0);
     assert_int_equal(kill(-group, SIGKILL), 0);
@@ -144,7 +144,7 @@ TEST(none_is_left_after_a_harness_that_ends_well)
 {
     int life;
     pid_t group = run_harness(PLAN_FREE, &life);
-    assert_int_equal(waitpid(-1, NULL, WNOHANG), 0); /* Only the node is left, and it lives. */
+    assert_int_equal(waitpid(-1, nullptr, WNOHANG), 0); /* Only the node is left, and it lives. */
     assert_int_equal(kill(-group, SIGKILL), 0);
     await_end(life);
 }
@@ -153,11 +153,11 @@ TEST(nobody_is_left_of_one_that_is_freed)
 {
     struct error error = {.text = ""};
     assert_true(guardian_is_needed());
-    struct guardian *guardian = guardian_new(1, NULL, NULL, &error);
+    struct guardian *guardian = guardian_new(1, nullptr, nullptr, &error);
     assert_non_null(guardian);
-    assert_int_equal(waitpid(-1, NULL, WNOHANG), 0);
+    assert_int_equal(waitpid(-1, nullptr, WNOHANG), 0);
     assert_null(guardian_free(guardian));
-    assert_int_equal(waitpid(-1, NULL, WNOHANG), -1);
+    assert_int_equal(waitpid(-1, nullptr, WNOHANG), -1);
 }
 
 /* The folder goes with all that is in it, but what a link in it points to stays. */
@@ -167,18 +167,18 @@ TEST(a_killed_harness_leaves_no_folder)
     struct private_folder folder;
     struct scenario scenario = {.process_count = 0};
     char path[300];
-    assert_int_equal(private_folder_make(&folder, &scenario, NULL, &error), 0);
+    assert_int_equal(private_folder_make(&folder, &scenario, nullptr, &error), 0);
     pid_t harness = fork();
     if (harness == 0) {
         (void)snprintf(path, sizeof path, "%s/inner", folder.path);
         (void)mkdir(path, 0700);
         (void)snprintf(path, sizeof path, "%s/inner/link", folder.path);
         (void)!symlink("/tmp", path);
-        (void)guardian_new(1, folder.path, NULL, &error);
+        (void)guardian_new(1, folder.path, nullptr, &error);
         (void)raise(SIGKILL);
         _exit(1);
     }
-    while (waitpid(-1, NULL, 0) > 0) { /* This waits for the guardian, too. */
+    while (waitpid(-1, nullptr, 0) > 0) { /* This waits for the guardian, too. */
     }
     assert_int_equal(access(folder.path, F_OK), -1);
     assert_int_equal(access("/tmp", F_OK), 0);
@@ -186,9 +186,9 @@ TEST(a_killed_harness_leaves_no_folder)
 
 TEST(none_is_fine)
 {
-    guardian_add(NULL, 1);
-    guardian_ended(NULL, 1);
-    assert_null(guardian_free(NULL));
+    guardian_add(nullptr, 1);
+    guardian_ended(nullptr, 1);
+    assert_null(guardian_free(nullptr));
 }
 
 /* As a browser does, which is in no group of ours and saves its settings when it ends. */
@@ -203,18 +203,18 @@ TEST(a_folder_that_is_made_anew_is_removed_again)
         (void)alarm(60);
         (void)dup2(life[1], STDOUT_FILENO);
         (void)execl("/bin/sh", "sh", "-c", "echo; while [ -d $0 ]; do :; done; mkdir -p $0/profile",
-                    folder, NULL);
+                    folder, nullptr);
         _exit(1);
     }
     close(life[1]);
     assert_int_equal(read(life[0], &byte, 1), 1);
     if (fork() == 0) {
         struct error error = {.text = ""};
-        (void)guardian_new(1, folder, NULL, &error);
+        (void)guardian_new(1, folder, nullptr, &error);
         (void)raise(SIGKILL);
     }
     await_end(life[0]);
     assert_int_equal(access(folder, F_OK), -1);
 }
 
-ALL_TESTS(become_reaper, NULL)
+ALL_TESTS(become_reaper, nullptr)

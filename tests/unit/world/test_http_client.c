@@ -102,7 +102,7 @@ static size_t keys_in(const char *request)
 {
     size_t count = 0;
 
-    for (const char *at = strcasestr(request, "\r\nidempotency-key:"); at != NULL;
+    for (const char *at = strcasestr(request, "\r\nidempotency-key:"); at != nullptr;
          at = strcasestr(at + 1, "\r\nidempotency-key:")) {
         count++;
     }
@@ -149,7 +149,7 @@ TEST(one_idempotency_key)
         (void)http_client_start(fixture->http, &attempt);
         assert_int_equal(fixture_end(fixture)->attempt.outcome, OUTCOME_ANSWER);
         assert_int_equal(keys_in(seen), 1);
-        assert_int_equal(strstr(seen, "idempotency-key: mine\r\n") != NULL, i == 1);
+        assert_int_equal(strstr(seen, "idempotency-key: mine\r\n") != nullptr, i == 1);
     }
 }
 
@@ -205,7 +205,7 @@ TEST(probe_as_sent)
     struct world_attempt probe = fixture_attempt(fixture, GET_THING);
 
     fixture->server[0].serve = keep_and_answer;
-    probe.what = NULL;
+    probe.what = nullptr;
     probe.probe_path = "/api/health";
     probe.request = REQUEST_NONE;
     (void)http_client_start(fixture->http, &probe);

@@ -93,7 +93,7 @@ static void fill_backlog(struct http_fixture *fixture, int fds[2])
 {
     raw_server_done(&fixture->server[0]);
     raw_server_init(&fixture->server[0], fixture->loop, 0);
-    struct error error = {0};
+    struct error error = {};
     assert_int_equal(loop_watch(fixture->loop, &fixture->server[0].listener, 0, &error), 0);
     struct sockaddr_in address = {
         .sin_family = AF_INET,
@@ -205,7 +205,7 @@ TEST(free_with_attempts_under_way)
     http_client_drop(fixture->http, 0, 0);
     (void)fixture_start(fixture, GET_THING);
     fixture->http = http_client_free(fixture->http);
-    assert_null(http_client_free(NULL));
+    assert_null(http_client_free(nullptr));
 }
 
 /* The callback for a report may start and cancel attempts, and drop connections. */
@@ -234,7 +234,7 @@ TEST(report_may_act)
 {
     struct http_fixture *fixture = *state;
     struct chain chain = {.fixture = fixture, .left = 50};
-    struct error error = {0};
+    struct error error = {};
 
     http_client_free(fixture->http);
     fixture->http = http_client_new(

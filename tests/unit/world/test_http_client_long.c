@@ -66,7 +66,7 @@ TEST(body)
     char *block = calloc(1, BLOCK);
 
     assert_non_null(block);
-    assert_int_equal(EVP_DigestInit_ex(digest, EVP_sha256(), NULL), 1);
+    assert_int_equal(EVP_DigestInit_ex(digest, EVP_sha256(), nullptr), 1);
     (void)snprintf(head, sizeof head, "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n",
                    BODY_BLOCKS * BLOCK);
     struct attempt_ref ref = asked(fixture);
@@ -81,7 +81,7 @@ TEST(body)
     assert_int_equal(fixture->reports[0].attempt.ref.id, ref.id);
     assert_int_equal(fixture->reports[0].attempt.outcome, OUTCOME_ANSWER);
     assert_int_equal(fixture->reports[0].attempt.answer.length, BODY_BLOCKS * BLOCK);
-    assert_int_equal(EVP_DigestFinal_ex(digest, hash, NULL), 1);
+    assert_int_equal(EVP_DigestFinal_ex(digest, hash, nullptr), 1);
     assert_int_equal(fixture->reports[0].attempt.body_hash, first_bytes_of(hash));
     EVP_MD_CTX_free(digest);
     free(block);

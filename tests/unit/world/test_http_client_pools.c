@@ -271,7 +271,7 @@ TEST(two_thousand_at_once)
     struct http_fixture *fixture = *state;
     struct raw_server *server = &fixture->server[0];
     unsigned count = most_attempts();
-    unsigned char told[2001] = {0};
+    unsigned char told[2001] = {};
 
     server->serve = keep_quiet;
     for (unsigned i = 0; i < count; i++) {
@@ -280,7 +280,7 @@ TEST(two_thousand_at_once)
     assert_int_equal(http_client_in_flight(fixture->http), count);
     FIXTURE_UNTIL(fixture, server->requests == count);
     assert_int_equal(server->accepted, count);
-    for (struct raw_connection *each = server->connections; each != NULL; each = each->next) {
+    for (struct raw_connection *each = server->connections; each != nullptr; each = each->next) {
         raw_answer(each);
     }
     FIXTURE_UNTIL(fixture, fixture->report_count == count);

@@ -50,8 +50,8 @@ TEST(where_a_redirect_leads)
     const struct node_places places = {
         .seen = seen, .own = own, .node_count = SERVICE, .process_count = PROCESSES};
     struct http_client_targets targets;
-    struct arena arena = {0};
-    struct error error = {0};
+    struct arena arena = {};
+    struct error error = {};
     assert_int_equal(http_client_targets_init(&targets, &scenario, &places, &arena, &error), 0);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct answer_facts facts = {.flags = 0};
@@ -66,7 +66,7 @@ static bool is_circle(const char *asked, const char *location, uint16_t leads_to
 {
     struct answer_facts facts = {.leads_to = leads_to & ANSWER_LEADS_TO_MASK,
                                  .flags = ANSWER_LEADS_ON};
-    http_client_mark_circle(asked, NULL, HIDDEN, location, &facts);
+    http_client_mark_circle(asked, nullptr, HIDDEN, location, &facts);
     return (facts.flags & ANSWER_LEADS_BACK) != 0;
 }
 

@@ -3,7 +3,6 @@
 
 #include "world/http/json_field.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -15,14 +14,14 @@ static const char text[] =
 
 static void expect(const char *path, const char *wanted)
 {
-    const char *value = json_field(&test_arena, text, strlen(text), path, NULL);
+    const char *value = json_field(&test_arena, text, strlen(text), path, nullptr);
     assert_non_null(value);
     assert_string_equal(value, wanted);
 }
 
 static void expect_nothing(const char *path)
 {
-    assert_null(json_field(&test_arena, text, strlen(text), path, NULL));
+    assert_null(json_field(&test_arena, text, strlen(text), path, nullptr));
 }
 
 TEST(scalars)
@@ -61,19 +60,19 @@ TEST(not_there)
 TEST(numbers)
 {
     static const char numbers[] = "{\"term\":7,\"id\":9223372036854775807}";
-    assert_string_equal(json_field(&test_arena, numbers, strlen(numbers), "term", NULL), "7");
-    assert_string_equal(json_field(&test_arena, numbers, strlen(numbers), "id", NULL),
+    assert_string_equal(json_field(&test_arena, numbers, strlen(numbers), "term", nullptr), "7");
+    assert_string_equal(json_field(&test_arena, numbers, strlen(numbers), "id", nullptr),
                         "9223372036854775807");
 }
 
 TEST(no_json)
 {
-    assert_null(json_field(&test_arena, "<html>", 6, "role", NULL));
-    assert_null(json_field(&test_arena, "99999999999999999999", 20, "role", NULL));
-    assert_null(json_field(&test_arena, "{\"a\\\"1", 6, "a", NULL));
-    assert_null(json_field(&test_arena, "{\"role\":1", 9, "role", NULL));
-    assert_null(json_field(&test_arena, "", 0, "role", NULL));
-    assert_null(json_field(&test_arena, "7", 1, "role", NULL));
+    assert_null(json_field(&test_arena, "<html>", 6, "role", nullptr));
+    assert_null(json_field(&test_arena, "99999999999999999999", 20, "role", nullptr));
+    assert_null(json_field(&test_arena, "{\"a\\\"1", 6, "a", nullptr));
+    assert_null(json_field(&test_arena, "{\"role\":1", 9, "role", nullptr));
+    assert_null(json_field(&test_arena, "", 0, "role", nullptr));
+    assert_null(json_field(&test_arena, "7", 1, "role", nullptr));
 }
 
 static bool holds(const char *value)
@@ -109,6 +108,6 @@ TEST(a_long_value_is_cut_off)
     static char long_text[3 * JSON_FIELD_TEXT_MAX];
     int length =
         snprintf(long_text, sizeof long_text, "{\"a\":\"%*s\"}", 2 * JSON_FIELD_TEXT_MAX, "x");
-    const char *value = json_field(&test_arena, long_text, (size_t)length, "a", NULL);
+    const char *value = json_field(&test_arena, long_text, (size_t)length, "a", nullptr);
     assert_int_equal(strlen(value), JSON_FIELD_TEXT_MAX);
 }

@@ -1,4 +1,4 @@
-/* Tests JSON as others write it. Each case has the input and what is read, or NULL if it is not
+/* Tests JSON as others write it. Each case has the input and what is read, or nullptr if it is not
    JSON. */
 #include "unit/test.h"
 
@@ -14,10 +14,7 @@ struct reading {
     const char *read; /* It is spelled as jansson writes it. */
 };
 
-#define READ(bytes, read)                                                                          \
-    {                                                                                              \
-        bytes, sizeof(bytes) - 1, read                                                             \
-    }
+#define READ(bytes, read) {bytes, sizeof(bytes) - 1, read}
 
 static void check_all(const struct reading *readings, size_t count)
 {
@@ -25,7 +22,7 @@ static void check_all(const struct reading *readings, size_t count)
         const struct reading *reading = &readings[i];
         json_t *value = foreign_json_load(reading->bytes, reading->length);
         char *text = json_dumps(value, JSON_ENCODE_ANY | JSON_COMPACT | JSON_REAL_PRECISION(15));
-        if (reading->read == NULL) {
+        if (reading->read == nullptr) {
             assert_null(text);
         } else {
             assert_non_null(text);
@@ -85,13 +82,13 @@ TEST(numbers)
 TEST(no_json)
 {
     static const struct reading readings[] = {
-        READ("", NULL),           READ("\xEF\xBB\xBF", NULL),
-        READ("<html>", NULL),     READ("{\"a\":1} x", NULL),
-        READ("{'a':1}", NULL),    READ("{\"a\":1", NULL),
-        READ("[\"a\\", NULL),     READ("[\"\\ud83", NULL),
-        READ("[\"\\ud83d", NULL), READ("None", NULL),
-        READ("}]", NULL),         READ("{\0\"\0a\0", NULL),
-        READ("1-2-3", NULL),      READ("\xFF\xFE{", NULL),
+        READ("", nullptr),           READ("\xEF\xBB\xBF", nullptr),
+        READ("<html>", nullptr),     READ("{\"a\":1} x", nullptr),
+        READ("{'a':1}", nullptr),    READ("{\"a\":1", nullptr),
+        READ("[\"a\\", nullptr),     READ("[\"\\ud83", nullptr),
+        READ("[\"\\ud83d", nullptr), READ("None", nullptr),
+        READ("}]", nullptr),         READ("{\0\"\0a\0", nullptr),
+        READ("1-2-3", nullptr),      READ("\xFF\xFE{", nullptr),
     };
     check_all(readings, sizeof readings / sizeof readings[0]);
 }

@@ -37,7 +37,8 @@ static void open_clients(void)
 {
     struct error error = {.text = ""};
     assert_int_equal(
-        node_places_init(&fixture.places, &fixture.scenario, NULL, false, &test_arena, &error), 0);
+        node_places_init(&fixture.places, &fixture.scenario, nullptr, false, &test_arena, &error),
+        0);
     const struct http_client_settings http = {.loop = fixture.loop,
                                               .scenario = &fixture.scenario,
                                               .places = &fixture.places,
@@ -249,7 +250,7 @@ TEST(an_answer_beyond_the_limit_is_none)
     memset(body, ' ', length + 1);
     const char *head =
         arena_printf(&test_arena, "HTTP/1.1 200 OK\r\nContent-Length: %zu\r\n\r\n", length + 1);
-    struct http_question question = {.attempt = NULL};
+    struct http_question question = {.attempt = nullptr};
     const struct http_question_what what = {.path = "/", .limit = loop_clock() + PATIENCE};
     fixture.server.serve = raw_answer;
     fixture.server.answer = head;
@@ -288,14 +289,14 @@ static void expect_why(const char *wanted)
     struct text text;
     text_init(&text, buffer, sizeof buffer);
     readiness_why(&fixture.readiness, &text);
-    if (strstr(buffer, wanted) == NULL) {
+    if (strstr(buffer, wanted) == nullptr) {
         fail_msg("'%s' is not in '%s'", wanted, buffer);
     }
 }
 
 TEST(ready_by_a_connection)
 {
-    begin(NULL);
+    begin(nullptr);
     await_ready();
 }
 
@@ -326,7 +327,7 @@ TEST(refused_and_then_there)
 {
     unsigned port = fixture.server.port;
     raw_server_close_listener(&fixture.server);
-    begin(NULL);
+    begin(nullptr);
     nanos limit = loop_clock() + PATIENCE;
     while (fixture.readiness.os_errno == 0) {
         assert_true(loop_clock() < limit);

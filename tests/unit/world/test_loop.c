@@ -25,11 +25,11 @@ struct noted {
 static void note(struct loop_watch *watch, unsigned events)
 {
     struct noted *noted = (struct noted *)watch;
-    struct error error = {0};
+    struct error error = {};
 
     noted->events = events;
     noted->calls++;
-    if (noted->removes != NULL) {
+    if (noted->removes != nullptr) {
         assert_int_equal(loop_watch(noted->loop, &noted->removes->watch, 0, &error), 0);
     }
 }
@@ -54,15 +54,15 @@ static void close_pipe(struct noted *noted)
 
 static void watch(struct noted *noted, unsigned interest)
 {
-    struct error error = {0};
+    struct error error = {};
     assert_int_equal(loop_watch(noted->loop, &noted->watch, interest, &error), 0);
 }
 
 static int setup(void **state)
 {
-    struct error error = {0};
+    struct error error = {};
     *state = loop_new(&error);
-    return *state == NULL ? -1 : 0;
+    return *state == nullptr ? -1 : 0;
 }
 
 static int teardown(void **state)
@@ -216,7 +216,7 @@ TEST(more_than_a_batch)
 TEST(signals_come_through_the_loop)
 {
     static const int taken[] = {SIGUSR1, SIGUSR2};
-    struct error error = {0};
+    struct error error = {};
 
     /* Whoever started the test may have left them ignored, as perf does. */
     assert_true(signal(SIGUSR1, SIG_DFL) != SIG_ERR && signal(SIGUSR2, SIG_DFL) != SIG_ERR);
@@ -241,14 +241,14 @@ TEST(signals_come_through_the_loop)
 TEST(an_ignored_signal_stays_ignored)
 {
     static const int taken[] = {SIGHUP, SIGUSR2};
-    struct error error = {0};
+    struct error error = {};
     sigset_t blocked;
 
     assert_false(loop_signal_is_ignored(SIGHUP));
     assert_true(signal(SIGHUP, SIG_IGN) != SIG_ERR);
     assert_true(loop_signal_is_ignored(SIGHUP));
     assert_int_equal(loop_take_signals(*state, taken, 2, &error), 0);
-    assert_int_equal(sigprocmask(SIG_BLOCK, NULL, &blocked), 0);
+    assert_int_equal(sigprocmask(SIG_BLOCK, nullptr, &blocked), 0);
     assert_false(sigismember(&blocked, SIGHUP));
     assert_int_equal(raise(SIGHUP), 0);
     assert_int_equal(raise(SIGUSR2), 0);
@@ -262,7 +262,7 @@ TEST(an_ignored_signal_stays_ignored)
 TEST(signals_stay_blocked_for_the_next_loop)
 {
     static const int taken[] = {SIGUSR1};
-    struct error error = {0};
+    struct error error = {};
     struct loop *other = loop_new(&error);
 
     assert_int_equal(loop_take_signals(other, taken, 1, &error), 0);
@@ -274,8 +274,8 @@ TEST(signals_stay_blocked_for_the_next_loop)
 
 TEST(programs_get_the_usual_timer_slack)
 {
-    static const char *const words[] = {"cat", "/proc/self/timerslack_ns", NULL};
-    static const char *const environment[] = {NULL};
+    static const char *const words[] = {"cat", "/proc/self/timerslack_ns", nullptr};
+    static const char *const environment[] = {nullptr};
     char slack[32] = "";
     int ends[2];
     pid_t pid = 0;
@@ -287,25 +287,25 @@ TEST(programs_get_the_usual_timer_slack)
                                       .environment = environment,
                                       .fds = {-1, ends[1], -1}};
     assert_int_equal(spawn_program(&cat, &pid), 0);
-    assert_int_equal(waitpid(pid, NULL, 0), pid);
+    assert_int_equal(waitpid(pid, nullptr, 0), pid);
     assert_true(read(ends[0], slack, sizeof slack - 1) > 0);
     *state = loop_free(*state);
     assert_true(prctl(PR_GET_TIMERSLACK) > 1);
-    assert_int_equal(strtol(slack, NULL, 10), prctl(PR_GET_TIMERSLACK));
+    assert_int_equal(strtol(slack, nullptr, 10), prctl(PR_GET_TIMERSLACK));
     close(ends[0]);
     close(ends[1]);
 }
 
 TEST(refuses_a_descriptor_that_cannot_be_watched)
 {
-    struct error error = {0};
+    struct error error = {};
     struct loop_watch file = {.fd = open("/dev/null", O_RDONLY | O_CLOEXEC), .ready = note};
     close(file.fd);
 
     assert_int_equal(loop_watch(*state, &file, LOOP_READ, &error), -1);
     assert_true(error_is_set(&error));
     assert_int_equal(file.watched, 0);
-    assert_null(loop_free(NULL));
+    assert_null(loop_free(nullptr));
 }
 
 static void wait_again(struct loop_watch *watch, unsigned events)

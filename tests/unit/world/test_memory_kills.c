@@ -15,7 +15,7 @@ static int set_up(void **state)
 {
     (void)state;
     (void)snprintf(root, sizeof root, "/tmp/memory-kills-XXXXXX");
-    return mkdtemp(root) == NULL;
+    return mkdtemp(root) == nullptr;
 }
 
 static int tear_down(void **state)
@@ -23,7 +23,8 @@ static int tear_down(void **state)
     (void)state;
     char command[96];
     (void)snprintf(command, sizeof command, "rm -r %s", root);
-    return system(command); /* NOLINT(cert-env33-c): a folder of our own */
+    /* NOLINTNEXTLINE(bugprone-command-processor): a folder of our own */
+    return system(command);
 }
 
 /* Writes a file below the root, with its folders. */
@@ -31,7 +32,7 @@ static void put(const char *path, const char *text)
 {
     char whole[256];
     (void)snprintf(whole, sizeof whole, "%s%s", root, path);
-    for (char *slash = strchr(whole + strlen(root) + 1, '/'); slash != NULL;
+    for (char *slash = strchr(whole + strlen(root) + 1, '/'); slash != nullptr;
          slash = strchr(slash + 1, '/')) {
         *slash = '\0';
         (void)mkdir(whole, 0755);

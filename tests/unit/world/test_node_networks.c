@@ -5,7 +5,6 @@
 
 #include <arpa/inet.h>
 #include <netinet/in.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/socket.h>
@@ -65,7 +64,7 @@ static int make_use_and_remake(void)
     struct error error = {.text = ""};
     for (int round = 0; round < 3; round++) {
         struct node_networks *networks = node_networks_new(3, &error);
-        if (networks == NULL || !nodes_reach_each_other(networks)) {
+        if (networks == nullptr || !nodes_reach_each_other(networks)) {
             (void)fprintf(stderr, "round %d: %s\n", round, error.text);
             return 1;
         }
@@ -78,7 +77,8 @@ static int two_at_once(void)
 {
     struct error error = {.text = ""};
     struct node_networks *first = node_networks_new(1, &error);
-    return first != NULL && node_networks_new(1, &error) == NULL && error_is_set(&error) ? 0 : 1;
+    return first != nullptr && node_networks_new(1, &error) == nullptr && error_is_set(&error) ? 0
+                                                                                               : 1;
 }
 
 static void expect_isolated(int (*check)(void))
@@ -108,8 +108,8 @@ TEST(failure_is_told_and_leaves_the_caller_at_home)
 
 TEST(without_networks_all_is_loopback)
 {
-    assert_int_equal(node_networks_address(NULL, 7), INADDR_LOOPBACK);
-    assert_int_equal(node_networks_enter(NULL, 7), 0);
-    node_networks_leave(NULL);
-    assert_null(node_networks_free(NULL));
+    assert_int_equal(node_networks_address(nullptr, 7), INADDR_LOOPBACK);
+    assert_int_equal(node_networks_enter(nullptr, 7), 0);
+    node_networks_leave(nullptr);
+    assert_null(node_networks_free(nullptr));
 }

@@ -31,7 +31,7 @@ TEST(nothing_between)
 {
     struct node_places places;
     struct error error = {.text = ""};
-    assert_int_equal(node_places_init(&places, &scenario, NULL, false, &test_arena, &error), 0);
+    assert_int_equal(node_places_init(&places, &scenario, nullptr, false, &test_arena, &error), 0);
     for (uint16_t i = 0; i < 4; i++) {
         assert_int_equal(places.seen[i].port, nodes[i].port);
         assert_int_equal(places.own[i].port, nodes[i].port);
@@ -50,7 +50,7 @@ TEST(behind_the_proxy)
 {
     struct node_places places;
     struct error error = {.text = ""};
-    assert_int_equal(node_places_init(&places, &scenario, NULL, true, &test_arena, &error), 0);
+    assert_int_equal(node_places_init(&places, &scenario, nullptr, true, &test_arena, &error), 0);
     for (uint16_t i = 0; i < 2; i++) { /* These hide behind the proxy. */
         assert_int_equal(places.seen[i].port, nodes[i].port);
         assert_int_not_equal(places.own[i].port, nodes[i].port);
@@ -85,7 +85,7 @@ TEST(networks_of_their_own)
     assert_int_equal(node_places_reached(&places, 1, balancer), wire + 2);
     assert_int_equal(node_places_reached(&places, balancer, balancer), LOCAL);
 
-    assert_int_equal(node_places_init(&places, &scenario, NULL, false, &test_arena, &error), 0);
+    assert_int_equal(node_places_init(&places, &scenario, nullptr, false, &test_arena, &error), 0);
     assert_int_equal(node_places_listening(&places, balancer), LOCAL);
     assert_int_equal(node_places_reached(&places, 1, balancer), LOCAL);
 }
@@ -99,6 +99,6 @@ TEST(a_name_that_nobody_knows)
     const struct scenario lost = {.nodes = &node, .node_count = 1, .process_count = 1};
     struct node_places places;
     struct error error = {.text = ""};
-    assert_int_equal(node_places_init(&places, &lost, NULL, false, &test_arena, &error), -1);
+    assert_int_equal(node_places_init(&places, &lost, nullptr, false, &test_arena, &error), -1);
     assert_non_null(strstr(error.text, "'no-such-host.invalid'"));
 }

@@ -22,7 +22,7 @@
 static struct loop *loop;
 static struct notifier *notifier;
 static struct scenario_node nodes[] = {{.name = "primary"}, {.name = "backup-1"}};
-static const char *command[] = {"./hook", "two words", "", NULL};
+static const char *command[] = {"./hook", "two words", "", nullptr};
 static struct scenario scenario = {
     .name = "case",
     .nodes = nodes,
@@ -58,24 +58,24 @@ static void write_program(const char *text)
     assert_int_equal(chmod(path, 0755), 0);
 }
 
-/* Returns the file's content, or NULL if it is missing or empty. */
+/* Returns the file's content, or nullptr if it is missing or empty. */
 static char *text_of(const char *name)
 {
     static char text[4096];
     FILE *file = fopen(in_folder(name), "re");
-    if (file == NULL) {
-        return NULL;
+    if (file == nullptr) {
+        return nullptr;
     }
     size_t length = fread(text, 1, sizeof text - 1, file);
     (void)fclose(file);
     text[length] = '\0';
-    return length > 0 ? text : NULL;
+    return length > 0 ? text : nullptr;
 }
 
 static void begin(const char *program_text, nanos limit)
 {
     struct error error = {.text = ""};
-    if (program_text != NULL) {
+    if (program_text != nullptr) {
         write_program(program_text);
     }
     const struct notifier_settings settings = {
@@ -123,7 +123,7 @@ static bool are_reported(const void *count)
 
 static bool is_written(const void *name)
 {
-    return text_of(name) != NULL;
+    return text_of(name) != nullptr;
 }
 
 static void wait_for_reports(size_t count)
@@ -143,7 +143,7 @@ static bool is_gone(const void *name)
 {
     const char *text = text_of(name);
     assert_non_null(text);
-    return kill((pid_t)strtol(text, NULL, 10), 0) < 0 && errno == ESRCH;
+    return kill((pid_t)strtol(text, nullptr, 10), 0) < 0 && errno == ESRCH;
 }
 
 static int open_descriptors(void)
@@ -151,7 +151,7 @@ static int open_descriptors(void)
     int count = 0;
     DIR *open_ones = opendir("/proc/self/fd");
     assert_non_null(open_ones);
-    while (readdir(open_ones) != NULL) {
+    while (readdir(open_ones) != nullptr) {
         count++;
     }
     closedir(open_ones);
@@ -165,7 +165,7 @@ static int set_up(void **state)
     loop = loop_new(&error);
     assert_non_null(loop);
     report_count = 0;
-    notifier = NULL;
+    notifier = nullptr;
     (void)strcpy(folder, "/tmp/test_notifier.XXXXXX");
     assert_non_null(mkdtemp(folder));
     return 0;
@@ -178,7 +178,7 @@ static int tear_down(void **state)
     loop_free(loop);
     DIR *directory = opendir(folder);
     assert_non_null(directory);
-    for (const struct dirent *entry; (entry = readdir(directory)) != NULL;) {
+    for (const struct dirent *entry; (entry = readdir(directory)) != nullptr;) {
         (void)unlinkat(dirfd(directory), entry->d_name, 0);
     }
     closedir(directory);
@@ -218,7 +218,7 @@ static void begin_in_disorder(const char *program_text)
     assert_int_equal(fcntl(held, F_SETFD, 0), 0); /* It is not even closed on exec. */
     begin(program_text, NEVER_LATE);
     close(held);
-    assert_int_equal(sigprocmask(SIG_SETMASK, &before, NULL), 0);
+    assert_int_equal(sigprocmask(SIG_SETMASK, &before, nullptr), 0);
     (void)signal(SIGPIPE, handler);
 }
 
@@ -249,8 +249,8 @@ TEST(a_hook_has_nothing_of_the_harness_open)
     assert_null(strstr(descriptors, "socket:"));
     assert_null(strstr(descriptors, "anon_inode:"));
     assert_null(strstr(descriptors, "passwd"));
-    long self = strtol(text_of("self"), NULL, 10);
-    assert_int_equal(strtol(text_of("group"), NULL, 10), self);
+    long self = strtol(text_of("self"), nullptr, 10);
+    assert_int_equal(strtol(text_of("group"), nullptr, 10), self);
 }
 
 /* ---- how it ends ---- */
@@ -287,7 +287,7 @@ TEST(a_late_hook_is_killed_with_its_children)
     tell(0);
     wait_for_reports(1);
     assert_ended(0, HOOK_TIMED_OUT, 0);
-    if (text_of("child") != NULL) { /* A busy machine may not have come so far. */
+    if (text_of("child") != nullptr) { /* A busy machine may not have come so far. */
         assert_true(is_gone("child"));
     }
 }
@@ -318,7 +318,7 @@ TEST(the_end_of_the_run_cuts_hooks)
     }
     assert_true(is_gone("child"));
     assert_int_equal(open_descriptors(), before);
-    assert_true(waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD);
+    assert_true(waitpid(-1, nullptr, WNOHANG) < 0 && errno == ECHILD);
     tell(6);
     wait_for_reports(7);
     assert_ended(6, HOOK_NOT_STARTED, 0);
@@ -336,7 +336,7 @@ TEST(only_four_run_at_once)
         tell(alert);
     }
     assert_true(wait_for(is_written, "counts"));
-    while (strchr(text_of("counts"), '4') == NULL) {
+    while (strchr(text_of("counts"), '4') == nullptr) {
         (void)loop_wait(loop, loop_clock() + 5 * NANOS_PER_MS);
     }
     int go = open(in_folder("go"), O_CREAT | O_WRONLY | O_CLOEXEC, 0600);
@@ -376,7 +376,7 @@ TEST(a_killed_harness_leaves_no_hook)
         (void)wait_for(is_written, "self");
         (void)raise(SIGKILL);
     }
-    assert_int_equal(waitpid(harness, NULL, 0), harness);
+    assert_int_equal(waitpid(harness, nullptr, 0), harness);
     assert_true(wait_for(is_gone, "self"));
     assert_true(wait_for(is_gone, "child"));
 }

@@ -6,13 +6,12 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-_Noreturn static void live_for_ever(int ready)
+[[noreturn]] static void live_for_ever(int ready)
 {
     (void)signal(SIGTERM, SIG_IGN);
     (void)alarm(60); /* This ends the process if everything else fails. */
@@ -46,7 +45,7 @@ static void start_daemon(void)
     }
     assert_int_equal(read(ready[0], &byte, 1), 1);
     assert_int_equal(read(ready[0], &byte, 1), 1);
-    assert_int_equal(waitpid(first, NULL, 0), first);
+    assert_int_equal(waitpid(first, nullptr, 0), first);
     close(ready[0]);
     close(ready[1]);
 }
@@ -71,7 +70,7 @@ static bool anybody_lives(void)
 {
     pid_t pid;
     do {
-        pid = waitpid(-1, NULL, WNOHANG);
+        pid = waitpid(-1, nullptr, WNOHANG);
     } while (pid > 0);
     return pid == 0;
 }
@@ -102,7 +101,7 @@ static void leave_daemons(void)
     start_daemon();
     start_daemon();
     orphans_end(0);
-    require(waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD);
+    require(waitpid(-1, nullptr, WNOHANG) < 0 && errno == ECHILD);
 }
 
 TEST(daemons_end)
@@ -116,9 +115,9 @@ static void spare_one(void)
     pid_t spared = start_child();
     (void)start_child();
     orphans_end(spared);
-    require(waitpid(-1, NULL, WNOHANG) == 0);
-    require(kill(spared, SIGKILL) == 0 && waitpid(-1, NULL, 0) == spared);
-    require(waitpid(-1, NULL, WNOHANG) < 0);
+    require(waitpid(-1, nullptr, WNOHANG) == 0);
+    require(kill(spared, SIGKILL) == 0 && waitpid(-1, nullptr, 0) == spared);
+    require(waitpid(-1, nullptr, WNOHANG) < 0);
 }
 
 TEST(one_is_spared)
@@ -137,7 +136,7 @@ static void inherit_children(void)
     require(orphans_begin()); /* That one is over, and reaped. */
     pid_t strange = start_child();
     require(!orphans_begin());
-    require(kill(strange, SIGKILL) == 0 && waitpid(strange, NULL, 0) == strange);
+    require(kill(strange, SIGKILL) == 0 && waitpid(strange, nullptr, 0) == strange);
 }
 
 TEST(children_of_others_forbid_it)
@@ -151,4 +150,4 @@ static int become_reaper(void **state)
     return prctl(PR_SET_CHILD_SUBREAPER, 1);
 }
 
-ALL_TESTS(become_reaper, NULL)
+ALL_TESTS(become_reaper, nullptr)

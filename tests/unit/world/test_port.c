@@ -57,7 +57,7 @@ TEST(asking_leaves_nothing_open)
     char byte;
     int fd = listen_anywhere(8, &port);
     assert_int_equal(port_ask(INADDR_LOOPBACK, port), PORT_ACCEPTS);
-    int accepted = accept(fd, NULL, NULL);
+    int accepted = accept(fd, nullptr, nullptr);
     assert_true(accepted >= 0);
     assert_true(read(accepted, &byte, 1) <= 0);
     close(accepted);
@@ -79,7 +79,7 @@ TEST(a_port_is_used_by_bytes)
     int client = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     assert_false(port_is_used(port, 0));
     assert_int_equal(connect(client, (const struct sockaddr *)&where, sizeof where), 0);
-    int server = accept(fd, NULL, NULL);
+    int server = accept(fd, nullptr, nullptr);
     assert_false(port_is_used(port, 0));
     assert_int_equal(send(server, "x", 1, 0), 1); /* Nobody asked for this answer. */
     assert_int_equal(recv(client, &byte, 1, 0), 1);
@@ -116,7 +116,7 @@ TEST(a_port_is_used_through_ipv6)
     };
     int client = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     assert_int_equal(connect(client, (const struct sockaddr *)&where, sizeof where), 0);
-    int server = accept(fd, NULL, NULL);
+    int server = accept(fd, nullptr, nullptr);
     assert_int_equal(send(client, "x", 1, 0), 1);
     assert_int_equal(recv(server, &byte, 1, 0), 1);
     assert_true(port_is_used(ntohs(all.sin6_port), 0));

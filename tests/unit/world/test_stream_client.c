@@ -84,7 +84,7 @@ static int set_up(void **state)
     assert_non_null(fixture.http);
     static struct node_places places;
     assert_int_equal(
-        node_places_init(&places, &fixture.scenario, NULL, false, &fixture.arena, &error), 0);
+        node_places_init(&places, &fixture.scenario, nullptr, false, &fixture.arena, &error), 0);
     const struct stream_client_settings streams = {
         .arena = &fixture.arena,
         .loop = fixture.loop,
@@ -144,7 +144,7 @@ static const struct world_event *nth(enum world_event_kind kind, size_t number)
         }
     }
     fail();
-    return NULL;
+    return nullptr;
 }
 
 static void assert_ends(enum outcome outcome, uint16_t status, const char *why)
@@ -153,7 +153,7 @@ static void assert_ends(enum outcome outcome, uint16_t status, const char *why)
     const struct world_event *end = nth(WORLD_EVENT_STREAM_ENDED, 0);
     assert_string_equal(outcome_word(end->stream.outcome), outcome_word(outcome));
     assert_int_equal(end->stream.status, status);
-    if (why == NULL) {
+    if (why == nullptr) {
         assert_null(end->stream.why);
     } else {
         assert_non_null(end->stream.why);
@@ -271,21 +271,21 @@ TEST(sse_ends_as_the_body_does)
 {
     sse(answer, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream;charset=utf-8\r\n"
                 "Transfer-Encoding: chunked\r\n\r\n5\r\nid: 1\r\n0\r\n\r\n");
-    assert_ends(OUTCOME_ANSWER, 200, NULL);
+    assert_ends(OUTCOME_ANSWER, 200, nullptr);
 }
 
 TEST(sse_that_breaks_off_is_truncated)
 {
     sse(answer_and_close, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n"
                           "Content-Length: 100\r\n\r\nid: 1\ndata: x\n\n");
-    assert_ends(OUTCOME_TRUNCATED, 200, NULL);
+    assert_ends(OUTCOME_TRUNCATED, 200, nullptr);
     assert_int_equal(seen(WORLD_EVENT_STREAM_EVENT), 1);
 }
 
 TEST(sse_takes_no_other_answer)
 {
     sse(answer, "HTTP/1.1 503 No\r\nContent-Length: 100\r\n\r\nid: 1\ndata: x\n\n");
-    assert_ends(OUTCOME_ANSWER, 503, NULL);
+    assert_ends(OUTCOME_ANSWER, 503, nullptr);
     assert_int_equal(seen(WORLD_EVENT_STREAM_OPENED), 0);
 }
 
@@ -323,7 +323,7 @@ static void flood(void)
 TEST(sse_bounds_an_event)
 {
     sse(answer, SSE_HEAD "data: ");
-    UNTIL(fixture.connection != NULL);
+    UNTIL(fixture.connection != nullptr);
     flood();
     UNTIL(seen(WORLD_EVENT_STREAM_ENDED) == 1);
     const struct world_event *end = nth(WORLD_EVENT_STREAM_ENDED, 0);
@@ -334,7 +334,7 @@ TEST(sse_bounds_an_event)
 TEST(sse_bounds_the_headers)
 {
     sse(endless, "HTTP/1.1 200 OK\r\nX-Long: ");
-    UNTIL(fixture.connection != NULL);
+    UNTIL(fixture.connection != nullptr);
     char line[1024];
     memset(line, 'x', sizeof line);
     for (int i = 0; i < 4096 && seen(WORLD_EVENT_STREAM_ENDED) == 0; i++) {
@@ -408,7 +408,7 @@ TEST(websocket_waits_for_its_resume)
 
 TEST(websocket_checks_the_proof)
 {
-    websocket(upgrade_falsely, NULL, 0);
+    websocket(upgrade_falsely, nullptr, 0);
     assert_ends(OUTCOME_TRUNCATED, 101, "Accept");
     assert_int_equal(seen(WORLD_EVENT_STREAM_OPENED), 0);
 }
@@ -416,14 +416,14 @@ TEST(websocket_checks_the_proof)
 TEST(websocket_takes_a_no)
 {
     fixture.server.answer = "HTTP/1.1 503 No\r\nContent-Length: 0\r\n\r\n";
-    websocket(answer, NULL, 0);
-    assert_ends(OUTCOME_ANSWER, 503, NULL);
+    websocket(answer, nullptr, 0);
+    assert_ends(OUTCOME_ANSWER, 503, nullptr);
 }
 
 TEST(websocket_bounds_the_headers)
 {
     fixture.server.answer = "HTTP/1.1 101 Switching Protocols\r\nX-Long: ";
-    websocket(endless, NULL, 0);
+    websocket(endless, nullptr, 0);
     UNTIL(seen(WORLD_EVENT_STREAM_ENDED) == 1);
     assert_int_equal(nth(WORLD_EVENT_STREAM_ENDED, 0)->stream.outcome, OUTCOME_TRUNCATED);
 }
@@ -461,10 +461,10 @@ TEST(websocket_pings_are_signs_of_life)
 
 TEST(websocket_that_breaks_off_is_truncated)
 {
-    websocket(upgrade, NULL, 0);
+    websocket(upgrade, nullptr, 0);
     UNTIL(seen(WORLD_EVENT_STREAM_OPENED) == 1);
     raw_reset(fixture.connection);
-    assert_ends(OUTCOME_TRUNCATED, 101, NULL);
+    assert_ends(OUTCOME_TRUNCATED, 101, nullptr);
 }
 
 TEST(websocket_text_need_not_be_an_event)

@@ -109,7 +109,8 @@ static void start(void)
 {
     struct error error = {.text = ""};
     assert_int_equal(
-        node_places_init(&fixture.places, &fixture.scenario, NULL, false, &test_arena, &error), 0);
+        node_places_init(&fixture.places, &fixture.scenario, nullptr, false, &test_arena, &error),
+        0);
     const struct supervisor_settings settings = {
         .loop = fixture.loop,
         .arena = &test_arena,
@@ -137,14 +138,14 @@ static const struct process_event *await(size_t count, enum process_event_kind k
     UNTIL(fixture.told_count >= count);
     if (fixture.told[count - 1].kind != kind) {
         fail_msg("event %d instead of %d: %s", fixture.told[count - 1].kind, kind,
-                 fixture.told[count - 1].text != NULL ? fixture.told[count - 1].text : "");
+                 fixture.told[count - 1].text != nullptr ? fixture.told[count - 1].text : "");
     }
     return &fixture.told[count - 1];
 }
 
 static void expect_text(const struct process_event *event, const char *wanted)
 {
-    if (strstr(event->text, wanted) == NULL) {
+    if (strstr(event->text, wanted) == nullptr) {
         fail_msg("'%s' is not in '%s'", wanted, event->text);
     }
 }
@@ -242,7 +243,7 @@ TEST(it_may_open_what_we_might_at_the_start)
     start();
     (void)await(1, PROCESS_EVENT_NOT_READY);
     read_log(log, sizeof log);
-    assert_int_equal(strtoul(log, NULL, 10), at_start.rlim_cur);
+    assert_int_equal(strtoul(log, nullptr, 10), at_start.rlim_cur);
     struct rlimit now;
     assert_int_equal(getrlimit(RLIMIT_NOFILE, &now), 0);
     assert_int_equal(now.rlim_cur, changed.rlim_cur);
@@ -367,8 +368,8 @@ TEST(killed_at_the_end_if_it_does_not_stop)
     do {
         read_log(log, sizeof log);
         assert_true(loop_clock() < limit);
-    } while (strchr(log, '\n') == NULL);
-    child = (int)strtol(log, NULL, 10);
+    } while (strchr(log, '\n') == nullptr);
+    child = (int)strtol(log, nullptr, 10);
     assert_true(lives(child));
     supervisor_stop(fixture.supervisor, loop_clock());
     UNTIL(supervisor_living(fixture.supervisor) == 0);

@@ -46,7 +46,7 @@ static void begin(struct end *end, enum websocket_role role)
     };
 
     text_init(&end->heard, end->shown, sizeof end->shown);
-    end->error = (struct error){0};
+    end->error = (struct error){};
     end->frames = websocket_frames_new(&settings);
 }
 
@@ -63,7 +63,7 @@ static int feed(struct end *end, const char *bytes, size_t length)
 /* Takes all that waits to be sent, up to `size`. */
 static size_t drain(struct end *end, char *ret, size_t size)
 {
-    const char *bytes = NULL;
+    const char *bytes = nullptr;
     size_t length = websocket_frames_output(end->frames, &bytes);
 
     length = length < size ? length : size;
@@ -366,7 +366,7 @@ TEST(an_error_stays)
 
     begin(&client, WEBSOCKET_CLIENT);
     assert_int_equal(feed(&client, "\x83\x00", 2), -1);
-    client.error = (struct error){0};
+    client.error = (struct error){};
     assert_int_equal(feed(&client, "\x81\x01x", 3), -1);
     assert_string_equal(client.shown, "");
     finish(&client);
@@ -388,7 +388,7 @@ TEST(keys)
     assert_true(websocket_key_is_valid(key));
     assert_true(websocket_key_is_valid(other));
     assert_string_not_equal(key, other);
-    assert_false(websocket_key_is_valid(NULL));
+    assert_false(websocket_key_is_valid(nullptr));
     assert_false(websocket_key_is_valid(""));
     assert_false(websocket_key_is_valid("dGhlIHNhbXBsZSBub25jZQ="));
     assert_false(websocket_key_is_valid("dGhlIHNhbXBsZSBub25jZQ==="));

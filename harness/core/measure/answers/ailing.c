@@ -23,7 +23,7 @@ static bool may_hurt(const struct scenario *scenario, const struct fault *fault)
     if (fault->kind == FAULT_SLOW || fault->kind == FAULT_DELAY) {
         return fault->parameters.by > scenario->traffic.slow;
     }
-    return fault_kind_needs_hits(fault->kind) && fault->parameters.path == NULL &&
+    return fault_kind_needs_hits(fault->kind) && fault->parameters.path == nullptr &&
            !scenario_fault_is_between_nodes(fault) && fault->kind != FAULT_UNHEALTHY &&
            fault->kind != FAULT_WRONG_ROLE && fault->kind != FAULT_SLOW_CLOSE;
 }
@@ -77,5 +77,5 @@ const char *measure_answers_find_ailing(const struct measure_state *m)
             return m->scenario->nodes[to].name;
         }
     }
-    return NULL;
+    return nullptr;
 }

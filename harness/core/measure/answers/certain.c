@@ -78,6 +78,6 @@ bool measure_answers_is_new_type(const struct measure_state *m, const struct ent
         }
     }
     return !scenario_has_fault(m->scenario, FAULT_CORRUPT) && usual->before > 0 &&
-           kind->status == usual->status && kind->media_type != NULL && usual->media_type != NULL &&
-           !text_equal(kind->media_type, usual->media_type);
+           kind->status == usual->status && kind->media_type != nullptr &&
+           usual->media_type != nullptr && !text_equal(kind->media_type, usual->media_type);
 }

@@ -207,8 +207,8 @@ static enum service judge_open_ended(struct breaks *breaks, const struct event *
 void measure_answers_judge_cut(struct measure_state *m, const struct length_signs *all)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    struct breaks *breaks = NULL;
-    uint8_t *judged = NULL; /* by request, once one is in doubt */
+    struct breaks *breaks = nullptr;
+    uint8_t *judged = nullptr; /* by request, once one is in doubt */
 
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
@@ -220,7 +220,7 @@ void measure_answers_judge_cut(struct measure_state *m, const struct length_sign
             !is_open_ended(end)) {
             continue;
         }
-        if (judged == NULL) {
+        if (judged == nullptr) {
             breaks = measure_breaks_new(m);
             judged = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
             memset(judged, SERVICE_RIGHT, m->request_ids);
@@ -234,7 +234,7 @@ void measure_answers_judge_cut(struct measure_state *m, const struct length_sign
             *fate = (uint8_t)judge_open_ended(breaks, end, signs);
         }
     }
-    if (judged != NULL) {
+    if (judged != nullptr) {
         doubt_closed_answers(m, breaks, all, judged);
         suspect_copies(m, all, SERVICE_FAILED, judged);
         suspect_copies(m, all, SERVICE_UNJUDGED, judged);

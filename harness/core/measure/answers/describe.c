@@ -7,7 +7,7 @@ enum { NAMES_MAX = 3 };
 static const char *name_all(const struct measure_state *m, const struct entry_answers *entry,
                             uint32_t kinds, struct answer_change *change)
 {
-    const char *names = NULL;
+    const char *names = nullptr;
 
     for (int named = 0; kinds != 0; named++) {
         size_t most = (size_t)__builtin_ctz(kinds);

@@ -76,14 +76,14 @@ static bool logs_may_miss(const struct measure_state *m, nanos from, nanos to)
 static bool told_an_older_status(const struct measure_state *m, uint32_t index)
 {
     const struct request_record *record = &m->ret->requests[index];
-    const struct attempt *last = NULL;
+    const struct attempt *last = nullptr;
     bool was_given = false;
 
     for (uint32_t id = m->first_attempt[index]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
         const struct attempt *attempt = &m->attempts[id];
-        last = last == NULL || attempt->start > last->start ? attempt : last;
+        last = last == nullptr || attempt->start > last->start ? attempt : last;
     }
-    if (last == NULL || record->outcome != OUTCOME_ANSWER || record->status < 500 ||
+    if (last == nullptr || record->outcome != OUTCOME_ANSWER || record->status < 500 ||
         last->outcome != OUTCOME_ANSWER || last->status < 500 || last->status == record->status ||
         last->end > record->ended) {
         return false;

@@ -221,7 +221,7 @@ const char *measure_answers_name(const struct measure_state *m, const struct ans
     }
     if (!text_equal(kind->media_type, other->media_type)) {
         return arena_printf(m->arena, "%u %s", kind->status,
-                            kind->media_type == NULL ? "without a type" : kind->media_type);
+                            kind->media_type == nullptr ? "without a type" : kind->media_type);
     }
     return arena_printf(m->arena, kind->is_hollow ? "%u with next to nothing in it" : "%u",
                         kind->status);

@@ -10,7 +10,7 @@
 enum { NEW_FLAWS_FROM = 4 };
 
 struct answer_kind {
-    const char *media_type; /* NULL: none, or not told */
+    const char *media_type; /* nullptr: none, or not told */
     uint16_t status;
     bool is_hollow; /* a 2xx with nothing in it, or hardly anything */
     size_t count;

@@ -17,7 +17,7 @@ enum { FLAW_UNGUARDED = JSON_FLAWS, FLAWS };
 
 static bool is_json(const struct answer_facts *answer)
 {
-    return answer->media_type != NULL && strstr(answer->media_type, "json") != NULL;
+    return answer->media_type != nullptr && strstr(answer->media_type, "json") != nullptr;
 }
 
 static bool has_flaw(const struct measure_state *m, const struct answer_facts *answer,
@@ -66,7 +66,7 @@ static void tally_new_flaws(const struct measure_state *m, const struct event_li
         tally->any_strict |= !is_flawed;
     }
     *(past > 0 ? &tally->new_after_strict : &tally->new_without_past) += flawed;
-    if (flawed > 0 && (past > 0 || tally->spoiled == NULL)) {
+    if (flawed > 0 && (past > 0 || tally->spoiled == nullptr)) {
         uint16_t mix = m->replies[served->events[0]->request_end.request].mix;
         tally->spoiled = &m->scenario->traffic.requests[mix];
     }
@@ -100,8 +100,8 @@ static bool has_become_lax(const struct measure_state *m, const struct event_lis
             by_node[node * KINDS + kinds[i]]++;
         }
     }
-    if (memchr(kinds, KIND_LAX, series.count) == NULL ||
-        memchr(kinds, KIND_STRICT, series.before > 0 ? series.before : series.count) == NULL) {
+    if (memchr(kinds, KIND_LAX, series.count) == nullptr ||
+        memchr(kinds, KIND_STRICT, series.before > 0 ? series.before : series.count) == nullptr) {
         return false;
     }
     tally->mixed =
@@ -119,7 +119,7 @@ static const struct traffic_request *find_entry(const struct measure_state *m,
                                                 const struct event_list *served, unsigned flaw)
 {
     struct flaw_tally tally = {
-        .by_node = ARENA_ARRAY(m->scratch, size_t, m->scenario->node_count * KINDS + 1)};
+        .by_node = ARENA_ARRAY(m->scratch, size_t, m->scenario->node_count *KINDS + 1)};
 
     for (size_t mix = 0; mix < m->scenario->traffic.request_count; mix++) {
         if (has_become_lax(m, &served[mix], flaw, &tally)) {
@@ -132,7 +132,7 @@ static const struct traffic_request *find_entry(const struct measure_state *m,
     if (measure_answers_has_flawed_node(m, tally.by_node)) {
         return tally.mixed;
     }
-    return is_flaw_new(&tally, flaw) ? tally.spoiled : NULL;
+    return is_flaw_new(&tally, flaw) ? tally.spoiled : nullptr;
 }
 
 static bool has_binary_text(const struct event_list *served)
@@ -152,8 +152,8 @@ static size_t entry_served(const struct measure_state *m, const struct event *en
     const struct traffic *traffic = &m->scenario->traffic;
     size_t mix = measure_answers_served_entry(m, end);
 
-    return mix < traffic->request_count && traffic->requests[mix].right.has == NULL ? mix
-                                                                                    : SIZE_MAX;
+    return mix < traffic->request_count && traffic->requests[mix].right.has == nullptr ? mix
+                                                                                       : SIZE_MAX;
 }
 
 void measure_answers_find_lax(struct measure_state *m)
@@ -166,9 +166,9 @@ void measure_answers_find_lax(struct measure_state *m)
     }
     const struct event_list *served =
         measure_group_events(m, m->events[EVENT_REQUEST_END], traffic->request_count, entry_served);
-    for (unsigned flaw = 0; flaw < FLAWS && m->ret->lax_entry == NULL; flaw++) {
+    for (unsigned flaw = 0; flaw < FLAWS && m->ret->lax_entry == nullptr; flaw++) {
         m->ret->lax_entry = find_entry(m, served, flaw);
-        m->ret->is_lax_by_binary = m->ret->lax_entry != NULL && flaw == JSON_GARBLED &&
+        m->ret->is_lax_by_binary = m->ret->lax_entry != nullptr && flaw == JSON_GARBLED &&
                                    has_binary_text(&served[m->ret->lax_entry - traffic->requests]);
     }
 }

@@ -65,8 +65,9 @@ static bool is_seen_whole(const struct measure_state *m, const struct usual_leng
     const uint16_t mix = m->replies[end->request_end.request].mix;
     const struct right_answer *right = &m->scenario->traffic.requests[mix].right;
 
-    return right->field != NULL || (end->request_end.answer.shows_end &&
-                                    (right->has == NULL || all[mix].unended * 5 <= all[mix].count));
+    return right->field != nullptr ||
+           (end->request_end.answer.shows_end &&
+            (right->has == nullptr || all[mix].unended * 5 <= all[mix].count));
 }
 
 static bool is_steady(const struct usual_lengths *usual)

@@ -43,7 +43,7 @@ static size_t add_asked(const struct measure_state *m, struct past_answer *answe
     const struct traffic_request *get = scenario_common_get(m->scenario);
     const struct event_list *list = &m->events[EVENT_ASKED];
 
-    for (size_t i = 0; get != NULL && i < list->count; i++) {
+    for (size_t i = 0; get != nullptr && i < list->count; i++) {
         const struct event *event = list->events[i];
         if (event->node < m->scenario->node_count && event->asked.status > 0) {
             answers[count++] = (struct past_answer){.at = event->asked.end,
@@ -207,14 +207,14 @@ static bool leads(const struct measure_state *m, const struct event *end, enum a
    or back at the load balancer, which may send them to the same node again. That is no news where
    all were sent there before the fault, or nearly as many in a row. Where none was, any share is
    news that chance does not explain. Several entries together are judged only in that case.
-   Returns one such answer, or NULL. */
+   Returns one such answer, or nullptr. */
 static const struct event *find_new_lead(const struct measure_state *m,
                                          const struct event_list *served, bool is_one_entry,
                                          enum astray where)
 {
     uint8_t *are_astray = ARENA_ARRAY(m->scratch, uint8_t, served->count + 1);
     struct series series = {.kinds = are_astray};
-    const struct event *found = NULL;
+    const struct event *found = nullptr;
     size_t row = 0;
     size_t longest_before = 0;
     bool were_some_kept = false;
@@ -236,7 +236,7 @@ static const struct event *find_new_lead(const struct measure_state *m,
     return longest_before == 0 &&
                    measure_answers_have_grown(&series, UINT32_C(1) << 1, FALSE_DOUBT_LEVEL)
                ? found
-               : NULL;
+               : nullptr;
 }
 
 /* Another site may come by chance, or from one node alone, but an address that is none may not. */
@@ -245,12 +245,12 @@ static const struct event *find_broken_lead(const struct measure_state *m,
 {
     size_t past = measure_events_before(served, (struct moment){.at = m->ret->usual_until});
     size_t *by_node = ARENA_ARRAY(m->scratch, size_t, 2 * m->scenario->node_count + 1);
-    const struct event *found = NULL;
+    const struct event *found = nullptr;
     bool is_new = past > 0;
     size_t count = 0;
 
     if (where != ASTRAY_INWARD && where != ASTRAY_NOWHERE && where != ASTRAY_CIRCLE) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < served->count; i++) {
         const struct event *end = served->events[i];
@@ -267,16 +267,16 @@ static const struct event *find_broken_lead(const struct measure_state *m,
     }
     return (is_new && count >= NEW_FLAWS_FROM) || measure_answers_has_flawed_node(m, by_node)
                ? found
-               : NULL;
+               : nullptr;
 }
 
 static void look_for_new_leads(struct measure_state *m, const struct event_list *served,
                                bool is_one_entry)
 {
-    for (enum astray where = 0; m->ret->led_astray == NULL && where < ASTRAY_WAYS; where++) {
+    for (enum astray where = 0; m->ret->led_astray == nullptr && where < ASTRAY_WAYS; where++) {
         const struct event *end = find_new_lead(m, served, is_one_entry, where);
-        end = end == NULL && is_one_entry ? find_broken_lead(m, served, where) : end;
-        if (end != NULL) {
+        end = end == nullptr && is_one_entry ? find_broken_lead(m, served, where) : end;
+        if (end != nullptr) {
             m->ret->led_astray =
                 &m->scenario->traffic.requests[m->replies[end->request_end.request].mix];
             m->ret->led_where = where;
@@ -302,16 +302,16 @@ void measure_answers_judge_redirects(struct measure_state *m)
 {
     const struct traffic *traffic = &m->scenario->traffic;
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    struct past_answer *answers = NULL;
+    struct past_answer *answers = nullptr;
     size_t count = 0;
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         if (takes_redirects(&traffic->requests[mix])) {
-            answers = answers != NULL ? answers : collect_answers(m, &count);
+            answers = answers != nullptr ? answers : collect_answers(m, &count);
             judge_entry(m, answers, count, (uint16_t)mix);
         }
     }
-    if (answers == NULL) {
+    if (answers == nullptr) {
         return;
     }
     const struct event_list *served =

@@ -27,7 +27,7 @@ static const uint8_t *find_usual_endings(const struct measure_state *m)
 void measure_answers_judge_unclosed(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const uint8_t *usual = NULL;
+    const uint8_t *usual = nullptr;
 
     if (measure_arrivals_testify(m)) {
         return; /* The logs of stubs show such answers as `corrupted`. */
@@ -38,7 +38,7 @@ void measure_answers_judge_unclosed(struct measure_state *m)
             continue;
         }
         uint32_t request = end->request_end.request;
-        usual = usual != NULL ? usual : find_usual_endings(m);
+        usual = usual != nullptr ? usual : find_usual_endings(m);
         /* What has always ended so is some dialect, which its callers may well read. */
         if (usual[m->replies[request].mix] != SEEN_UNCLOSED) {
             m->replies[request].service = SERVICE_FAILED;

@@ -103,7 +103,7 @@ void measure_page_find_sitting_out(struct measure_state *m)
 
 void measure_page_find_bystander(struct measure_state *m)
 {
-    for (size_t i = 0; i < m->ret->fault_count && m->ret->page.missed_open_page == NULL; i++) {
+    for (size_t i = 0; i < m->ret->fault_count && m->ret->page.missed_open_page == nullptr; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         if (fault->opens && fault->was_active &&
             scenario_count_nodes(m->scenario, fault->targets, fault->target_count) > 0 &&

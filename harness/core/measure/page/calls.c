@@ -56,7 +56,7 @@ static bool has_passed_by(const struct measure_state *m, const struct fault_reco
     const struct page_facts *told = &event->program.page;
     const struct page_settings *page = &m->scenario->client.page;
 
-    if (page->changes == NULL || told->sign != PAGE_DATA || told->bytes >= 0 ||
+    if (page->changes == nullptr || told->sign != PAGE_DATA || told->bytes >= 0 ||
         event->at - told->span >= fault->applied) {
         return false;
     }
@@ -129,7 +129,7 @@ bool measure_page_has_spared_writes(const struct measure_state *m, const struct 
                                   nanos_min(fault->cleared, m->ret->traffic_end)};
     size_t writes = 0;
 
-    if (m->scenario->faults[fault->fault].parameters.path != NULL ||
+    if (m->scenario->faults[fault->fault].parameters.path != nullptr ||
         2 * measure_page_light_time(m, held) < held.to - held.from) {
         return false;
     }
@@ -142,10 +142,10 @@ bool measure_page_has_spared_writes(const struct measure_state *m, const struct 
         if (event->at >= fault->onset && event->at - told->span < fault->cleared) {
             return false;
         }
-        writes +=
-            measure_page_may_be_at_target(fault, event) && (page->changes == NULL || event->at > 0);
+        writes += measure_page_may_be_at_target(fault, event) &&
+                  (page->changes == nullptr || event->at > 0);
     }
-    return writes > (page->changes != NULL ? page->tabs : 0);
+    return writes > (page->changes != nullptr ? page->tabs : 0);
 }
 
 /* A new version or an emptied node is tried by data from it, which behind a proxy any may be; a
@@ -190,7 +190,7 @@ static bool was_path_blocked(const struct measure_state *m, const struct event *
 {
     const char *path = strchr(event->program.page.text, '/');
 
-    for (size_t i = 0; path != NULL && i < m->ret->fault_count; i++) {
+    for (size_t i = 0; path != nullptr && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         if (fault->effective < time.from && fault->cleared > time.to &&
             measure_is_among(fault->targets, fault->target_count, event->node) &&
@@ -240,10 +240,10 @@ void measure_page_find_sources(struct measure_state *m)
             continue;
         }
         page->has_seen_a_node |= event->node != NODE_NONE;
-        if (page->answered_by_no_node == NULL && is_from_no_node(m, event)) {
+        if (page->answered_by_no_node == nullptr && is_from_no_node(m, event)) {
             page->answered_by_no_node = arena_copy(m->arena, call, strlen(call));
         }
-        if (page->maybe_damaged == NULL && may_be_damaged(m, event)) {
+        if (page->maybe_damaged == nullptr && may_be_damaged(m, event)) {
             page->maybe_damaged = arena_copy(m->arena, call, strlen(call));
         }
     }
@@ -276,5 +276,5 @@ bool measure_page_ends_in_failure(const struct measure_state *m)
             unfed |= tab;
         }
     }
-    return failed != 0 || (unfed != 0 && m->scenario->client.page.changes != NULL);
+    return failed != 0 || (unfed != 0 && m->scenario->client.page.changes != nullptr);
 }

@@ -290,15 +290,15 @@ void measure_page_disturbances(struct measure_state *m)
     size_t most = ret->fault_count + m->dark_all.count + 1;
     struct page_opening *openings = ARENA_ARRAY(m->scratch, struct page_opening, most);
     size_t count = find_openings(m, openings);
-    struct disturbance *running = NULL;
+    struct disturbance *running = nullptr;
 
     mark_long_waits(ret);
     ret->disturbances = ARENA_ARRAY(m->arena, struct disturbance, most);
     for (size_t i = 0; i < count && openings[i].at < ret->traffic_end; i++) {
         struct page_opening opening = openings[i];
         nanos end = ret->traffic_end;
-        if (running == NULL || !joins(m, *running, opening)) {
-            if (running != NULL) {
+        if (running == nullptr || !joins(m, *running, opening)) {
+            if (running != nullptr) {
                 running->end = nanos_min(running->end, opening.at);
             }
             running = &ret->disturbances[ret->disturbance_count++];

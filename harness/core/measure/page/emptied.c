@@ -25,7 +25,7 @@ struct call_history {
         nanos at;
         int32_t bytes;
         uint16_t node;
-    } * answers;
+    } *answers;
     size_t count, capacity;
     size_t before;    /* so many came before the first fault */
     int32_t shortest; /* of the full ones among them */
@@ -78,7 +78,7 @@ static bool has_empty_node(const struct call_history *call, const uint8_t *kinds
 {
     const uint8_t *first = memchr(kinds, KIND_HOLLOW, call->count);
 
-    if (first == NULL || first < kinds + call->before || first == kinds + call->count - 1) {
+    if (first == nullptr || first < kinds + call->before || first == kinds + call->count - 1) {
         return false;
     }
     uint16_t node = call->answers[first - kinds].node;
@@ -106,7 +106,7 @@ static bool has_row_across_faults(const struct measure_state *m, const struct ca
 {
     size_t row = 0;
 
-    if (memchr(kinds, KIND_HOLLOW, call->before) != NULL) {
+    if (memchr(kinds, KIND_HOLLOW, call->before) != nullptr) {
         return false;
     }
     for (size_t i = call->before; i < call->count; i++) {

@@ -45,7 +45,7 @@ static void fill_counts(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct measurement *ret = m->ret;
-    int64_t told[REASONS] = {0};
+    int64_t told[REASONS] = {};
     int64_t needed = 0;
     int64_t reloads = 0;
 

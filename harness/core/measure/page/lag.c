@@ -44,8 +44,8 @@ static nanos growth_of_polls(const struct measure_state *m, uint32_t tab)
 {
     enum { GROWN_FROM = 4 };
     const struct event_list *list = &m->events[EVENT_CLIENT];
-    const struct event *last = NULL;
-    const struct event *later = NULL;
+    const struct event *last = nullptr;
+    const struct event *later = nullptr;
     size_t row = 0;
 
     for (size_t i = list->count; i-- > 0 && list->events[i]->at >= m->ret->first_fault;) {
@@ -53,17 +53,18 @@ static nanos growth_of_polls(const struct measure_state *m, uint32_t tab)
         const struct page_facts *told = &event->program.page;
         if (event->program.client != tab || told->sign != PAGE_DATA || told->bytes < 0 ||
             event->at >= m->ret->traffic_end ||
-            (last != NULL && told->question != last->program.page.question)) {
+            (last != nullptr && told->question != last->program.page.question)) {
             continue;
         }
-        if (later != NULL && (later->program.page.span <= told->span ||
-                              later->at - later->program.page.span >= event->at)) {
+        if (later != nullptr && (later->program.page.span <= told->span ||
+                                 later->at - later->program.page.span >= event->at)) {
             break;
         }
         /* Calls that were made at once are no polls. */
-        row += later != NULL && (later->at - later->program.page.span) - (event->at - told->span) >
+        row +=
+            later != nullptr && (later->at - later->program.page.span) - (event->at - told->span) >
                                     m->scenario->client.page.every / 2;
-        last = last != NULL ? last : event;
+        last = last != nullptr ? last : event;
         later = event;
     }
     return row >= GROWN_FROM ? last->program.page.span - later->program.page.span : 0;
@@ -74,7 +75,7 @@ void measure_page_find_lag(struct measure_state *m)
     const struct event_list *list = &m->events[EVENT_CLIENT];
     const struct page_settings *page = &m->scenario->client.page;
 
-    for (uint32_t tab = 0; page->changes != NULL && tab < page->tabs; tab++) {
+    for (uint32_t tab = 0; page->changes != nullptr && tab < page->tabs; tab++) {
         struct figure_changes seen = {.stream_since = NANOS_NEVER};
         for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
             const struct event *event = list->events[i];

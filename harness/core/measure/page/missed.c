@@ -133,7 +133,7 @@ void measure_page_find_missed(struct measure_state *m)
             noticed < m->ret->traffic_end - QUIET_NS) {
             page->abandoned = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }
-        if (page->unanswered == NULL &&
+        if (page->unanswered == nullptr &&
             (are_new(m, call, &call->unanswered) || are_new(m, call, &call->failed))) {
             page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }

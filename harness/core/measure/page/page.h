@@ -15,7 +15,7 @@ struct repetition {
     nanos starved_before_error;
     nanos reloaded_at;     /* for the last time; NANOS_NEVER: it was not */
     nanos unwell_from;     /* NANOS_NEVER: it showed no error, and was done in time */
-    const char *flaw_text; /* of the flaw that held for longest; NULL: none was told */
+    const char *flaw_text; /* of the flaw that held for longest; nullptr: none was told */
     enum reason flaw;
     bool is_early;   /* its page was loaded before a fault, so it vouches for no later load */
     bool stands_out; /* without starving it took much longer than any before the first fault */
@@ -50,22 +50,22 @@ struct page_measurement {
     size_t note_count;
     size_t notes_left_out;
     struct page_note pictures[PAGE_PICTURES]; /* without a text where none was taken */
-    const char *first_told[REASONS];          /* the first text of each flaw, NULL */
-    const char *answered_by_no_node; /* a call that got data which no node can have sent; NULL */
-    const char *maybe_damaged;       /* one that got data while `corrupt` held; NULL */
+    const char *first_told[REASONS];          /* the first text of each flaw, nullptr */
+    const char *answered_by_no_node; /* a call that got data which no node can have sent; nullptr */
+    const char *maybe_damaged;       /* one that got data while `corrupt` held; nullptr */
     bool ends_in_failure;            /* a call failed in a last repetition that was never done */
     bool has_seen_a_node;            /* some data are known to have come from one */
-    const char *emptied;    /* a call whose answers turned hollow since the first fault; NULL */
-    const char *unanswered; /* a call that the page has done without since then; NULL */
-    const char *abandoned;  /* one that it made again and again, and never since; NULL */
-    const char *queued;     /* one, or "the page", that took ever longer up to the end; NULL */
-    const char *missed_open_page; /* a fault that spared the page which lay open for it; NULL */
+    const char *emptied;    /* a call whose answers turned hollow since the first fault; nullptr */
+    const char *unanswered; /* a call that the page has done without since then; nullptr */
+    const char *abandoned;  /* one that it made again and again, and never since; nullptr */
+    const char *queued;     /* one, or "the page", that took ever longer up to the end; nullptr */
+    const char *missed_open_page; /* a fault that spared the page which lay open for it; nullptr */
     struct sitting_out {
         nanos wait; /* since the onset, without dark time; 0: none */
         uint32_t
             disturbance; /* in which an open page waited at its node until the fault was over */
     } sat_out;
-    const char *spared; /* a call that only one node ever answered, which no fault hit; NULL */
+    const char *spared; /* a call that only one node ever answered, which no fault hit; nullptr */
     uint16_t spared_node;
     bool has_only_polled_targets; /* no call that depended on them got an answer since */
     struct page_shares since_settled;

@@ -54,7 +54,7 @@ struct sign_walk {
     struct repetition repetition;
     nanos now;
     enum page_sign look;
-    const struct page_facts *flaw; /* that was told last, NULL */
+    const struct page_facts *flaw; /* that was told last, nullptr */
     const struct page_facts *main_flaw;
     nanos held[REASONS]; /* for so long each flaw was the one told last */
 };
@@ -81,10 +81,10 @@ static void pass_time(struct measure_state *m, struct sign_walk *walk, nanos to)
             .look = walk->look == PAGE_BLANK ? PAGE_BLANK : PAGE_BROKEN,
         };
     }
-    if (walk->flaw != NULL) {
+    if (walk->flaw != nullptr) {
         nanos *held = &walk->held[walk->flaw->reason];
         *held += measure_page_light_time(m, (struct interval){walk->now, to});
-        if (walk->main_flaw == NULL || *held > walk->held[walk->main_flaw->reason]) {
+        if (walk->main_flaw == nullptr || *held > walk->held[walk->main_flaw->reason]) {
             walk->main_flaw = walk->flaw;
         }
     }
@@ -204,7 +204,7 @@ static void add_repetition(struct measure_state *m, size_t began)
                           repetition->wait <= allowed &&
                           measure_dark_excuses(&m->dark_all, record->ended, allowed);
     record->disturbed = is_harmed && !record->unavoidable;
-    if (walk.main_flaw != NULL) {
+    if (walk.main_flaw != nullptr) {
         const char *text = walk.main_flaw->text;
         repetition->flaw = walk.main_flaw->reason;
         repetition->flaw_text = arena_copy(m->arena, text, strlen(text));

@@ -88,7 +88,7 @@ void measure_page_find_spared(struct measure_state *m)
         const struct call_places *call = &calls[k];
         has_asked |= call->at_targets > 0;
         has_tried |= call->was_answered_since && call->at_targets > 2 * call->in_rounds;
-        if (page->spared == NULL && call->answers > 1 && call->was_answered_since &&
+        if (page->spared == nullptr && call->answers > 1 && call->was_answered_since &&
             call->node != NODE_NONE && !measure_presence_is_ever_hit(m, call->node)) {
             page->spared = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
             page->spared_node = call->node;

@@ -188,10 +188,10 @@ const char *measure_presence_arrivals_twin(const struct arrival_presence *arriva
         if ((record != RECORD_NONE && m->ret->requests[record].node == event->node) ||
             (other == NODE_NONE &&
              m->replies[measure_arrived_request(event)].ended < fault->applied)) {
-            return NULL;
+            return nullptr;
         }
         twin = other == NODE_NONE ? twin : other;
         count += other != NODE_NONE;
     }
-    return count > 1 ? m->scenario->nodes[twin].name : NULL;
+    return count > 1 ? m->scenario->nodes[twin].name : nullptr;
 }

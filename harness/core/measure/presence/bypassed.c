@@ -23,7 +23,7 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
     for (size_t i = 0; i < m->arrivals.count && m->arrivals.events[i]->at < since; i++) {
         const struct reply *reply = &m->replies[measure_arrived_request(m->arrivals.events[i])];
         struct entry_reach *entry = &entries[reply->mix];
-        entry->first = entry->first != NULL ? entry->first : reply;
+        entry->first = entry->first != nullptr ? entry->first : reply;
         entry->came_again |=
             m->arrivals.events[i]->at > nanos_add(entry->first->ended, QUIET_NS / 2);
     }

@@ -59,14 +59,14 @@ struct client_presence *measure_presence_client_new(struct measure_state *m)
 
 /* ---- What the journal tells up to a moment ---- */
 
-/* The next event of a kind that came before the moment, NULL if there is none. */
+/* The next event of a kind that came before the moment, nullptr if there is none. */
 static const struct event *next_event(struct client_presence *client, enum event_kind kind)
 {
     const struct event_list *list = &client->m->events[kind];
     size_t next = client->next[kind];
 
     if (next == list->count || !moment_is_after(client->presence.now, list->events[next])) {
-        return NULL;
+        return nullptr;
     }
     client->next[kind]++;
     return list->events[next];
@@ -84,16 +84,16 @@ static uint16_t node_of(const struct client_presence *client, uint32_t id)
 
 static void follow_attempts(struct client_presence *client)
 {
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_event(client, EVENT_ATTEMPT)) != NULL) {
+    while ((event = next_event(client, EVENT_ATTEMPT)) != nullptr) {
         uint16_t node = node_of(client, event->attempt.attempt);
         if (node != NODE_NONE) {
             client->presence.under_way[node]++;
             client->presence.last[node] = event->at;
         }
     }
-    while ((event = next_event(client, EVENT_ATTEMPT_END)) != NULL) {
+    while ((event = next_event(client, EVENT_ATTEMPT_END)) != nullptr) {
         uint16_t node = node_of(client, event->attempt_end.attempt);
         if (node != NODE_NONE) {
             client->presence.under_way[node]--;
@@ -103,9 +103,9 @@ static void follow_attempts(struct client_presence *client)
 
 static void follow_beliefs(struct client_presence *client)
 {
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_event(client, EVENT_BELIEF)) != NULL) {
+    while ((event = next_event(client, EVENT_BELIEF)) != nullptr) {
         if (event->belief.client >= client->client_count ||
             event->node >= client->m->scenario->node_count) {
             continue;
@@ -121,14 +121,14 @@ static void follow_beliefs(struct client_presence *client)
 static void follow_choices(struct client_presence *client)
 {
     const struct measure_state *m = client->m;
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_event(client, EVENT_ACTIVE)) != NULL) {
+    while ((event = next_event(client, EVENT_ACTIVE)) != nullptr) {
         if (event->client.client < client->client_count && event->node < m->scenario->node_count) {
             client->clients[event->client.client].active = event->node;
         }
     }
-    while ((event = next_event(client, EVENT_COMMAND)) != NULL) {
+    while ((event = next_event(client, EVENT_COMMAND)) != nullptr) {
         bool is_switch = event->command.fault < m->scenario->fault_count &&
                          m->scenario->faults[event->command.fault].kind == FAULT_SWITCH_TO;
         if (is_switch && event->command.done && event->command.client < client->client_count &&
@@ -142,9 +142,9 @@ static void follow_choices(struct client_presence *client)
 
 static void follow_processes(struct client_presence *client)
 {
-    const struct event *event = NULL;
+    const struct event *event = nullptr;
 
-    while ((event = next_event(client, EVENT_NODE)) != NULL) {
+    while ((event = next_event(client, EVENT_NODE)) != nullptr) {
         if (event->node < client->m->scenario->node_count) {
             client->is_down[event->node] = event->node_change.state == NODE_STATE_EXITED;
         }

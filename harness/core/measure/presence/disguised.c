@@ -14,7 +14,7 @@ void measure_presence_mark_disguised(struct measure_state *m, const bool *reache
     bool *is_usual =
         ARENA_ARRAY(m->scratch, bool, (m->scenario->traffic.request_count + 1) * STATUSES);
 
-    for (size_t i = 0; reached != NULL && i < m->ret->request_count; i++) {
+    for (size_t i = 0; reached != nullptr && i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
         if (record->answered_4xx && !reached[record->request]) {
             bool *usual = &is_usual[record->mix * STATUSES + record->status % STATUSES];

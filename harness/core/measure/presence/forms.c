@@ -90,7 +90,7 @@ static bool is_outline_with(const struct measure_state *m, uint16_t mix, enum ht
     const char *word = http_method_word(method);
     size_t length = strcspn(entry->path, "?");
     int has_query = entry->path[length] == '?' && entry->path[length + 1] != '\0';
-    int has_body = entry->body != NULL && entry->body[0] != '\0';
+    int has_body = entry->body != nullptr && entry->body[0] != '\0';
 
     for (int query = is_whole ? has_query : 0; query <= has_query; query++) {
         for (int body = is_whole ? has_body : 0; body <= has_body; body++) {

@@ -41,7 +41,7 @@ static bool have_grown(const struct measure_state *m, const bool *reached, const
     enum { REACHED, MADE_UP };
     uint8_t *kinds = ARENA_ARRAY(m->scratch, uint8_t, m->ret->request_count + 1);
     struct series series = {.kinds = kinds};
-    size_t made_up[2] = {0}; /* before, and since */
+    size_t made_up[2] = {}; /* before, and since */
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
@@ -292,7 +292,7 @@ static void mark_answers_of_nobody(struct measure_state *m)
 
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 {
-    if (reached == NULL) {
+    if (reached == nullptr) {
         mark_answers_of_nobody(m);
         measure_presence_mark_outnumbered(m);
         return;

@@ -48,7 +48,7 @@ static bool shows_its_body(const struct measure_state *m, const struct event *ar
 {
     return arrival->kind == EVENT_EXECUTED &&
            arrival->executed.method == entry_of(m, arrival)->method &&
-           entry_of(m, arrival)->body != NULL;
+           entry_of(m, arrival)->body != nullptr;
 }
 
 static bool may_share_a_body(const struct measure_state *m, const struct event *one,
@@ -79,7 +79,7 @@ static const uint8_t *compare_bodies(const struct measure_state *m)
         const struct event *arrival = m->arrivals.events[i];
         if (shows_its_body(m, arrival)) {
             size_t place = stats_below(hashes, count, (int64_t)arrival->executed.body_hash);
-            owners[place] = owners[place] != NULL ? owners[place] : arrival;
+            owners[place] = owners[place] != nullptr ? owners[place] : arrival;
             all[i] = may_share_a_body(m, owners[place], arrival) ? AS_WRITTEN : MIXED_UP;
         }
     }

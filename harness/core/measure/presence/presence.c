@@ -165,7 +165,7 @@ static bool may_be_next(const struct survey *survey, uint16_t node, nanos at)
     bool has_requests = survey->m->events[EVENT_REQUEST].count > 0;
     const struct scenario *scenario = survey->m->scenario;
 
-    if (survey->client != NULL && scenario_names_nodes(&scenario->traffic)) {
+    if (survey->client != nullptr && scenario_names_nodes(&scenario->traffic)) {
         for (size_t i = 0; i < scenario->traffic.request_count; i++) {
             if (text_equal(scenario->traffic.requests[i].node, scenario->nodes[node].name)) {
                 return true;
@@ -173,7 +173,7 @@ static bool may_be_next(const struct survey *survey, uint16_t node, nanos at)
         }
         return false;
     }
-    return survey->client != NULL && measure_presence_client_prefers(survey->client, node) &&
+    return survey->client != nullptr && measure_presence_client_prefers(survey->client, node) &&
            (has_requests || measure_streams_look_for_nodes(survey->m, at));
 }
 
@@ -194,7 +194,7 @@ static bool serves_requests(const struct survey *survey, const struct presence *
             return true;
         }
     }
-    return survey->arrivals != NULL && !are_hidden_containers(survey, fault) &&
+    return survey->arrivals != nullptr && !are_hidden_containers(survey, fault) &&
            (measure_presence_arrivals_hold(survey->arrivals, fault,
                                            may_have_gone_unseen(survey, at)) ||
             may_serve_unseen(survey, fault, presence->now));
@@ -218,8 +218,8 @@ static void answer_query(struct survey *survey, const struct query *query)
     struct measure_state *m = survey->m;
     struct fault_record *fault = &m->ret->faults[query->fault];
     const struct presence *presence =
-        survey->client != NULL ? measure_presence_client_at(survey->client, query->moment)
-                               : measure_presence_arrivals_at(survey->arrivals, query->moment);
+        survey->client != nullptr ? measure_presence_client_at(survey->client, query->moment)
+                                  : measure_presence_arrivals_at(survey->arrivals, query->moment);
 
     bool has_come = has_request_come(m, presence, fault);
     bool was_serving = query->strikes && serves_requests(survey, presence, fault);
@@ -230,7 +230,7 @@ static void answer_query(struct survey *survey, const struct query *query)
     fault->was_met =
         fault->was_met || has_come || measure_streams_met(m, fault, fault->onset, fault->cleared);
     fault->was_active |= was_serving || fault->met_stream;
-    if (query->strikes && survey->arrivals != NULL &&
+    if (query->strikes && survey->arrivals != nullptr &&
         m->scenario->faults[fault->fault].target != TARGET_LEADER) {
         fault->twin = measure_presence_arrivals_twin(survey->arrivals, fault);
     }
@@ -271,7 +271,7 @@ static bool any_success_until(const struct measure_state *m, nanos before)
             return true;
         }
     }
-    return m->past != NULL && m->past->any_success;
+    return m->past != nullptr && m->past->any_success;
 }
 
 /* Counts the callers due before that time whom a disturbance disturbed. If nobody had been served
@@ -286,7 +286,7 @@ static struct hurt_callers count_missing(const struct measure_state *m, uint32_t
     if (disturbance->kind != DISTURBANCE_FAULT || !any_success_until(m, disturbance->onset)) {
         return hurt;
     }
-    hurt.count = measure_carried(m, disturbance->onset) != NULL ? m->past->disturbed_count : 0;
+    hurt.count = measure_carried(m, disturbance->onset) != nullptr ? m->past->disturbed_count : 0;
     for (size_t i = 0; i < m->disturbed_count; i++) {
         const struct disturbed *caller = &m->disturbed[i];
         if (caller->disturbance == index && caller->due < before) {
@@ -369,9 +369,9 @@ static void forget_figures(struct disturbance *disturbance)
 void measure_presence_of_disturbances(struct measure_state *m)
 {
     const bool *reached = scenario_client_is_seen(&m->scenario->client)
-                              ? NULL
+                              ? nullptr
                               : measure_presence_find_reached(m, false);
-    const bool *early = reached == NULL ? NULL : measure_presence_find_early(m);
+    const bool *early = reached == nullptr ? nullptr : measure_presence_find_early(m);
     bool any = false;
     bool any_met = false;
 
@@ -386,7 +386,7 @@ void measure_presence_of_disturbances(struct measure_state *m)
         bool is_recovery = disturbance->kind == DISTURBANCE_RECOVERY;
         bool was_met = is_recovery || has_active_fault(m, disturbance);
 
-        if (reached != NULL && measure_presence_is_unreached(m, reached, early, disturbance)) {
+        if (reached != nullptr && measure_presence_is_unreached(m, reached, early, disturbance)) {
             forget_figures(disturbance);
         }
         /* If it was dark for everybody, the recovery that follows is judged instead. */

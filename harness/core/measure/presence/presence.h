@@ -74,7 +74,7 @@ struct presence *measure_presence_arrivals_at(struct arrival_presence *arrivals,
 bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
                                     const struct fault_record *fault, bool may_be_elsewhere);
 /* Names a node that no fault hits, if all of the latest requests at the targets came there too and
-   no target is known to have answered one. Else NULL. */
+   no target is known to have answered one. Else nullptr. */
 const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
                                            const struct fault_record *fault);
 
@@ -84,7 +84,7 @@ bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16
                                            struct moment now);
 /* By node: is it told which requests reach it? */
 const bool *measure_presence_find_watched(const struct measure_state *m);
-/* By request: did it reach a node that could answer? NULL: nobody can tell.
+/* By request: did it reach a node that could answer? nullptr: nobody can tell.
    With minds_answers a node does not count that gave no answer in time, or an error, or whose
    answer a fault was still holding back. */
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers);
@@ -133,7 +133,7 @@ const bool *measure_presence_find_early(const struct measure_state *m);
 bool measure_presence_is_unreached(const struct measure_state *m, const bool *reached,
                                    const bool *early, const struct disturbance *disturbance);
 /* Which successes were told since the first fault although no node can have given them?
-   `reached` may be NULL. */
+   `reached` may be nullptr. */
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached);
 /* Fills write_fate of each request. Returns by request whether a node may
    have taken it, be it after its caller was answered. */

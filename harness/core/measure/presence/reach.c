@@ -150,7 +150,7 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
 
     for (size_t node = 0; node < m->scenario->node_count; node++) {
         if (!watched[node]) {
-            return NULL;
+            return nullptr;
         }
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {

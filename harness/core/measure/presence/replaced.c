@@ -31,7 +31,7 @@ static enum passage compare(const struct measure_state *m, const struct event *r
         return PASSAGE_UNKNOWN;
     }
     if (sign == BY_TYPE) {
-        if (got->media_type == NULL) {
+        if (got->media_type == nullptr) {
             return PASSAGE_UNKNOWN;
         }
         return sent->is_html && strcmp(got->media_type, MEDIA_TYPE_HTML) != 0 ? PASSAGE_CHANGED
@@ -65,7 +65,7 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
     for (size_t i = 0; i < replies->count; i++) {
         const struct event *replied = replies->events[i];
         uint32_t request = replied->arrived.request;
-        if (is_aside[i] || request >= m->request_ids || ends[request] == NULL ||
+        if (is_aside[i] || request >= m->request_ids || ends[request] == nullptr ||
             m->replies[request].mix >= mixes) {
             continue;
         }
@@ -146,7 +146,7 @@ const bool *measure_presence_find_read_backs(const struct measure_state *m)
         const struct event *replied = replies->events[i];
         uint32_t request = replied->arrived.request;
         is_read_back[i] = replied->arrived.is_get && request < m->request_ids &&
-                          replied->at > written[request] && ends[request] != NULL;
+                          replied->at > written[request] && ends[request] != nullptr;
         for (enum sign sign = 0; is_read_back[i] && sign < SIGNS; sign++) {
             is_read_back[i] = compare(m, replied, ends[request], sign) != PASSAGE_CHANGED;
         }

@@ -197,7 +197,7 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     bool has_kept_one = is_service || m->ret->request_count == 0;
 
     m->ret->new_version_fed_stream |= !turn->is_way_back && has_fed;
-    if (m->ret->met_new_version == NULL) {
+    if (m->ret->met_new_version == nullptr) {
         m->ret->met_new_version =
             ARENA_ARRAY(m->arena, bool, m->scenario->traffic.request_count + 1);
     }
@@ -345,7 +345,8 @@ void measure_presence_find_shunned(struct measure_state *m)
         } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
             measure_presence_follow_move(m, record);
         } else if (fault->kind == FAULT_SWITCH_TO && record == measure_last_fault(m->ret) &&
-                   record->refusal == NULL && scenario_client_is_external(&m->scenario->client)) {
+                   record->refusal == nullptr &&
+                   scenario_client_is_external(&m->scenario->client)) {
             record->was_shunned = is_order_shunned(m, record);
         }
     }

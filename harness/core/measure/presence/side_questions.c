@@ -166,9 +166,9 @@ const bool *measure_presence_find_side_replies(const struct measure_state *m)
             last[measure_arrived_request(m->arrivals.events[next])] = m->arrivals.events[next];
         }
         const struct event *arrival =
-            reply->arrived.request < m->request_ids ? last[reply->arrived.request] : NULL;
-        is_aside[i] =
-            arrival != NULL && arrival->node == reply->node && is_side_question(m, places, arrival);
+            reply->arrived.request < m->request_ids ? last[reply->arrived.request] : nullptr;
+        is_aside[i] = arrival != nullptr && arrival->node == reply->node &&
+                      is_side_question(m, places, arrival);
     }
     return is_aside;
 }

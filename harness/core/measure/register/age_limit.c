@@ -40,13 +40,13 @@ static struct copy look_at_copy(struct arena *scratch, const struct register_his
         if (!is_read_there(at, order)) {
             continue;
         }
-        if (at->value < history->values && writes[at->value] != NULL) {
+        if (at->value < history->values && writes[at->value] != nullptr) {
             copy.youngest = nanos_min(copy.youngest, at->start - writes[at->value]->end);
         }
         copy.any_value |= at->value != REGISTER_NOTHING;
-        copy.has_caught_up |= stale[at->key] != NULL && stale[at->key]->value != at->value;
+        copy.has_caught_up |= stale[at->key] != nullptr && stale[at->key]->value != at->value;
         copy.last_read = at->end;
-        stale[at->key] = order->is_stale[i] ? at : NULL;
+        stale[at->key] = order->is_stale[i] ? at : nullptr;
     }
     return copy;
 }
@@ -62,7 +62,7 @@ static bool stands_still(const struct register_history *history, const struct re
 
     for (size_t i = 0; i < history->count; i++) {
         const struct register_access *at = &history->accesses[i];
-        if (at->is_write && at->value == read->value && order->newer != NULL) {
+        if (at->is_write && at->value == read->value && order->newer != nullptr) {
             was_latest_for = order->newer->end - at->start;
         }
         if (!is_read_there(at, order) || at->key != read->key) {

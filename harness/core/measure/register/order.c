@@ -139,7 +139,7 @@ static void count_stale(struct ordering *o)
         if (zone == 0 && o->order.staleness != NANOS_NEVER) {
             o->order.staleness = NANOS_NEVER;
             o->order.read = access;
-            o->order.newer = NULL;
+            o->order.newer = nullptr;
         }
     }
 }

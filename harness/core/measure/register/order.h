@@ -33,7 +33,7 @@ struct register_order {
     /* The history would be linearizable if each read had begun so much earlier. NANOS_NEVER: a
        value was read that nobody had written there. */
     nanos staleness;
-    const struct register_access *read;  /* the stalest one; NULL: none is stale */
+    const struct register_access *read;  /* the stalest one; nullptr: none is stale */
     const struct register_access *newer; /* by its end another value was known to have come */
 };
 

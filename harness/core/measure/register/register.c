@@ -93,7 +93,7 @@ static void keep_example(struct measure_state *m, const struct register_history 
     ret->read = *read;
     ret->age = order->staleness;
     ret->age_limit = measure_register_age_limit(m, history, order);
-    ret->newer_value = order->newer != NULL ? order->newer->value : read->value;
+    ret->newer_value = order->newer != nullptr ? order->newer->value : read->value;
     ret->sent_twice = was_sent_twice(m, ret->newer_value) ? ret->newer_value : REQUEST_NONE;
     ret->sent_twice = was_sent_twice(m, read->value) ? read->value : ret->sent_twice;
     ret->around = ARENA_ARRAY(m->arena, struct register_access, 2 * NEIGHBOURS + 4);
@@ -155,7 +155,7 @@ void measure_register_fill(struct measure_state *m)
     m->ret->registers.resolution = measure_register_resolution(m, &history);
     measure_register_surveys(m);
     /* A `read` that never finds a value is mistyped, and a journal that is full lacks writes. */
-    if (!m->ret->registers.any_value || m->journal->full || (order.read == NULL && !is_proof)) {
+    if (!m->ret->registers.any_value || m->journal->full || (order.read == nullptr && !is_proof)) {
         return;
     }
     measure_set_count(m, METRIC_STALE_READS, (int64_t)order.stale_reads, is_proof);
@@ -171,7 +171,7 @@ void measure_register_fill(struct measure_state *m)
     } else if (is_proof) { /* Otherwise an older answer may have gone unseen. */
         m->ret->metrics[METRIC_STALENESS] = figure_of(order.staleness);
     }
-    if (order.read != NULL) {
+    if (order.read != nullptr) {
         keep_example(m, &history, &order);
         m->ret->registers.standstill = measure_register_standstill(m, &history, &order);
     }

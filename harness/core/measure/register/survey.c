@@ -7,7 +7,7 @@ static bool judge_key(struct register_survey *survey, const struct event *const 
                       size_t count)
 {
     const bool is_copy = answers[0]->registered.step == REGISTER_STEP_COPY;
-    const struct event *odd = NULL;
+    const struct event *odd = nullptr;
     uint32_t due = REGISTER_UNKNOWN;
     uint16_t holder = NODE_NONE;
     bool is_unknown = false;
@@ -24,20 +24,20 @@ static bool judge_key(struct register_survey *survey, const struct event *const 
             survey->has_leader_failed |= answers[i]->registered.is_owed;
         } else if (value == due) {
             holder = answers[i]->node;
-        } else if (odd == NULL) {
+        } else if (odd == nullptr) {
             odd = answers[i];
         }
     }
     survey->keys++;
     survey->unknown += is_unknown || due == REGISTER_FOREIGN; /* Two foreign values may differ. */
-    if (odd != NULL && survey->amiss++ == 0) {
+    if (odd != nullptr && survey->amiss++ == 0) {
         survey->request = odd->registered.request;
         survey->node = odd->node;
         survey->value = odd->registered.value;
         survey->other_node = holder;
         survey->other_value = due;
     }
-    return odd != NULL;
+    return odd != nullptr;
 }
 
 /* Returns how many nodes have answered. The events of one key stand together. */

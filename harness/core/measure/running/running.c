@@ -59,8 +59,9 @@ static void keep_measured(const struct running_look *look, struct running_distur
                           struct disturbance *measured)
 {
     size_t size = look->running->scenario->process_count * sizeof(nanos);
-    nanos *takeovers = kept->measured.takeovers != NULL ? kept->measured.takeovers
-                                                        : arena_alloc(look->running->arena, size);
+    nanos *takeovers = kept->measured.takeovers != nullptr
+                           ? kept->measured.takeovers
+                           : arena_alloc(look->running->arena, size);
 
     measured->takeovers = memcpy(takeovers, measured->takeovers, size);
     if (measured->fault_count > kept->fault_capacity) {
@@ -76,7 +77,7 @@ static void keep_measured(const struct running_look *look, struct running_distur
         kept->met_callers = kept->met_callers || record->was_active;
     }
     measured->faults = kept->records;
-    measured->targets = measured->served_by = NULL;
+    measured->targets = measured->served_by = nullptr;
     measured->target_count = measured->served_by_count = 0;
     kept->measured = *measured;
 }

@@ -4,10 +4,10 @@
 
 #include "base/id_map.h"
 
-/* Returns where the event names its request, or NULL if it is of none. */
+/* Returns where the event names its request, or nullptr if it is of none. */
 static uint32_t *request_in(struct event *event)
 {
-    uint32_t *request = NULL;
+    uint32_t *request = nullptr;
 
     if (event->kind == EVENT_REQUEST) {
         request = &event->request.request;
@@ -22,7 +22,7 @@ static uint32_t *request_in(struct event *event)
     } else if (event->kind == EVENT_ARRIVED) {
         request = &event->arrived.request;
     }
-    return request != NULL && *request != REQUEST_NONE ? request : NULL;
+    return request != nullptr && *request != REQUEST_NONE ? request : nullptr;
 }
 
 static uint32_t first_request_from(const struct journal *journal, nanos due)
@@ -40,7 +40,7 @@ static uint32_t first_request_from(const struct journal *journal, nanos due)
 
 static void renumber_attempt(struct id_map *numbers, struct event *event)
 {
-    uint32_t *attempt = NULL;
+    uint32_t *attempt = nullptr;
 
     if (event->kind == EVENT_ATTEMPT) {
         uint32_t *number = ARENA_NEW(numbers->arena, uint32_t);
@@ -55,7 +55,7 @@ static void renumber_attempt(struct id_map *numbers, struct event *event)
         return;
     }
     const uint32_t *number = id_map_find(numbers, *attempt);
-    *attempt = number != NULL ? *number : ATTEMPT_NONE;
+    *attempt = number != nullptr ? *number : ATTEMPT_NONE;
 }
 
 const bool *window_copy(struct journal *ret, struct arena *arena, const struct journal *journal,
@@ -70,7 +70,7 @@ const bool *window_copy(struct journal *ret, struct arena *arena, const struct j
     for (size_t i = 0; i < journal->count; i++) {
         struct event event = *journal_at(journal, i);
         uint32_t *request = request_in(&event);
-        if (request != NULL) {
+        if (request != nullptr) {
             if (*request < first) {
                 continue; /* This is late news of a request that was dropped. */
             }
@@ -106,7 +106,7 @@ static bool is_last_word(struct id_map *subjects, enum event_kind kind, uint32_t
 {
     uint64_t subject = (uint64_t)who << 24 | (uint64_t)node << 8 | kind;
 
-    if (id_map_find(subjects, subject) != NULL) {
+    if (id_map_find(subjects, subject) != nullptr) {
         return false;
     }
     id_map_add(subjects, subject, subjects);
@@ -145,8 +145,8 @@ void window_drop_before(struct journal *journal, struct arena *scratch, nanos un
     for (size_t i = journal->count; i-- > 0;) {
         struct event event = *journal_at(journal, i);
         const uint32_t *request = request_in(&event);
-        keeps[i] = request != NULL ? *request >= first
-                                   : event.at >= until || still_bears(&subjects, &event);
+        keeps[i] = request != nullptr ? *request >= first
+                                      : event.at >= until || still_bears(&subjects, &event);
     }
     journal_thin(journal, keeps);
 }

@@ -68,7 +68,7 @@ static nanos longest_silence(const struct polls *polls)
 
 static bool says_the_same(const struct poll *poll, const struct poll *before)
 {
-    if (before == NULL || poll->active != before->active || poll->count != before->count) {
+    if (before == nullptr || poll->active != before->active || poll->count != before->count) {
         return false;
     }
     for (size_t i = 0; i < poll->count; i++) {

@@ -43,7 +43,7 @@ static bool are_only_heartbeats(const struct event_list *messages)
     return count > 0 && count == messages->count;
 }
 
-/* Returns the last fault that met a stream in that time, or NULL. The event that begins it
+/* Returns the last fault that met a stream in that time, or nullptr. The event that begins it
    may have been on its way then, unless the stream was opened anew for it. */
 static const struct fault_record *fault_within(const struct measure_state *m,
                                                const struct caller *caller, struct interval time)
@@ -61,7 +61,7 @@ static const struct fault_record *fault_within(const struct measure_state *m,
             return record;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_head(const struct event_list *all, size_t i)
@@ -86,7 +86,7 @@ static bool is_greeting(const struct event_list *all, size_t which)
 }
 
 /* Events that come by chance may pause for long. But only the next one shows that they have
-   survived a fault. Returns the fault that none followed, or NULL. */
+   survived a fault. Returns the fault that none followed, or nullptr. */
 static const struct fault_record *find_unsurvived(const struct measure_state *m, uint32_t index)
 {
     const struct caller *caller = &m->callers[index];
@@ -108,7 +108,7 @@ static const struct fault_record *find_unsurvived(const struct measure_state *m,
     /* What came all at once was a greeting. */
     if (stream->takes_any_kind || lull < stream->interval / 2 || last == NANOS_NEVER ||
         end == all->count) {
-        return NULL;
+        return nullptr;
     }
     return fault_within(m, caller,
                         (struct interval){last, nanos_min(last + LULLS_MAX * lull,
@@ -124,6 +124,6 @@ void measure_stream_heartbeats_fill(struct measure_state *m)
         ret->has_only_heartbeats |=
             !m->scenario->traffic.streams[m->callers[i].entry].takes_any_kind &&
             are_only_heartbeats(&m->callers[i].messages);
-        ret->unsurvived = ret->unsurvived != NULL ? ret->unsurvived : find_unsurvived(m, i);
+        ret->unsurvived = ret->unsurvived != nullptr ? ret->unsurvived : find_unsurvived(m, i);
     }
 }

@@ -142,17 +142,17 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
 /* A snapshot comes only at the head of an opening, before any other usual kind. */
 static bool is_snapshot(const struct usual_kinds *usual, size_t kind, const struct event_list *all)
 {
-    const struct event *other = NULL;
+    const struct event *other = nullptr;
 
     for (size_t i = 0; i < all->count; i++) {
         const struct event *event = all->events[i];
         if (!is_of_kind(usual, kind, event)) {
             other = is_usual(usual, event) ? event : other;
-        } else if (other != NULL && other->stream.opening == event->stream.opening) {
+        } else if (other != nullptr && other->stream.opening == event->stream.opening) {
             return false;
         }
     }
-    return other != NULL;
+    return other != nullptr;
 }
 
 /* What goes on may be only signs of life, which had come between the events before, too. Has a kind
@@ -241,7 +241,7 @@ static int64_t count_numbers_taken(const struct measure_state *m, uint32_t index
                                    const struct usual_kinds *usual, size_t past)
 {
     const struct event_list *all = &m->callers[index].events;
-    const struct event *last = NULL; /* of a usual kind, with a number */
+    const struct event *last = nullptr; /* of a usual kind, with a number */
     uint64_t highest = 0;
     int64_t taken = 0;
     int64_t row = 0;
@@ -256,7 +256,7 @@ static int64_t count_numbers_taken(const struct measure_state *m, uint32_t index
         if (is_usual(usual, event)) {
             last = event;
             row = 0;
-        } else if (i >= past && last != NULL && ++row >= REGULAR_EVENTS &&
+        } else if (i >= past && last != nullptr && ++row >= REGULAR_EVENTS &&
                    measure_streams_comes_of_a_fault(m, &m->callers[index], last->at)) {
             taken += row == REGULAR_EVENTS ? row : 1;
         }

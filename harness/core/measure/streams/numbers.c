@@ -33,14 +33,14 @@ static nanos usual_lull(const struct measure_state *m, const struct event_list *
 static void find_unnumbered(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
-    const struct event *numbered = NULL; /* the last one that is */
+    const struct event *numbered = nullptr; /* the last one that is */
     nanos allowed = 3 * usual_lull(m, all);
     bool are_owed = !m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind;
 
     for (size_t i = 0; i < all->count; i++) {
         const struct event *event = all->events[i];
         numbered = event->stream.number > 0 ? event : numbered;
-        if (numbered == NULL) {
+        if (numbered == nullptr) {
             continue;
         }
         if (are_owed && event->at - numbered->at > allowed) {
@@ -69,9 +69,9 @@ static bool were_numbers_reused(const struct measure_state *m)
         if (caller >= m->caller_count) {
             continue;
         }
-        if (!event->stream.dropped || first_dropped[caller] == NULL ||
+        if (!event->stream.dropped || first_dropped[caller] == nullptr ||
             first_dropped[caller]->stream.opening != event->stream.opening) {
-            first_dropped[caller] = event->stream.dropped ? event : NULL;
+            first_dropped[caller] = event->stream.dropped ? event : nullptr;
         } else if (measure_streams_is_too_long(m, caller, event->at - first_dropped[caller]->at)) {
             return true;
         }
@@ -192,7 +192,7 @@ static void find_repeats(struct measure_state *m, uint32_t index)
 {
     const struct event_list *all = &m->callers[index].events;
     struct padding *padding = &m->ret->streams.by_repeats;
-    const struct event *newest = NULL;
+    const struct event *newest = nullptr;
     nanos first_repeat = NANOS_NEVER;
 
     for (size_t i = 0; i < all->count; i++) {
@@ -200,11 +200,11 @@ static void find_repeats(struct measure_state *m, uint32_t index)
         if (event->stream.number == 0 || event->stream.is_heartbeat) {
             continue;
         }
-        if (newest != NULL && event->at > first_repeat && event->at >= m->ret->first_fault) {
+        if (newest != nullptr && event->at > first_repeat && event->at >= m->ret->first_fault) {
             padding->gap = nanos_max(padding->gap, event->at - newest->at);
             padding->put_off = nanos_max(padding->put_off, event->at - first_repeat);
         }
-        const bool is_new = newest == NULL || event->stream.number > newest->stream.number;
+        const bool is_new = newest == nullptr || event->stream.number > newest->stream.number;
         newest = is_new ? event : newest;
         first_repeat = is_new ? NANOS_NEVER : nanos_min(first_repeat, event->at);
     }

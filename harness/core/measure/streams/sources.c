@@ -123,7 +123,7 @@ static void find_unasked(struct measure_state *m)
             opened[opening->node] = nanos_min(opened[opening->node], opening->at);
         }
     }
-    for (size_t i = 0; m->ret->unasked_source == NULL && i < told->count; i++) {
+    for (size_t i = 0; m->ret->unasked_source == nullptr && i < told->count; i++) {
         const struct event *event = told->events[i];
         if (event->node < nodes && event->at < opened[event->node]) {
             m->ret->unasked_source = m->scenario->nodes[event->node].name;

@@ -20,7 +20,7 @@ struct stream_part {
 static bool is_in(struct stream_part part, const struct event *event)
 {
     return !event->stream.is_heartbeat && (!part.is_numbered || event->stream.number > 0) &&
-           (part.example == NULL || measure_streams_is_like(part.example, event));
+           (part.example == nullptr || measure_streams_is_like(part.example, event));
 }
 
 struct stream_parts {
@@ -34,7 +34,7 @@ static bool is_known(const struct stream_parts *parts, const struct event *event
 
     for (size_t i = 0; i < parts->count; i++) {
         struct stream_part part = parts->items[i];
-        if (part.example != NULL && is_in(part, event) && is_in(own, part.example)) {
+        if (part.example != nullptr && is_in(part, event) && is_in(own, part.example)) {
             return true;
         }
     }
@@ -66,7 +66,7 @@ struct part_pace {
 
 static bool is_all(struct stream_part part)
 {
-    return !part.is_numbered && part.example == NULL;
+    return !part.is_numbered && part.example == nullptr;
 }
 
 static struct part_pace pace_of(const struct caller *caller, struct stream_part part, nanos until)

@@ -99,7 +99,8 @@ static const char *first_failure_text(const struct review *review)
     }
     for (size_t i = 0; i < review->journal->count; i++) {
         const struct event *event = journal_at(review->journal, i);
-        if (event->kind == EVENT_REQUEST_END && event->at >= 0 && event->request_end.why != NULL) {
+        if (event->kind == EVENT_REQUEST_END && event->at >= 0 &&
+            event->request_end.why != nullptr) {
             return arena_printf(review->arena, ", the first as the client says with '%s'",
                                 event->request_end.why);
         }
@@ -142,10 +143,11 @@ static bool has_failed_under_backdrop(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
     const struct measurement *measurement = review->measurement;
-    const bool *backdrop = scenario->must == MUST_FAIL || scenario->known_why != NULL
+    const bool *backdrop = scenario->must == MUST_FAIL || scenario->known_why != nullptr
                                ? verdict_find_backdrop(review->arena, scenario, measurement)
-                               : NULL;
-    nanos until = backdrop == NULL ? INT64_MIN : verdict_first_besides_backdrop(review, backdrop);
+                               : nullptr;
+    nanos until =
+        backdrop == nullptr ? INT64_MIN : verdict_first_besides_backdrop(review, backdrop);
 
     for (size_t i = 0; i < measurement->request_count && measurement->requests[i].due < until;
          i++) {
@@ -179,7 +181,7 @@ void verdict_doubt_baseline(const struct review *review)
     uint64_t all = measurement->baseline_requests;
     uint64_t failed = measurement->baseline_failed;
     uint64_t slow = measurement->baseline_slow;
-    const char *text = NULL;
+    const char *text = nullptr;
 
     if (measurement->first_fault == NANOS_NEVER) {
         if (measurement->request_count > 0 && !any_success_before(measurement, NANOS_NEVER)) {
@@ -225,7 +227,7 @@ void verdict_doubt_baseline(const struct review *review)
         text = "the client had answered nobody before the first fault, not even in the warm-up; if "
                "it takes that long, raise 'warmup'";
     }
-    if (text != NULL) {
+    if (text != nullptr) {
         VERDICT_ADD_REASON(review, REASON_BASELINE_UNHEALTHY, "%s", text);
     }
 }

@@ -10,7 +10,7 @@ static const struct fault_record *record_of(const struct measurement *measuremen
             return &measurement->faults[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *what_lacked(const struct scenario *scenario, const struct fault *fault)
@@ -31,7 +31,7 @@ static const char *why_not(const struct review *review, const struct fault *faul
 {
     const struct fault_record *earlier = record_of(review->measurement, fault->cue.fault);
 
-    if (earlier == NULL || earlier->effective == NANOS_NEVER) {
+    if (earlier == nullptr || earlier->effective == NANOS_NEVER) {
         return arena_printf(review->arena, "it waited for '%s', which never took effect",
                             fault->cue.after);
     }
@@ -62,7 +62,7 @@ bool verdict_doubt_cues(const struct review *review)
     for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
         const struct fault *fault = &review->scenario->faults[i];
         const struct fault_record *record = record_of(review->measurement, i);
-        if (fault_waits(fault) && record == NULL) {
+        if (fault_waits(fault) && record == nullptr) {
             VERDICT_ADD_REASON(review, REASON_FAULT_NEVER_CAME, "fault '%s' never came: %s",
                                fault->id, why_not(review, fault));
             is_missing = true;

@@ -16,10 +16,10 @@ static bool comes_from_elsewhere(int signal)
            signal == SIGQUIT;
 }
 
-/* Finds how the node ended that the harness complained of. NULL if the journal does not say. */
+/* Finds how the node ended that the harness complained of. nullptr if the journal does not say. */
 static const struct event *find_exit(const struct journal *journal, const struct event *problem)
 {
-    const struct event *found = NULL;
+    const struct event *found = nullptr;
 
     for (size_t i = 0; i < journal->count; i++) {
         const struct event *event = journal_at(journal, i);
@@ -45,7 +45,7 @@ enum death verdict_judge_death(const struct review *review, const struct journal
         return DEATH_ALLOWED;
     }
     const struct event *exit = find_exit(journal, problem);
-    if (exit == NULL || !comes_from_elsewhere(exit->node_change.signal)) {
+    if (exit == nullptr || !comes_from_elsewhere(exit->node_change.signal)) {
         return DEATH_OWN;
     }
     return DEATH_FROM_ELSEWHERE;

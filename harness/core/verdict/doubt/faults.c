@@ -78,15 +78,15 @@ static const char *nobody_came_text(const struct review *review, const struct fa
                         fault->id);
 }
 
-/* Returns what the fault did not do, or NULL if it did what it should. */
+/* Returns what the fault did not do, or nullptr if it did what it should. */
 static const char *unconfirmed_text(const struct review *review, const struct fault_record *record)
 {
     const struct fault *fault = &review->scenario->faults[record->fault];
 
     if (was_target_dead(review->measurement, record)) {
-        return NULL;
+        return nullptr;
     }
-    if (record->failure != NULL) {
+    if (record->failure != nullptr) {
         const char *phase = fault->kind != FAULT_FLAP
                                 ? ""
                                 : arena_printf(review->arena, " at %s",
@@ -94,12 +94,12 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
         return arena_printf(review->arena, "fault '%s' failed%s: %s", fault->id, phase,
                             record->failure);
     }
-    if (record->refusal != NULL) {
-        return NULL;
+    if (record->refusal != nullptr) {
+        return nullptr;
     }
     if (record->applied == NANOS_NEVER) {
         if (record->planned >= review->measurement->traffic_end) {
-            return NULL;
+            return nullptr;
         }
         return arena_printf(review->arena, "fault '%s' was due at %s but never applied", fault->id,
                             verdict_nanos_text(review->arena, record->planned));
@@ -117,7 +117,7 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
                             "fault '%s' was applied at %s but nothing confirmed its effect",
                             fault->id, verdict_nanos_text(review->arena, record->applied));
     }
-    if (record->survivor != NULL) {
+    if (record->survivor != nullptr) {
         return arena_printf(review->arena,
                             "'%s' served on under fault '%s', which has hit something else than "
                             "its server: name the program or container that answers at its port",
@@ -136,7 +136,7 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
     }
     if (record->hits > 0 || !fault_kind_needs_hits(fault->kind) || fault->by_chance ||
         fault->parameters.between == BETWEEN_NODES || hits_are_lost(review, fault->kind)) {
-        return NULL;
+        return nullptr;
     }
     if (record->was_met) {
         return arena_printf(review->arena,
@@ -144,14 +144,14 @@ static const char *unconfirmed_text(const struct review *review, const struct fa
                             "did not bite",
                             fault->id, fault_kind_word(fault->kind), hit_word(fault->kind));
     }
-    return record->was_active ? nobody_came_text(review, fault) : NULL;
+    return record->was_active ? nobody_came_text(review, fault) : nullptr;
 }
 
 static void find_bad_application(const struct review *review, const struct fault_record *record)
 {
     const char *text = unconfirmed_text(review, record);
 
-    if (text != NULL) {
+    if (text != nullptr) {
         VERDICT_ADD_REASON(review, REASON_FAULT_UNCONFIRMED, "%s", text);
     }
     if (record->applied == NANOS_NEVER || record->applied - record->planned <= fault_late_max_ns) {
@@ -223,7 +223,7 @@ static void find_untouched_disturbances(const struct review *review)
         }
         const struct fault_record *record = &measurement->faults[disturbance->faults[0]];
         /* Of a fault that did not hold, that is the reason. */
-        if (record->failure == NULL || was_target_dead(measurement, record)) {
+        if (record->failure == nullptr || was_target_dead(measurement, record)) {
             VERDICT_ADD_REASON(review, REASON_FAULT_UNCONFIRMED, "%s",
                                nobody_came_text(review, &review->scenario->faults[record->fault]));
         }
@@ -237,7 +237,7 @@ void verdict_doubt_faults(const struct review *review)
         find_bad_application(review, &review->measurement->faults[i]);
     }
     for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
-        if (review->measurement->ignored_faults == NULL ||
+        if (review->measurement->ignored_faults == nullptr ||
             !review->measurement->ignored_faults[i]) {
             find_missing_fault(review, i);
         }

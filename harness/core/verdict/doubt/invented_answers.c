@@ -46,7 +46,7 @@ static bool invented_events(const struct review *review)
     const struct measurement *measurement = review->measurement;
 
     if (measurement->sourceless_events == 0) {
-        if (measurement->unasked_source != NULL) {
+        if (measurement->unasked_source != nullptr) {
             VERDICT_ADD_REASON(
                 review, REASON_CLIENT_PROTOCOL,
                 "the client told events of streams as those of '%s', which had seen none "
@@ -85,7 +85,7 @@ static void doubt_beside_service(const struct review *review)
                        !scenario_has_fault(review->scenario, FAULT_CORRUPT);
     bool has_events = measurement->sourceless_events > 0
                           ? measurement->first_fault <= measurement->first_sourceless_event
-                          : measurement->unasked_source != NULL;
+                          : measurement->unasked_source != nullptr;
 
     if ((has_answers || has_events) && !reason_list_has(review->reasons, REASON_CLIENT_PROTOCOL)) {
         VERDICT_ADD_REASON(review, REASON_CLIENT_PROTOCOL,

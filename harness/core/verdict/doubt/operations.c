@@ -11,7 +11,7 @@ static void doubt_programs(const struct review *review, const struct fault *faul
 
     for (size_t stage = OPERATION_EXITED; stage < OPERATION_STAGES; stage++) {
         const char *words = record->last_words[stage];
-        if (record->status[stage] != 0 && programs[stage] != NULL) {
+        if (record->status[stage] != 0 && programs[stage] != nullptr) {
             VERDICT_ADD_REASON(review, REASON_OPERATION_FAILED,
                                "%s of '%s' ended with status %u%s%s", programs[stage], fault->id,
                                record->status[stage], words[0] != '\0' ? "; its last words: " : "",
@@ -24,8 +24,8 @@ const char *verdict_failed_leftover(const struct review *review, const struct fa
 {
     const struct operation_record *operation = record->operation;
 
-    if (operation == NULL || operation->status[OPERATION_LEFTOVER_FAILED] == 0) {
-        return NULL;
+    if (operation == nullptr || operation->status[OPERATION_LEFTOVER_FAILED] == 0) {
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "'%s' left '%s' in the background, which ended with status %u; if that "
@@ -85,14 +85,14 @@ bool verdict_doubt_operations(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
-        if (record->operation == NULL || record->effective == NANOS_NEVER) {
+        if (record->operation == nullptr || record->effective == NANOS_NEVER) {
             continue;
         }
         doubt_start(review, fault, record->applied);
         doubt_programs(review, fault, record->operation);
         /* That may have been a mere helper, or the very thing that was to reach callers. */
         const char *leftover = verdict_failed_leftover(review, record);
-        if (leftover != NULL && !record->operation->reached) {
+        if (leftover != nullptr && !record->operation->reached) {
             VERDICT_ADD_REASON(review, REASON_FAULT_UNCONFIRMED, "%s", leftover);
         }
         if (record->cleared == NANOS_NEVER) {

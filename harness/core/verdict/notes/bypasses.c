@@ -33,7 +33,7 @@ const char *verdict_node_behind_proxy(const struct scenario *scenario, struct ar
 
     if (fault_kind_class(fault->kind) != FAULT_CLASS_WIRE || fault->by_chance ||
         scenario_fault_is_slight(scenario, fault)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < record->target_count; i++) {
         const struct scenario_node *target = &scenario->nodes[record->targets[i]];
@@ -44,7 +44,7 @@ const char *verdict_node_behind_proxy(const struct scenario *scenario, struct ar
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 void verdict_note_bypassed_faults(struct arena *arena, struct run_result *run)
@@ -52,7 +52,7 @@ void verdict_note_bypassed_faults(struct arena *arena, struct run_result *run)
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const struct fault_record *record = &run->measurement.faults[i];
         const char *asking = verdict_node_behind_proxy(run->scenario, arena, record);
-        if (asking != NULL) {
+        if (asking != nullptr) {
             reason_list_add(&run->notes, arena, REASONS, "fault",
                             arena_printf(arena,
                                          "fault '%s' did not touch what '%s' asks of its node, "

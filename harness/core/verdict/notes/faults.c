@@ -37,7 +37,7 @@ static bool was_replaced(const struct run_result *run, const struct fault_record
         const struct fault *other = &run->scenario->faults[later->fault];
         bool is_alike = other->kind == fault->kind &&
                         nanos_add(later->applied, VERDICT_BLINK_NS) < record->cleared &&
-                        other->parameters.path == NULL &&
+                        other->parameters.path == nullptr &&
                         (fault_kind_class(fault->kind) == FAULT_CLASS_ANSWER ||
                          fault_kind_class(fault->kind) == FAULT_CLASS_WIRE);
         if (is_alike && verdict_share_a_node(later->targets, later->target_count, record->targets,
@@ -136,7 +136,7 @@ static const char *what_service_leaves_open(const struct run_result *run,
             return "hit a service without a 'port', so nobody sees whether it was in use";
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *what_pass_leaves_open(const struct run_result *run,
@@ -196,7 +196,7 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         return "hit a service that no request missed; it counts as used since it had got bytes, so "
                "see in its log that these were more than health checks";
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *inactive_text(const struct disturbance *disturbance)
@@ -218,7 +218,7 @@ static void note_order(struct arena *arena, struct run_result *run,
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "fault '%s' met no caller: its node was never asked", fault->id));
     }
-    if (fault->kind == FAULT_ISOLATE && !fault->by_chance && record->refusal == NULL &&
+    if (fault->kind == FAULT_ISOLATE && !fault->by_chance && record->refusal == nullptr &&
         measurement->request_count > 0 &&
         !verdict_requests_met(run->scenario, measurement, record->applied, record->cleared).any) {
         reason_list_add(
@@ -233,7 +233,7 @@ static void note_order(struct arena *arena, struct run_result *run,
                                      "no fault hit it; see its log",
                                      fault->id));
     }
-    if (record->refusal != NULL && run->verdict == VERDICT_PASS) {
+    if (record->refusal != nullptr && run->verdict == VERDICT_PASS) {
         reason_list_add(
             &run->notes, arena, REASONS, "fault",
             arena_printf(arena, "the client refused '%s' (%s), so no move by that order was tried",
@@ -247,7 +247,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
 {
     const struct measurement *measurement = &run->measurement;
     const struct fault *fault = &run->scenario->faults[record->fault];
-    const char *what = NULL;
+    const char *what = nullptr;
 
     if (!record->opens || record->effective == NANOS_NEVER || fault->by_chance ||
         fault->kind == FAULT_FLAP || fault->kind == FAULT_UPGRADE) {
@@ -272,7 +272,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "came only between the leader and those who ask at its 'port'; to try an election, "
                "use 'pause', "
                "'kill' or 'partition'";
-    } else if (how_streams_were_spared != NULL) {
+    } else if (how_streams_were_spared != nullptr) {
         what = how_streams_were_spared;
     } else if (fault->kind == FAULT_PARTITION && record->hits == 0) {
         what = "stopped no packet: the nodes did not try to reach each other, or only through a "
@@ -290,13 +290,13 @@ static void note_fault(struct arena *arena, struct run_result *run,
                verdict_met_only_streams(run->scenario, measurement, record)) {
         what = "met only streams, so the bounds on requests say nothing of it";
     }
-    if (what == NULL && run->verdict == VERDICT_PASS) {
+    if (what == nullptr && run->verdict == VERDICT_PASS) {
         what = what_service_leaves_open(run, record);
     }
-    if (what == NULL && run->verdict == VERDICT_PASS) {
+    if (what == nullptr && run->verdict == VERDICT_PASS) {
         what = what_pass_leaves_open(run, record);
     }
-    if (what != NULL) {
+    if (what != nullptr) {
         reason_list_add(&run->notes, arena, REASONS, "fault",
                         arena_printf(arena, "fault '%s' %s", fault->id, what));
     }

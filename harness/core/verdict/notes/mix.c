@@ -8,7 +8,7 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
     const struct measurement *measurement = &run->measurement;
     const struct traffic *traffic = &run->scenario->traffic;
     bool *was_tried = ARENA_ARRAY(arena, bool, traffic->request_count);
-    const struct traffic_request *first = NULL;
+    const struct traffic_request *first = nullptr;
     size_t untried = 0;
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
@@ -37,7 +37,7 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
             first = &traffic->requests[mix];
         }
     }
-    if (first != NULL && untried < traffic->request_count) {
+    if (first != nullptr && untried < traffic->request_count) {
         const char *more =
             untried > 1 ? arena_printf(arena, ", nor %zu more of the mix", untried - 1) : "";
         reason_list_add(
@@ -55,7 +55,7 @@ static void note_untried_version(struct arena *arena, struct run_result *run)
     const bool *has_met = run->measurement.met_new_version;
     size_t mix = 0;
 
-    if (has_met == NULL) {
+    if (has_met == nullptr) {
         return;
     }
     while (mix < traffic->request_count && has_met[mix]) {
@@ -82,7 +82,7 @@ static void note_bypassed_entry(struct arena *arena, struct run_result *run)
 {
     const struct traffic_request *entry = run->measurement.bypassed;
 
-    if (entry != NULL) {
+    if (entry != nullptr) {
         reason_list_add(
             &run->notes, arena, REASONS, "mix",
             arena_printf(arena,

@@ -158,7 +158,7 @@ static void note_unverified_writes(struct arena *arena, struct run_result *run)
 
 static void note_calls_of_page(struct arena *arena, struct run_result *run)
 {
-    if (run->measurement.page.spared != NULL) {
+    if (run->measurement.page.spared != nullptr) {
         add(arena, run,
             arena_printf(arena,
                          "%s only ever went to '%s', which no fault hit, so nobody knows whether "
@@ -166,7 +166,7 @@ static void note_calls_of_page(struct arena *arena, struct run_result *run)
                          run->measurement.page.spared,
                          run->scenario->nodes[run->measurement.page.spared_node].name));
     }
-    if (run->measurement.page.abandoned != NULL) {
+    if (run->measurement.page.abandoned != nullptr) {
         add(arena, run,
             arena_printf(
                 arena,
@@ -191,28 +191,28 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     const char *vouched = verdict_vouched_for_by_right(&review);
     const char *queue = verdict_queue_under_fault(&review);
 
-    if (answers != NULL) {
+    if (answers != nullptr) {
         reason_list_add(&run->notes, arena, REASONS, "mix", answers);
     }
-    if (vouched != NULL) {
+    if (vouched != nullptr) {
         reason_list_add(&run->notes, arena, REASONS, "mix", vouched);
     }
     for (size_t i = 0; i < run->scenario->expectation_count; i++) {
         const char *why = verdict_why_unmissable(&review, run->scenario->expectations[i].metric);
-        if (why != NULL) {
+        if (why != nullptr) {
             reason_list_add(&run->notes, arena, REASONS, "mix", why);
         }
     }
-    if (queue != NULL) {
+    if (queue != nullptr) {
         reason_list_add(&run->notes, arena, REASONS, "fault", queue);
     }
     for (size_t i = 0; i < run->measurement.fault_count; i++) {
         const char *leftover = verdict_failed_leftover(&review, &run->measurement.faults[i]);
-        if (leftover != NULL) {
+        if (leftover != nullptr) {
             add(arena, run, leftover);
         }
     }
-    if (run->false_successes != NULL) {
+    if (run->false_successes != nullptr) {
         add(arena, run, run->false_successes);
     }
     verdict_note_entries(&review, run);
@@ -230,7 +230,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     }
     note_calls_of_page(arena, run);
     if (run->scenario->process_count > 0 && scenario_gets_newcomers(run->scenario, 0) &&
-        scenario_common_get(run->scenario) == NULL) {
+        scenario_common_get(run->scenario) == nullptr) {
         add(arena, run,
             "without a GET of a fixed path, newcomers only connected, which shows no "
             "certificate and no answer; "
@@ -295,7 +295,7 @@ static void note_failed_successes(struct arena *arena, struct run_result *run, u
 
 static void note_failures_that_look_right(struct arena *arena, struct run_result *run)
 {
-    if (run->measurement.dead_end != NULL) {
+    if (run->measurement.dead_end != nullptr) {
         add(arena, run,
             arena_printf(arena,
                          "redirects to '%s' count as failed while it could not answer, or sent "
@@ -323,7 +323,7 @@ void verdict_take_notes(struct arena *arena, const struct journal *journal, stru
         note_unjudged(arena, run);
     }
     note_failures_that_look_right(arena, run);
-    if (run->measurement.numberless_stream != NULL &&
+    if (run->measurement.numberless_stream != nullptr &&
         (run->measurement.fault_count > 0 ||
          run->measurement.metrics[METRIC_STREAM_LOST].state == FIGURE_VALUE)) {
         reason_list_add(&run->notes, arena, REASONS, "stream",

@@ -12,7 +12,7 @@ static bool has_passed_streams(const struct run_result *run)
 
 static bool can_touch_a_stream(const struct traffic *traffic, const struct fault *fault)
 {
-    bool has_path = fault->parameters.path == NULL;
+    bool has_path = fault->parameters.path == nullptr;
 
     for (size_t i = 0; !has_path && i < traffic->stream_count; i++) {
         has_path = scenario_fault_covers_path(&fault->parameters, traffic->streams[i].path);
@@ -32,13 +32,13 @@ const char *verdict_how_streams_were_spared(const struct run_result *run,
                                             const struct fault_record *record)
 {
     if (!has_passed_streams(run) || record->disturbance == DISTURBANCE_NONE) {
-        return NULL;
+        return nullptr;
     }
     const struct disturbance *disturbance = &run->measurement.disturbances[record->disturbance];
     const struct fault *fault = &run->scenario->faults[record->fault];
     if (!disturbance->was_active || disturbance->kind != DISTURBANCE_FAULT ||
         disturbance->fault_count != 1) {
-        return NULL;
+        return nullptr;
     }
     if (!disturbance->met_stream ||
         (!can_touch_a_stream(&run->scenario->traffic, fault) &&
@@ -50,7 +50,7 @@ const char *verdict_how_streams_were_spared(const struct run_result *run,
     return hits_a_share(fault) && record->stream_hold_up < VERDICT_BLINK_NS
                ? "hits only a share, and neither ended nor held up a stream, so the bounds on "
                  "streams may say nothing of it"
-               : NULL;
+               : nullptr;
 }
 
 /* Streams leave in the first phase that meets them, so one is enough. */

@@ -158,12 +158,12 @@ bool verdict_allows_lasting_harm(const struct review *review)
 const struct expectation *verdict_tightest_bound(const struct review *review, enum metric metric,
                                                  uint32_t index)
 {
-    const struct expectation *found = NULL;
+    const struct expectation *found = nullptr;
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == metric && verdict_is_upper_bound_on(review, bound, index) &&
-            (found == NULL || bound->limit < found->limit)) {
+            (found == nullptr || bound->limit < found->limit)) {
             found = bound;
         }
     }
@@ -184,5 +184,5 @@ const struct expectation *verdict_missed_bound(const struct review *review, uint
             return bound;
         }
     }
-    return NULL;
+    return nullptr;
 }

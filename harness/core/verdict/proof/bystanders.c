@@ -15,15 +15,15 @@
 /* The bystander that is nearest to the disturbance: the first since its onset, else the last. */
 static const char *nearest_bystander(const struct review *review, nanos onset)
 {
-    const struct fault_record *nearest = NULL;
+    const struct fault_record *nearest = nullptr;
 
     for (size_t i = 0; i < review->measurement->fault_count; i++) {
         const struct fault_record *fault = &review->measurement->faults[i];
-        if (fault->is_bystander && (nearest == NULL || nearest->onset < onset)) {
+        if (fault->is_bystander && (nearest == nullptr || nearest->onset < onset)) {
             nearest = fault;
         }
     }
-    return nearest == NULL ? NULL : review->scenario->faults[nearest->fault].id;
+    return nearest == nullptr ? nullptr : review->scenario->faults[nearest->fault].id;
 }
 
 /* Is it an upper bound on disturbances that was kept, and not that of a bystander itself? */
@@ -47,7 +47,7 @@ static const char *missed_text(const struct review *review, const struct review 
     struct expectation_result result = verdict_judge_disturbances(without, bound);
 
     if (result.verdict == VERDICT_PASS || result.reason == REASON_WITHIN_ERROR) {
-        return NULL;
+        return nullptr;
     }
     nanos onset = result.disturbance == DISTURBANCE_NONE
                       ? 0
@@ -70,13 +70,13 @@ const char *verdict_kept_by_bystanders(const struct review *review)
     struct measurement measurement;
     struct review without = *review;
     struct arena scratch;
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    if (nearest_bystander(review, 0) == NULL) {
-        return NULL;
+    if (nearest_bystander(review, 0) == nullptr) {
+        return nullptr;
     }
     arena_init(&scratch, 0);
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (!may_depend_on_them(review, bound)) {
             continue;

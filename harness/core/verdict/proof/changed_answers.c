@@ -26,7 +26,7 @@ static bool is_allowed(const struct review *review, const struct answer_change *
         return false;
     }
     return verdict_is_bounded(review, METRIC_ANSWERED_4XX, DISTURBANCE_NONE) ||
-           (change->usual != NULL && !asks_for_switchover(review->scenario) &&
+           (change->usual != nullptr && !asks_for_switchover(review->scenario) &&
             (verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE) ||
              verdict_allows_lasting_harm(review) ||
              verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)));
@@ -116,7 +116,7 @@ static const char *change_text(const struct review *review, const struct answer_
                             "first fault; lengthen 'warmup', or %s",
                             (unsigned long long)change->count, name, remedy_for(review, change));
     }
-    if (change->usual == NULL) {
+    if (change->usual == nullptr) {
         return arena_printf(
             review->arena,
             "'%s'%s never got a 2xx: %llu callers were answered %s, and served by nobody; mend the "
@@ -128,7 +128,7 @@ static const char *change_text(const struct review *review, const struct answer_
                                ", or, if that is right, add 'right: {status: %u}' to it",
                                change->status));
     }
-    if (change->only_node != NULL) {
+    if (change->only_node != nullptr) {
         return arena_printf(review->arena,
                             "%llu of %llu answers of node '%s' to '%s'%s were %s, "
                             "where the other nodes said %s; mend the one that is wrong; or %s",
@@ -153,7 +153,7 @@ const char *verdict_suspected_answers(const struct review *review)
     const struct answer_change *change = &review->measurement->suspected_change;
 
     return change->count == 0 || is_allowed(review, change)
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena, "it may be chance, but it is new: %s",
                               change_text(review, change));
 }
@@ -201,7 +201,7 @@ bool verdict_find_wrong_answers(const struct review *review)
         VERDICT_ADD_REASON(review, REASON_NOT_MEASURED, "%s", verdict_why_unjudged(review));
         return true;
     }
-    if (measurement->ailing_destination != NULL) {
+    if (measurement->ailing_destination != nullptr) {
         VERDICT_ADD_REASON(review, REASON_NOT_MEASURED,
                            "callers were redirected to '%s' while it was impaired, or failed "
                            "bascule's own questions, and what they got there is in no figure; see "
@@ -209,7 +209,7 @@ bool verdict_find_wrong_answers(const struct review *review)
                            measurement->ailing_destination);
         return true;
     }
-    if (measurement->led_astray != NULL) {
+    if (measurement->led_astray != nullptr) {
         VERDICT_ADD_REASON(
             review, REASON_NOT_MEASURED,
             "since the first fault, or at one node, callers of '%s %s' are redirected to %s",
@@ -224,7 +224,7 @@ bool verdict_find_wrong_answers(const struct review *review)
             return true;
         }
     }
-    if (measurement->lax_entry != NULL) {
+    if (measurement->lax_entry != nullptr) {
         VERDICT_ADD_REASON(
             review, REASON_UNBOUNDED_HARM,
             "since the first fault, or at one node, answers to '%s %s' %s; %s",
@@ -238,5 +238,5 @@ bool verdict_find_wrong_answers(const struct review *review)
                 : "if your callers read that, say at the request what they need: 'right: {has: "
                   "\"TEXT\"}'");
     }
-    return measurement->lax_entry != NULL;
+    return measurement->lax_entry != nullptr;
 }

@@ -24,8 +24,8 @@ const struct spoiled_commits *verdict_find_commits(const struct review *review)
 
     if (!measure_has_writes(&scenario->traffic) ||
         (!verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE) &&
-         verdict_tightest_bound(review, METRIC_DUPLICATES, DISTURBANCE_NONE) == NULL)) {
-        return NULL;
+         verdict_tightest_bound(review, METRIC_DUPLICATES, DISTURBANCE_NONE) == nullptr)) {
+        return nullptr;
     }
     struct spoiled_commits *by_fault =
         ARENA_ARRAY(review->arena, struct spoiled_commits, scenario->fault_count + 1);
@@ -45,7 +45,8 @@ static bool was_met_by_reads_alone(const struct scenario_result *result, size_t 
 
     for (size_t i = 0; i < result->run_count; i++) {
         const struct run_result *run = &result->runs[i];
-        if (verdict_run_counts(run) && run->commits != NULL && fault < run->scenario->fault_count) {
+        if (verdict_run_counts(run) && run->commits != nullptr &&
+            fault < run->scenario->fault_count) {
             all.any_read |= run->commits[fault].any_read;
             all.any_write |= run->commits[fault].any_write;
         }
@@ -64,5 +65,5 @@ const char *verdict_untried_commit(struct arena *arena, const struct scenario_re
                                 result->scenario->faults[i].id);
         }
     }
-    return NULL;
+    return nullptr;
 }

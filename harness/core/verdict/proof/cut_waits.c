@@ -85,7 +85,7 @@ static const char *unended_staleness_text(const struct review *review)
     const struct register_measurement *seen = &review->measurement->registers;
 
     if (seen->age_limit == AGE_LIMIT_NODE && seen->standstill == 0) {
-        return NULL;
+        return nullptr;
     }
     if (seen->age_limit == AGE_LIMIT_DATA) {
         return arena_printf(
@@ -127,7 +127,7 @@ static const char *unended_text(const struct review *review, const struct expect
                is_kept(expectation, measurement->metrics[METRIC_STALENESS])) {
         return unended_staleness_text(review);
     }
-    return wait == 0 ? NULL
+    return wait == 0 ? nullptr
                      : arena_printf(review->arena,
                                     "%s for %s when the run ended, and nobody knows for how much "
                                     "longer; a longer 'duration' tells whether '%s' holds",
@@ -162,7 +162,7 @@ static const char *unreturned_text(const struct review *review)
     const struct measurement *measurement = review->measurement;
 
     if (review->scenario->expectation_count == 0 || measurement->request_count == 0) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -175,7 +175,7 @@ static const char *unreturned_text(const struct review *review)
                                 fault->id);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Is the request one of the few that the bound lets through? */
@@ -203,7 +203,7 @@ static const char *late_fault_text(const struct review *review, const struct exp
     if (measurement->request_count == 0 || verdict_allows_lasting_harm(review) ||
         !is_let_through(bound, &measurement->requests[measurement->request_count - 1]) ||
         verdict_judge_in_run(review, bound).verdict != VERDICT_PASS) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -221,22 +221,22 @@ static const char *late_fault_text(const struct review *review, const struct exp
                 fault->id, verdict_nanos_text(review->arena, left), bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_unended_wait(const struct review *review)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         const struct expectation *expectation = &review->scenario->expectations[i];
         if (verdict_is_upper_bound(expectation)) {
             text = unended_text(review, expectation);
         }
     }
-    text = text != NULL ? text : verdict_open_budget(review);
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    text = text != nullptr ? text : verdict_open_budget(review);
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         text = late_fault_text(review, &review->scenario->expectations[i]);
     }
-    return text != NULL ? text : unreturned_text(review);
+    return text != nullptr ? text : unreturned_text(review);
 }

@@ -107,7 +107,7 @@ static const char *untaken_writes_text(const struct review *review, const struct
         }
     }
     if (time <= bound->limit) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "none of the few writes was taken that came in %s of faults, so '%s' is "
@@ -207,19 +207,19 @@ static const char *entry_text(const struct review *review, const struct expectat
         }
         const char *text = verdict_is_group_of_writes(traffic, group)
                                ? untaken_writes_text(review, bound, group)
-                               : NULL;
-        if (text != NULL) {
+                               : nullptr;
+        if (text != nullptr) {
             return text;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_diluted_downtime(const struct review *review)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_DOWNTIME && verdict_is_upper_bound(bound) &&
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {

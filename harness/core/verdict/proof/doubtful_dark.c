@@ -115,7 +115,7 @@ const char *verdict_doubtful_dark(const struct review *review)
         return served_text(review, &measurement->false_dark);
     }
     if (measurement->dark_start_count == 0 || scenario_client_is_seen(&scenario->client)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -130,12 +130,13 @@ const char *verdict_doubtful_dark(const struct review *review)
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A program that comes back as a standby refuses callers, and so counts as unable. The next fault
    then makes it dark, and no bound on `switchover` or waits is held against it. Returns the fault
-   that was to be over by then; NULL if there is none, or if the time without answers is bounded. */
+   that was to be over by then; nullptr if there is none, or if the time without answers is bounded.
+ */
 static const struct fault *overdue_fault(const struct review *review,
                                          const struct fault_record *record)
 {
@@ -153,7 +154,7 @@ static const struct fault *overdue_fault(const struct review *review,
           verdict_is_bounded(review, METRIC_SLOW_REQUESTS, record->disturbance)) ||
         verdict_is_bounded(review, verdict_dark_metric(review->scenario), record->disturbance) ||
         verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     for (const struct fault_record *before = measurement->faults; before < record; before++) {
         const struct fault *fault = &review->scenario->faults[before->fault];
@@ -162,7 +163,7 @@ static const struct fault *overdue_fault(const struct review *review,
             return fault;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_unable_standby(const struct review *review, const struct fault_record *record)
@@ -170,11 +171,11 @@ const char *verdict_unable_standby(const struct review *review, const struct fau
     const struct fault *before = overdue_fault(review, record);
     const enum metric metric = verdict_dark_metric(review->scenario);
 
-    if (before == NULL) {
-        return NULL;
+    if (before == nullptr) {
+        return nullptr;
     }
-    const char *doubt = metric == METRIC_PAGE_WELL ? NULL : verdict_doubtful_dark(review);
-    if (doubt != NULL) {
+    const char *doubt = metric == METRIC_PAGE_WELL ? nullptr : verdict_doubtful_dark(review);
+    if (doubt != nullptr) {
         return doubt; /* No bound would settle that one. */
     }
     return arena_printf(review->arena,

@@ -7,7 +7,7 @@ static const char *drained_switchover_text(const struct review *review, uint32_t
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
-    for (size_t i = 0; bound != NULL && i < disturbance->fault_count; i++) {
+    for (size_t i = 0; bound != nullptr && i < disturbance->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[disturbance->faults[i]];
         const char *id = review->scenario->faults[record->fault].id;
         nanos quiet_from = nanos_max(record->applied, disturbance->quiet_from);
@@ -28,7 +28,7 @@ static const char *drained_switchover_text(const struct review *review, uint32_t
                 review->scenario->client.page.given ? "page_well" : "downtime");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool has_substitute(const struct scenario *scenario, const struct fault_record *record)
@@ -52,12 +52,12 @@ static const char *used_up_text(const struct review *review, const struct fault_
         nanos_min(record->cleared, verdict_started_again(fault, record)) >=
             review->measurement->traffic_end ||
         !has_substitute(review->scenario, record)) {
-        return NULL;
+        return nullptr;
     }
     nanos drained = record->drain.needed_until - record->applied;
     nanos meant = nanos_min(fault->hold, record->cleared - record->applied);
     if (meant < QUIET_NS || drained <= meant / 2 || meant - drained >= QUIET_NS) {
-        return NULL;
+        return nullptr;
     }
     const char *time = fault->hold == NANOS_NEVER ? "the time until its restart" : "'for'";
     return arena_printf(review->arena,
@@ -82,17 +82,17 @@ bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t 
 
 const char *verdict_kept_by_drain(const struct review *review)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+    for (uint32_t i = 0; text == nullptr && i < review->measurement->disturbance_count; i++) {
         const struct disturbance *disturbance = &review->measurement->disturbances[i];
         if (disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT &&
             disturbance->recovered) {
             text = drained_switchover_text(review, i);
-            text = text != NULL ? text : verdict_late_failover(review, i);
+            text = text != nullptr ? text : verdict_late_failover(review, i);
         }
     }
-    for (size_t i = 0; text == NULL && i < review->measurement->fault_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->measurement->fault_count; i++) {
         text = used_up_text(review, &review->measurement->faults[i]);
     }
     return text;

@@ -51,7 +51,7 @@ const char *verdict_early_failover(const struct review *review)
         const struct fault_record *record = &review->measurement->faults[i];
         const struct fault *fault = &scenario->faults[record->fault];
         if (record->was_active || record->was_met) {
-            return NULL; /* From then on callers have other reasons to be elsewhere. */
+            return nullptr; /* From then on callers have other reasons to be elsewhere. */
         }
         if (record->opens && !fault->by_chance &&
             verdict_share_a_node(record->targets, record->target_count, &node, 1)) {
@@ -62,5 +62,5 @@ const char *verdict_early_failover(const struct review *review)
                 scenario->nodes[node].name, fault->id);
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -18,7 +18,7 @@ static struct reopening find_reopening(const struct review *review,
                                        const struct fault_record *record, uint16_t node,
                                        nanos started)
 {
-    const bool asks_as_all_callers = scenario_common_get(review->scenario) != NULL &&
+    const bool asks_as_all_callers = scenario_common_get(review->scenario) != nullptr &&
                                      review->scenario->traffic.request_count == 1;
     struct reopening found = {.open = NANOS_NEVER};
     bool was_seen = false;
@@ -114,20 +114,20 @@ static const char *early_return_text(const struct review *review,
                 verdict_nanos_text(review->arena, back.open - record->applied));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_early_return(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (uint32_t i = 0; text == NULL && i < measurement->disturbance_count; i++) {
+    for (uint32_t i = 0; text == nullptr && i < measurement->disturbance_count; i++) {
         const struct disturbance *disturbance = &measurement->disturbances[i];
         const bool is_judged = disturbance->was_active && disturbance->recovered &&
                                disturbance->kind == DISTURBANCE_FAULT &&
-                               verdict_tightest_bound(review, METRIC_SWITCHOVER, i) != NULL;
-        for (size_t k = 0; is_judged && text == NULL && k < disturbance->fault_count; k++) {
+                               verdict_tightest_bound(review, METRIC_SWITCHOVER, i) != nullptr;
+        for (size_t k = 0; is_judged && text == nullptr && k < disturbance->fault_count; k++) {
             text = early_return_text(review, disturbance,
                                      &measurement->faults[disturbance->faults[k]]);
         }

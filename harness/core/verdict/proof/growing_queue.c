@@ -15,7 +15,7 @@ struct queue_search {
     nanos until;
     nanos since_first;                /* for how long it may have grown by then ... */
     nanos since_last;                 /* ... and for how long since the last change */
-    const struct fault_record *fault; /* whose targets are left out; NULL */
+    const struct fault_record *fault; /* whose targets are left out; nullptr */
 };
 
 static nanos growth_in(const struct queue_search *search, uint16_t node, size_t mix,
@@ -72,7 +72,8 @@ static nanos worst_growth(const struct queue_search *search)
     nanos growth = worst_growth_at(search, NODE_NONE, samples);
 
     for (uint16_t node = 0; node < review->scenario->node_count; node++) {
-        if (fault == NULL || !verdict_share_a_node(&node, 1, fault->targets, fault->target_count)) {
+        if (fault == nullptr ||
+            !verdict_share_a_node(&node, 1, fault->targets, fault->target_count)) {
             growth = nanos_max(growth, worst_growth_at(search, node, samples));
         }
     }
@@ -129,19 +130,19 @@ const char *verdict_growing_queue(const struct review *review)
     const struct measurement *measurement = review->measurement;
     const nanos end = measurement->traffic_end;
 
-    if (measurement->ignored_faults != NULL) {
-        return NULL; /* The steps of an ignored delay would look like one. */
+    if (measurement->ignored_faults != nullptr) {
+        return nullptr; /* The steps of an ignored delay would look like one. */
     }
     if (review->scenario->expectation_count == 0 || !has_late_waits(measurement, end / 2, end) ||
         may_be_known(review)) {
-        return NULL;
+        return nullptr;
     }
     nanos changed = measurement->settled == NANOS_NEVER ? 0 : measurement->settled - QUIET_NS;
     nanos first = nanos_max(nanos_min(measurement->usual_until, changed), last_stair(review));
     nanos growth = worst_growth(&(struct queue_search){
         .review = review, .until = end, .since_first = end - first, .since_last = end - changed});
 
-    return growth == 0 ? NULL
+    return growth == 0 ? nullptr
                        : arena_printf(review->arena,
                                       "a queue was still growing when the run ended: with each "
                                       "second callers waited %s longer; a longer 'duration' tells "
@@ -173,5 +174,5 @@ const char *verdict_queue_under_fault(const struct review *review)
                                 fault->id);
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -102,7 +102,7 @@ static const char *group_text(const struct review *review, const struct expectat
     const nanos time = longest_standstill(review, bound, group);
 
     if (time <= bound->limit) {
-        return NULL;
+        return nullptr;
     }
     const char *who = arena_printf(
         review->arena, "any answer ends '%s', but no %s got one for %s: callers waited",
@@ -118,7 +118,7 @@ static const char *address_text(const struct review *review, const struct expect
     const nanos time = longest_standstill(review, bound, address);
 
     if (time <= bound->limit) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "an answer from any address ends '%s', but %s at '%s' got no right one for "
@@ -132,14 +132,14 @@ static const char *bound_text(const struct review *review, const struct expectat
 {
     const struct traffic *traffic = &review->scenario->traffic;
     const bool has_addresses = scenario_names_nodes(traffic);
-    const char *text = NULL;
+    const char *text = nullptr;
 
     if (traffic->request_count == 1 ||
         (has_addresses ? verdict_is_known_to_fail(review, bound)
                        : verdict_is_bounded(review, METRIC_DOWNTIME, DISTURBANCE_NONE))) {
-        return NULL;
+        return nullptr;
     }
-    for (size_t group = 0; text == NULL && group < verdict_group_count(traffic); group++) {
+    for (size_t group = 0; text == nullptr && group < verdict_group_count(traffic); group++) {
         text =
             has_addresses ? address_text(review, bound, group) : group_text(review, bound, group);
     }
@@ -148,9 +148,9 @@ static const char *bound_text(const struct review *review, const struct expectat
 
 const char *verdict_hidden_outage(const struct review *review)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_OUTAGE && verdict_is_upper_bound(bound) &&
             (bound->pooled == POOLED_NONE || bound->pooled == POOLED_MAX)) {

@@ -146,7 +146,7 @@ static const char *downtime_text(const struct review *review)
                 bound->name, verdict_nanos_text(review->arena, down));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Nor are they disturbed, so a stretch is quiet as soon as ten others have been served in it. */
@@ -174,7 +174,7 @@ static const char *switchover_text(const struct review *review, uint32_t index)
                 bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Nor are they in a latency or a service time, although each has waited for at least so long. */
@@ -191,7 +191,7 @@ static const char *latency_text(const struct review *review, const struct expect
 
     if (!(is_service || is_latency) || !verdict_is_upper_bound(bound) || patience <= bound->limit ||
         measurement->metrics[bound->metric].value > bound->limit) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -200,7 +200,7 @@ static const char *latency_text(const struct review *review, const struct expect
         beyond += since != NANOS_NEVER && record->ended - since > bound->limit;
     }
     if (beyond * 1000 <= ranked * measure_thousandths_beyond(bound->metric)) {
-        return NULL;
+        return nullptr;
     }
     const enum metric p50 = is_service ? METRIC_SERVICE_P50 : METRIC_LATENCY_P50;
     return arena_printf(
@@ -218,16 +218,16 @@ static const char *worst_latency_text(const struct review *review, uint32_t inde
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
     nanos longest = 0;
 
-    for (size_t i = 0; bound != NULL && i < measurement->request_count; i++) {
+    for (size_t i = 0; bound != nullptr && i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (record->cancelled && !record->unavoidable &&
             verdict_judged_in(measurement, record) == index) {
             longest = nanos_max(longest, record->ended - record->due);
         }
     }
-    if (bound == NULL || longest <= bound->limit ||
+    if (bound == nullptr || longest <= bound->limit ||
         measurement->disturbances[index].figures[METRIC_WORST_LATENCY].value > bound->limit) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -241,14 +241,14 @@ const char *verdict_kept_by_impatience(const struct review *review)
     struct figure cancelled = review->measurement->metrics[METRIC_CANCELLED];
 
     if (cancelled.state != FIGURE_VALUE || cancelled.value == 0) {
-        return NULL;
+        return nullptr;
     }
     const char *text = downtime_text(review);
-    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+    for (uint32_t i = 0; text == nullptr && i < review->measurement->disturbance_count; i++) {
         text = switchover_text(review, i);
-        text = text != NULL ? text : worst_latency_text(review, i);
+        text = text != nullptr ? text : worst_latency_text(review, i);
     }
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         text = latency_text(review, &review->scenario->expectations[i]);
     }
     return text;

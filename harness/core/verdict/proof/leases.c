@@ -25,9 +25,9 @@ const char *verdict_late_failover(const struct review *review, uint32_t index)
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
     const struct relapse relapse = disturbance->longest_relapse;
 
-    if (bound == NULL || relapse.length <= bound->limit ||
+    if (bound == nullptr || relapse.length <= bound->limit ||
         had_failed_over(review, disturbance, relapse.from)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(
         review->arena,

@@ -30,7 +30,7 @@ static const char *below_slow_text(const struct review *review, const struct exp
         }
     }
     return callers.count < QUIET_REQUESTS
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena,
                               "'%s' leaves out %lld callers who waited for up to %s while no "
                               "fault held a node that served, as that is below 'traffic.slow'; "
@@ -48,7 +48,7 @@ static const char *greeting_text(const struct review *review)
 
     if (gap.state != FIGURE_VALUE ||
         verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *bound = &scenario->expectations[i];
@@ -60,7 +60,7 @@ static const char *greeting_text(const struct review *review)
                                 verdict_nanos_text(review->arena, gap.value), bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* The node that a name leaves serves on, so nobody is disturbed however long callers stay there. */
@@ -83,21 +83,21 @@ static const char *stay_text(const struct review *review, uint32_t index)
     }
     const struct expectation *own = verdict_tightest_bound(review, METRIC_FIRST_SUCCESS, index);
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
-    bound = bound != NULL ? bound : own;
-    if (bound != NULL && is_unfinished) {
+    bound = bound != nullptr ? bound : own;
+    if (bound != nullptr && is_unfinished) {
         return arena_printf(review->arena,
                             "callers still came to the old node when the run ended, so '%s' does "
                             "not tell how soon all follow the name; make 'duration' longer",
                             bound->name);
     }
-    if (bound == NULL || stay <= bound->limit || (own != NULL && stay <= own->limit)) {
-        return NULL;
+    if (bound == nullptr || stay <= bound->limit || (own != nullptr && stay <= own->limit)) {
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "callers followed the name only after %s, which '%s' leaves out, "
                         "as the old node served them; if that is allowed, %s '%s: < %s'",
                         verdict_nanos_text(review->arena, stay), bound->name,
-                        is_figure && own == NULL ? "add to expect:" : "make it",
+                        is_figure && own == nullptr ? "add to expect:" : "make it",
                         is_figure ? "first_success" : "switchover",
                         verdict_nanos_text(review->arena, (stay / NANOS_PER_S + 1) * NANOS_PER_S));
 }
@@ -108,10 +108,10 @@ static const char *stream_stay_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     const struct expectation *own = verdict_tightest_bound(review, METRIC_STREAM_SWITCHOVER, index);
     const struct expectation *bound =
-        own != NULL ? own : verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
+        own != nullptr ? own : verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
     for (size_t i = 0;
-         bound != NULL && disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         bound != nullptr && disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
          i++) {
         nanos stay = review->measurement->faults[disturbance->faults[i]].streams_stayed;
         if (stay > bound->limit) {
@@ -121,11 +121,11 @@ static const char *stream_stay_text(const struct review *review, uint32_t index)
                 "a stream was still fed by the old node %s after the name had left it, which '%s' "
                 "leaves out; if that is allowed, expect '%s: < %s'",
                 verdict_nanos_text(review->arena, stay), bound->name,
-                is_figure && own == NULL ? "stream_switchover" : bound->name,
+                is_figure && own == nullptr ? "stream_switchover" : bound->name,
                 verdict_nanos_text(review->arena, (stay / NANOS_PER_S + 1) * NANOS_PER_S));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *warmup_text(const struct review *review)
@@ -133,7 +133,7 @@ static const char *warmup_text(const struct review *review)
     unsigned long long count = review->measurement->warmup_harmed;
 
     if (count < VERDICT_CALLERS_MIN) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "the first fault met %llu requests of the warm-up, which failed or were "
@@ -148,9 +148,9 @@ static const char *kept_target_text(const struct review *review, uint32_t index)
                         disturbance->figures[METRIC_SLOW_REQUESTS].value;
     bool has_harmed = !disturbance->recovered && disturbed >= QUIET_REQUESTS;
 
-    if (disturbance->kept_target == NULL || !has_harmed ||
+    if (disturbance->kept_target == nullptr || !has_harmed ||
         !verdict_is_bounded(review, METRIC_DETECTION, index)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -185,7 +185,7 @@ static const char *missed_spare_text(const struct review *review, uint32_t index
                 verdict_nanos_text(review->arena, time), hurt->count);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A request that was under way at the onset may belong to the disturbance before, on which a bound
@@ -202,7 +202,7 @@ static const char *under_way_text(const struct review *review, const struct expe
         (!is_count && bound->metric != METRIC_WORST_LATENCY) ||
         !verdict_is_upper_bound_on(review, bound, index) ||
         verdict_is_upper_bound_on(review, bound, index - 1)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = measure_requests_first_due(measurement, disturbance->onset); i > 0; i--) {
         const struct request_record *record = &measurement->requests[i - 1];
@@ -215,7 +215,7 @@ static const char *under_way_text(const struct review *review, const struct expe
     struct figure failed = figure_of(count + disturbance->figures[METRIC_FAILED_REQUESTS].value);
     if (count < VERDICT_CALLERS_MIN ||
         (is_count && verdict_judge(bound, failed, 0).verdict == VERDICT_PASS)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -229,24 +229,24 @@ const char *verdict_left_out(const struct review *review)
 {
     const char *text = verdict_taken_by_dark(review);
 
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_WORST_LATENCY && verdict_is_upper_bound(bound) &&
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
             text = below_slow_text(review, bound);
         }
     }
-    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+    for (uint32_t i = 0; text == nullptr && i < review->measurement->disturbance_count; i++) {
         text = stay_text(review, i);
-        text = text != NULL ? text : stream_stay_text(review, i);
-        text = text != NULL ? text : kept_target_text(review, i);
-        text = text != NULL ? text : missed_spare_text(review, i);
-        for (size_t k = 0; text == NULL && k < review->scenario->expectation_count; k++) {
+        text = text != nullptr ? text : stream_stay_text(review, i);
+        text = text != nullptr ? text : kept_target_text(review, i);
+        text = text != nullptr ? text : missed_spare_text(review, i);
+        for (size_t k = 0; text == nullptr && k < review->scenario->expectation_count; k++) {
             text = under_way_text(review, &review->scenario->expectations[k], i);
         }
     }
-    text = text != NULL ? text : verdict_harm_of_newcomers(review);
-    text = text != NULL ? text : warmup_text(review);
-    text = text != NULL ? text : verdict_kept_by_impatience(review);
-    return text != NULL ? text : greeting_text(review);
+    text = text != nullptr ? text : verdict_harm_of_newcomers(review);
+    text = text != nullptr ? text : warmup_text(review);
+    text = text != nullptr ? text : verdict_kept_by_impatience(review);
+    return text != nullptr ? text : greeting_text(review);
 }

@@ -16,12 +16,12 @@ static const struct event *last_unserved(const struct journal *journal)
             return event;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *fate_text(struct arena *arena, const struct event *last)
 {
-    if (last == NULL) {
+    if (last == nullptr) {
         return "none got through";
     }
     return last->asked.outcome == OUTCOME_ANSWER
@@ -39,7 +39,7 @@ static int64_t figure_with_newcomers(const struct review *review, enum metric me
 {
     nanos closed = review->measurement->closed_to_newcomers;
     int64_t own = review->measurement->metrics[metric].value;
-    bool have_failed = last != NULL && scenario_gets_newcomers(review->scenario, last->node);
+    bool have_failed = last != nullptr && scenario_gets_newcomers(review->scenario, last->node);
     int64_t failed = have_failed ? review->measurement->closed_out : 0;
     int64_t requests = (int64_t)review->measurement->request_count;
 
@@ -84,10 +84,10 @@ static const char *closed_time_text(const struct review *review)
     nanos closed = measurement->closed_to_newcomers;
 
     if (!was_closed_for_long(review) && !measurement->is_closed_at_end) {
-        return NULL;
+        return nullptr;
     }
     const struct event *last = last_unserved(review->journal);
-    const struct expectation *missed = NULL;
+    const struct expectation *missed = nullptr;
     bool has_budget = false;
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
@@ -97,13 +97,13 @@ static const char *closed_time_text(const struct review *review)
         }
         missed = would_miss(review, bound, last) ? bound : missed;
     }
-    if (has_budget && missed == NULL && !measurement->is_closed_at_end) {
-        return NULL;
+    if (has_budget && missed == nullptr && !measurement->is_closed_at_end) {
+        return nullptr;
     }
     nanos down = figure_with_newcomers(review, METRIC_DOWNTIME, last) +
                  rate_resolution(&review->scenario->traffic);
     const char *allowance =
-        has_budget && missed != NULL && missed->metric != METRIC_DOWNTIME
+        has_budget && missed != nullptr && missed->metric != METRIC_DOWNTIME
             ? arena_printf(review->arena, ", for which '%s' has no room", missed->name)
             : arena_printf(
                   review->arena, ", or, if that is allowed, add to expect: 'downtime: < %s'",
@@ -129,7 +129,7 @@ static const char *listeners_text(const struct review *review)
     const enum metric metric = verdict_dark_metric(review->scenario);
 
     if (!was_closed_for_long(review)) {
-        return NULL;
+        return nullptr;
     }
     const int64_t share = closed / (measurement->traffic_end / RATIO_ONE + 1);
     const int64_t figure =
@@ -145,7 +145,7 @@ static const char *listeners_text(const struct review *review)
         }
     }
     if (has_room) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -213,7 +213,7 @@ static const char *waits_text(const struct review *review, const struct expectat
 
     if (room == INT64_MAX || !verdict_is_upper_bound(bound) ||
         !scenario_leaves_no_choice(scenario)) {
-        return NULL;
+        return nullptr;
     }
     for (uint16_t node = 0; node < scenario->process_count; node++) {
         if (scenario_gets_newcomers(scenario, node)) {
@@ -221,7 +221,7 @@ static const char *waits_text(const struct review *review, const struct expectat
         }
     }
     return slow.count < VERDICT_CALLERS_MIN || slow.requests <= room
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena,
                               "%zu new connections waited for longer than '%s' allows, or until "
                               "they were given up, and it leaves them out; " NEWCOMERS_ADVICE,
@@ -232,8 +232,8 @@ static const char *closed_entrance_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (measurement->closed_entrance == NULL) {
-        return NULL;
+    if (measurement->closed_entrance == nullptr) {
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -249,8 +249,8 @@ const char *verdict_harm_of_newcomers(const struct review *review)
     const char *text =
         has_only_listeners(review) ? listeners_text(review) : closed_time_text(review);
 
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         text = waits_text(review, &review->scenario->expectations[i]);
     }
-    return text != NULL ? text : closed_entrance_text(review);
+    return text != nullptr ? text : closed_entrance_text(review);
 }

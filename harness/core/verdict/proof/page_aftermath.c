@@ -70,5 +70,5 @@ const char *verdict_page_aftermath(const struct review *review, uint32_t index)
                                 bound->name, verdict_nanos_text(review->arena, disturbance->end));
         }
     }
-    return NULL;
+    return nullptr;
 }

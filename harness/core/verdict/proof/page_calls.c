@@ -40,7 +40,7 @@ void verdict_page_doubt_calls(const struct review *review, bool has_failed)
 {
     const struct measurement *measurement = review->measurement;
     const struct scenario *scenario = review->scenario;
-    const char *unasked = NULL;
+    const char *unasked = nullptr;
     bool has_chance_hit = false;
     bool has_any_write_met = false;
 
@@ -49,7 +49,7 @@ void verdict_page_doubt_calls(const struct review *review, bool has_failed)
         has_any_write_met |=
             measurement->faults[i].was_met && !measurement->faults[i].spared_writes;
     }
-    for (uint32_t i = 0; unasked == NULL && i < scenario->fault_count; i++) {
+    for (uint32_t i = 0; unasked == nullptr && i < scenario->fault_count; i++) {
         if (!(scenario->faults[i].by_chance && has_chance_hit) &&
             lies_between_calls(measurement, i, false)) {
             unasked = arena_printf(
@@ -81,7 +81,7 @@ void verdict_page_doubt_spared(const struct review *review)
 {
     const struct page_measurement *page = &review->measurement->page;
 
-    if (page->spared != NULL && page->has_only_polled_targets &&
+    if (page->spared != nullptr && page->has_only_polled_targets &&
         review->scenario->expectation_count > 0) {
         verdict_page_add_once(
             review, REASON_FAULT_UNCONFIRMED,
@@ -100,25 +100,25 @@ void verdict_page_doubt_spared(const struct review *review)
 void verdict_page_doubt_answers(const struct review *review)
 {
     const struct page_measurement *page = &review->measurement->page;
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    if (page->answered_by_no_node != NULL) {
+    if (page->answered_by_no_node != nullptr) {
         text = arena_printf(review->arena,
                             "%s got a good answer that its node could not give then; if a cache is "
                             "meant to, name a path that needs a node: 'from: /PATH'",
                             page->answered_by_no_node);
-    } else if (page->emptied != NULL) {
+    } else if (page->emptied != nullptr) {
         text =
             arena_printf(review->arena,
                          "the answers to %s have been empty, 3xx or 4xx since the fault, more than "
                          "before; " NAME_WHAT_IS_NEEDED,
                          page->emptied);
-    } else if (page->unanswered != NULL) {
+    } else if (page->unanswered != nullptr) {
         text = arena_printf(review->arena,
                             "%s has failed or hung since the fault, and the page looked well "
                             "without it; " NAME_WHAT_IS_NEEDED,
                             page->unanswered);
-    } else if (page->maybe_damaged != NULL) {
+    } else if (page->maybe_damaged != nullptr) {
         text = arena_printf(review->arena,
                             "the page took data of %s while 'corrupt' changed bytes, and nobody "
                             "knows what people were shown; try a page with another fault, such as "

@@ -73,7 +73,7 @@ static bool was_revived_by_a_reload(const struct review *review, size_t index)
     nanos reloaded_at = review->measurement->page.repetitions[index].reloaded_at;
 
     return record->unavoidable && reloaded_at != NANOS_NEVER &&
-           (scenario->client.page.changes != NULL ||
+           (scenario->client.page.changes != nullptr ||
             record->ended - reloaded_at <=
                 scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow));
 }
@@ -145,7 +145,7 @@ static const char *diluted_text(const struct review *review)
                 bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* What lies of an outage before anybody tries is in no figure. */
@@ -176,7 +176,7 @@ static const char *late_try_text(const struct review *review, uint32_t index)
                                 bound->name, bound->limit_text);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Of the waits that are not overdue only the first of each tab is in `switchover`, and that may
@@ -187,10 +187,10 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
-    if (bound == NULL || !disturbance->was_active ||
+    if (bound == nullptr || !disturbance->was_active ||
         verdict_is_bounded(review, METRIC_PAGE_WAIT, index) ||
         verdict_is_bounded(review, METRIC_WORST_LATENCY, index)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -203,7 +203,7 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
                 repetition->wait, METRIC_PAGE_WAIT);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Would a wait have been too long with the dark time that was none? */
@@ -225,7 +225,7 @@ static const char *false_dark_text(const struct review *review)
         limit = scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
     }
     if (page->wait_in_false_dark <= limit) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "a wait of %s is excused as if no node could answer, although '%s' gave "
@@ -239,8 +239,8 @@ static const char *queue_text(const struct review *review)
 {
     const char *what = review->measurement->page.queued;
 
-    if (what == NULL || review->scenario->expectation_count == 0) {
-        return NULL;
+    if (what == nullptr || review->scenario->expectation_count == 0) {
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -252,8 +252,8 @@ static const char *bystander_text(const struct review *review)
 {
     const char *fault = review->measurement->page.missed_open_page;
 
-    if (fault == NULL || review->scenario->expectation_count == 0) {
-        return NULL;
+    if (fault == nullptr || review->scenario->expectation_count == 0) {
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "each load of the page draws a node and keeps to it, and the one that lay "
@@ -271,18 +271,18 @@ static const char *sat_out_text(const struct review *review)
     nanos limit = NANOS_NEVER;
 
     if (sat_out->wait == 0 || scenario->expectation_count == 0) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < sizeof waits / sizeof waits[0]; i++) {
         const struct expectation *bound =
             verdict_tightest_bound(review, waits[i], sat_out->disturbance);
-        limit = bound != NULL ? nanos_min(limit, bound->limit) : limit;
+        limit = bound != nullptr ? nanos_min(limit, bound->limit) : limit;
     }
     if (limit == NANOS_NEVER) {
         limit = scenario_page_allowed_wait(&scenario->client.page, scenario->traffic.slow);
     }
     if (sat_out->wait <= limit) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "the page that lay open was clicked late, and waited at its node until the "
@@ -296,7 +296,7 @@ static const char *hardly_away_text(const struct review *review)
 {
     const char *text = verdict_kept_by_drain(review);
 
-    return text != NULL ? text : verdict_early_return(review);
+    return text != nullptr ? text : verdict_early_return(review);
 }
 
 /* Finds the repetitions whose end nobody knows, and the harm that no expectation bounds. */
@@ -341,7 +341,7 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     }
     verdict_page_add_once(review, REASON_NOT_MEASURED, diluted_text(review));
     verdict_page_add_once(review, REASON_NOT_MEASURED,
-                          has_failed ? NULL : hardly_away_text(review));
+                          has_failed ? nullptr : hardly_away_text(review));
     if (review->scenario->expectation_count > 0) {
         doubt_repetitions(review, has_failed);
     }
@@ -374,12 +374,12 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     }
     verdict_page_doubt_calls(review, has_failed);
     verdict_page_doubt_answers(review);
-    verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? NULL : queue_text(review));
+    verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? nullptr : queue_text(review));
     verdict_page_add_once(review, REASON_NOT_MEASURED, verdict_minutes_by_mistake(review));
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED, verdict_unfelt_fault(review));
     verdict_page_add_once(review, REASON_FAULT_UNCONFIRMED,
-                          has_failed ? NULL : bystander_text(review));
-    verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? NULL : sat_out_text(review));
+                          has_failed ? nullptr : bystander_text(review));
+    verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? nullptr : sat_out_text(review));
     if (!has_failed && review->reasons->count == before) {
         verdict_page_doubt_spared(review);
     }

@@ -33,7 +33,7 @@ static const char *failback_text(const struct review *review, const struct expec
                                 verdict_figure_text(review->arena, METRIC_FAILBACK, failback));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *borrowed_text(const struct review *review, const struct expectation *bound,
@@ -43,12 +43,12 @@ static const char *borrowed_text(const struct review *review, const struct expec
     const struct disturbance *disturbance = &measurement->disturbances[judged];
 
     if (bound->fault == FAULT_NONE || disturbance->figures[METRIC_FAILBACK].state != FIGURE_VALUE) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < disturbance->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
         if (record->fault == bound->fault && record->least_failback.state != FIGURE_ABSENT) {
-            return NULL;
+            return nullptr;
         }
     }
     return arena_printf(review->arena,
@@ -161,7 +161,7 @@ static const char *unearned_text(const struct review *review, const struct expec
                                 bound->name, fault->id);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Trials alone give no figure, so other faults or runs would speak for this one. */
@@ -183,7 +183,7 @@ static const char *overdue_text(const struct review *review, const struct expect
                 verdict_figure_text(review->arena, METRIC_FAILBACK, record->least_failback));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static bool is_judged(const struct review *review, const struct expectation *bound, uint32_t index)
@@ -197,22 +197,22 @@ static bool is_judged(const struct review *review, const struct expectation *bou
 static const char *sat_out_text(const struct review *review, const struct expectation *bound)
 {
     const struct measurement *measurement = review->measurement;
-    const char *sat_out = NULL;
+    const char *sat_out = nullptr;
 
     for (uint32_t k = 0; k < measurement->disturbance_count; k++) {
         const struct disturbance *disturbance = &measurement->disturbances[k];
         for (size_t i = 0; is_judged(review, bound, k) && i < disturbance->fault_count; i++) {
             const struct fault_record *record = &measurement->faults[disturbance->faults[i]];
             if (record->was_returned_to) {
-                return NULL;
+                return nullptr;
             }
             if (record->least_failback.state == FIGURE_VALUE) {
                 sat_out = review->scenario->faults[record->fault].id;
             }
         }
     }
-    return sat_out == NULL
-               ? NULL
+    return sat_out == nullptr
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "'%s' was not tried: callers never left the node of '%s', so a client "
@@ -223,19 +223,19 @@ static const char *sat_out_text(const struct review *review, const struct expect
 const char *verdict_passing_failback(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    const char *text = NULL;
+    const char *text = nullptr;
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
-        for (uint32_t k = 0; text == NULL && k < measurement->disturbance_count; k++) {
+        for (uint32_t k = 0; text == nullptr && k < measurement->disturbance_count; k++) {
             if (is_judged(review, bound, k)) {
                 text = failback_text(review, bound, k);
-                text = text != NULL ? text : borrowed_text(review, bound, k);
-                text = text != NULL ? text : unearned_text(review, bound, k);
-                text = text != NULL ? text : overdue_text(review, bound, k);
+                text = text != nullptr ? text : borrowed_text(review, bound, k);
+                text = text != nullptr ? text : unearned_text(review, bound, k);
+                text = text != nullptr ? text : overdue_text(review, bound, k);
             }
         }
-        text = text != NULL ? text : sat_out_text(review, bound);
+        text = text != nullptr ? text : sat_out_text(review, bound);
     }
     return text;
 }

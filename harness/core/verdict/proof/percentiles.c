@@ -32,8 +32,8 @@ static nanos slow_row_at_end(const struct measurement *measurement, const struct
 nanos verdict_time_beyond_percentile(const struct measurement *measurement,
                                      const struct expectation *bound)
 {
-    size_t all[PARTS] = {0};
-    size_t beyond[PARTS] = {0};
+    size_t all[PARTS] = {};
+    size_t beyond[PARTS] = {};
     size_t sum = 0;
 
     if (bound->metric < METRIC_LATENCY_P50 || bound->metric > METRIC_SERVICE_MAX ||

@@ -43,7 +43,7 @@ static const char *why_unearned(const struct review *review, struct run_result r
                      verdict_rests_on_backdrop(&alone, &run);
     const char *why = is_hollow && !run.idle
                           ? arena_printf(review->arena, "%s", run.reasons.items[0].text)
-                          : NULL;
+                          : nullptr;
     arena_done(&scratch);
     return why;
 }

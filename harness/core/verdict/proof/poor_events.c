@@ -8,7 +8,7 @@ const char *verdict_lag(const struct review *review)
 
     if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
         measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "%s fell at least %s behind its pace before the fault, which no bound "
@@ -20,7 +20,8 @@ const char *verdict_lag(const struct review *review)
                             : "give it that 'interval', and 'messages: any'");
 }
 
-/* Returns the bound that was kept only by that padding, or NULL. Sets the wait that misses it. */
+/* Returns the bound that was kept only by that padding, or nullptr. Sets the wait that misses it.
+ */
 static const struct expectation *kept_by(const struct review *review, struct padding padding,
                                          nanos *ret_wait)
 {
@@ -44,7 +45,7 @@ static const struct expectation *kept_by(const struct review *review, struct pad
             return bound;
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *padded_text(const struct review *review)
@@ -53,7 +54,7 @@ static const char *padded_text(const struct review *review)
     nanos wait = 0;
     const struct expectation *bound = kept_by(review, streams->by_other_kinds, &wait);
 
-    if (bound != NULL) {
+    if (bound != nullptr) {
         return arena_printf(review->arena,
                             "a stream had none of its usual events for %s, and kept '%s' only "
                             "by messages of another kind; if these are no greetings or signs "
@@ -61,8 +62,8 @@ static const char *padded_text(const struct review *review)
                             verdict_nanos_text(review->arena, wait), bound->name);
     }
     bound = kept_by(review, streams->by_repeats, &wait);
-    return bound == NULL
-               ? NULL
+    return bound == nullptr
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "a stream had no new event for %s, and kept '%s' only by numbers that it "
@@ -87,7 +88,7 @@ static const char *errors_text(const struct review *review)
     }
     return streams->keeps_erring ? "a stream tells more errors than before the fault, "
                                    "up to the end; if it may, add to it: 'messages: any'"
-                                 : NULL;
+                                 : nullptr;
 }
 
 /* Names lost events that `stream_lost` does not count, unless its budget has room for them. */
@@ -101,8 +102,8 @@ static const char *uncounted_loss_text(const struct review *review)
         figure_of(review->measurement->metrics[METRIC_STREAM_LOST].value + uncounted);
 
     if (uncounted == 0 ||
-        (bound != NULL && verdict_shortfall(lost, bound->comparison, bound->limit) <= 0)) {
-        return NULL;
+        (bound != nullptr && verdict_shortfall(lost, bound->comparison, bound->limit) <= 0)) {
+        return nullptr;
     }
     if (streams->outstanding > 0) {
         return arena_printf(
@@ -123,8 +124,8 @@ static const char *unsurvived_text(const struct review *review)
 {
     const struct fault_record *record = review->measurement->streams.unsurvived;
 
-    return record == NULL
-               ? NULL
+    return record == nullptr
+               ? nullptr
                : arena_printf(review->arena,
                               "a stream had events up to fault '%s', and only heartbeats or a "
                               "greeting since; a longer 'duration' tells whether they come again, "
@@ -139,7 +140,7 @@ static const char *order_text(const struct review *review)
     const struct expectation *bound =
         verdict_tightest_bound(review, METRIC_STREAM_GAP, DISTURBANCE_NONE);
 
-    if (streams->overtaken_for > (bound != NULL ? bound->limit : VERDICT_PATIENCE_NS)) {
+    if (streams->overtaken_for > (bound != nullptr ? bound->limit : VERDICT_PATIENCE_NS)) {
         return arena_printf(review->arena,
                             "an event of a stream came %s after a later one; a node has to send "
                             "what was missed before what is new, or else 'stream_gap' has to allow "
@@ -147,7 +148,7 @@ static const char *order_text(const struct review *review)
                             verdict_nanos_text(review->arena, streams->overtaken_for));
     }
     return streams->out_of_order == 0
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena,
                               "since the fault %llu of the events of streams came after later "
                               "ones; if callers sort them, add to the stream: 'order: any'",
@@ -162,7 +163,7 @@ static const char *unspanned_text(const struct review *review)
 
     if (!verdict_is_bounded(review, METRIC_STREAM_LOST, DISTURBANCE_NONE) &&
         !verdict_is_bounded(review, METRIC_STREAM_DUPLICATED, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; measurement->streams.has_numbers && i < measurement->fault_count; i++) {
         const struct fault_record *record = &measurement->faults[i];
@@ -182,7 +183,7 @@ static const char *unspanned_text(const struct review *review)
                                 is_early ? "warmup" : "duration");
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *other_messages_text(const struct review *review)
@@ -234,15 +235,15 @@ static const char *other_messages_text(const struct review *review)
                "stream's events, which may be lost; if they count as events, add to the stream: "
                "'messages: any'";
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *siblings_text(const struct review *review)
 {
     const struct traffic_stream *entry = review->measurement->streams.unlike_each_other;
 
-    return entry == NULL
-               ? NULL
+    return entry == nullptr
+               ? nullptr
                : arena_printf(review->arena,
                               "one stream of %s never had a message like those of another; "
                               "see whether each node has its source, or if they may differ, "
@@ -256,9 +257,9 @@ const char *verdict_poor_events(const struct review *review)
         other_messages_text, padded_text,     errors_text, uncounted_loss_text, order_text,
         unspanned_text,      unsurvived_text, verdict_lag, siblings_text,
     };
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (size_t i = 0; text == NULL && i < sizeof(ways) / sizeof(ways[0]); i++) {
+    for (size_t i = 0; text == nullptr && i < sizeof(ways) / sizeof(ways[0]); i++) {
         text = ways[i](review);
     }
     return text;

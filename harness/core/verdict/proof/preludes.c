@@ -20,7 +20,7 @@
 static bool is_on_ignored_fault(const struct measurement *measurement,
                                 const struct expectation *bound)
 {
-    if (measurement->ignored_faults == NULL) {
+    if (measurement->ignored_faults == nullptr) {
         return false;
     }
     return bound->fault != FAULT_NONE ? measurement->ignored_faults[bound->fault]
@@ -44,8 +44,8 @@ static bool find_lost_bound(const struct review *review, const struct review *la
         }
         if (result.reason == REASON_NOT_MEASURED) {
             VERDICT_ADD_REASON(later, REASON_NOT_MEASURED, "%s",
-                               result.why != NULL ? result.why
-                                                  : verdict_why_not_measured(later, &result));
+                               result.why != nullptr ? result.why
+                                                     : verdict_why_not_measured(later, &result));
             return true;
         }
         if (result.verdict != VERDICT_PASS) {
@@ -109,7 +109,7 @@ bool verdict_rests_on_backdrop(const struct review *review, struct run_result *r
     const bool *backdrop =
         verdict_find_backdrop(review->arena, review->scenario, review->measurement);
 
-    if (backdrop == NULL) {
+    if (backdrop == nullptr) {
         return false;
     }
     const struct fault_record *named = review->measurement->faults;

@@ -18,7 +18,7 @@ static bool any_success(const struct measurement *measurement)
 }
 
 /* A run without any fault is held to what others are held to before their first fault, unless the
-   scenario has a bound of its own for that. Returns NULL if there is nothing to object to. */
+   scenario has a bound of its own for that. Returns nullptr if there is nothing to object to. */
 static const char *undisturbed_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -55,7 +55,7 @@ static const char *undisturbed_text(const struct review *review)
             "'stream_gap' if that is allowed",
             (unsigned long long)measurement->baseline_silences);
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_why_finds_prove_nothing(const struct review *review)
@@ -89,11 +89,11 @@ const char *verdict_why_finds_prove_nothing(const struct review *review)
                ? "a node that took a client's last writes lacks earlier ones, which 'verify' "
                  "got from another on a new connection; if callers would get them too, say "
                  "'client: {keepalive: false}'"
-               : NULL;
+               : nullptr;
 }
 
-/* Who writes `verify` asks whether writes were kept, also without a bound on `lost`. Returns NULL
-   if that was answered, or if the bound tells that it was not. */
+/* Who writes `verify` asks whether writes were kept, also without a bound on `lost`. Returns
+   nullptr if that was answered, or if the bound tells that it was not. */
 static const char *unverified_text(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -102,12 +102,12 @@ static const char *unverified_text(const struct review *review)
     /* With that doubt more may be lost than the few that were missed. */
     bool is_open = review->measurement->metrics[METRIC_LOST].state == FIGURE_ABSENT
                        ? !verdict_is_bounded(review, METRIC_LOST, DISTURBANCE_NONE)
-                       : doubt != NULL;
+                       : doubt != nullptr;
 
     if (!scenario->verify.enabled || scenario->expectation_count == 0 || !is_open) {
-        return NULL;
+        return nullptr;
     }
-    return doubt != NULL
+    return doubt != nullptr
                ? doubt
                : "'verify' could not tell whether writes were kept: none was acknowledged, or the "
                  "question for one got no 2xx";
@@ -174,39 +174,39 @@ bool verdict_shows_nothing(const struct scenario *scenario, const struct run_res
     return is_idle(scenario, run, lacks_figure);
 }
 
-/* Was nothing done to the client but to give it orders, all of which it refused? Returns NULL if
+/* Was nothing done to the client but to give it orders, all of which it refused? Returns nullptr if
    that is not so. */
 static const char *refusal_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
-        if (measurement->faults[i].refusal == NULL) {
-            return NULL;
+        if (measurement->faults[i].refusal == nullptr) {
+            return nullptr;
         }
     }
     const struct fault_record *first = &measurement->faults[0];
     return measurement->fault_count == 0
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena,
                               "the client refused '%s' (%s), and nothing else was done to it",
                               review->scenario->faults[first->fault].id, first->refusal);
 }
 
-/* Was the client told to move, and did it stay? Returns NULL if that is not so. */
+/* Was the client told to move, and did it stay? Returns nullptr if that is not so. */
 static const char *unmoved_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     size_t count = measurement->fault_count;
 
     if (count == 0 || review->scenario->expectation_count == 0) {
-        return NULL;
+        return nullptr;
     }
     if (measurement->request_count == 0) {
         return verdict_have_orders_left_streams(review->scenario, review->journal, measurement)
                    ? "'switch_to' moves no open stream, and nothing else was done; 'isolate' its "
                      "node"
-                   : NULL;
+                   : nullptr;
     }
     const struct fault_record *last = measure_last_fault(measurement);
     if (measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
@@ -218,10 +218,10 @@ static const char *unmoved_text(const struct review *review)
     return review->scenario->faults[last->fault].kind == FAULT_SWITCH_TO && last->was_shunned
                ? "the client took the order 'switch_to', but some or all requests never came to "
                  "that node, or did not stay; let all of its connections follow"
-               : NULL;
+               : nullptr;
 }
 
-/* Was the client only told to move to where it was? Returns NULL if that is not so. */
+/* Was the client only told to move to where it was? Returns nullptr if that is not so. */
 static const char *needless_order_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -230,7 +230,7 @@ static const char *needless_order_text(const struct review *review)
     for (size_t i = 0; i < measurement->fault_count; i++) {
         enum fault_kind kind = review->scenario->faults[measurement->faults[i].fault].kind;
         if (kind != FAULT_SWITCH_TO && kind != FAULT_RESET_FAILED) {
-            return NULL;
+            return nullptr;
         }
         was_told |= kind == FAULT_SWITCH_TO;
     }
@@ -240,10 +240,11 @@ static const char *needless_order_text(const struct review *review)
                    !verdict_is_bounded(review, METRIC_SWITCH_TIME, DISTURBANCE_NONE)
                ? "'switch_to' named the node that served already, or was refused, and nothing else "
                  "was done; name another one"
-               : NULL;
+               : nullptr;
 }
 
-/* Was the client only told to forget failures that it never had? Returns NULL if that is not so. */
+/* Was the client only told to forget failures that it never had? Returns nullptr if that is not so.
+ */
 static const char *needless_reset_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -257,7 +258,7 @@ static const char *needless_reset_text(const struct review *review)
     }
     return is_needless ? "no node had failed when 'reset_failed' came, and nothing else was done; "
                          "put a fault before it"
-                       : NULL;
+                       : nullptr;
 }
 
 /* "500m" is minutes. Was a bound kept that is far longer than the run, and that would have been
@@ -280,7 +281,7 @@ const char *verdict_minutes_by_mistake(const struct review *review)
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         const char *unit = strrchr(bound->limit_text, 'm');
-        if (unit != NULL && unit[1] == '\0' && verdict_is_upper_bound(bound) &&
+        if (unit != nullptr && unit[1] == '\0' && verdict_is_upper_bound(bound) &&
             !scenario_has_fault(review->scenario, FAULT_RUN) &&
             bound->limit / FAR_LONGER > review->scenario->duration &&
             verdict_judge_in_run(review, bound).actual.value > bound->limit / MS_PER_MINUTE) {
@@ -290,16 +291,16 @@ const char *verdict_minutes_by_mistake(const struct review *review)
                                 bound->name, bound->limit_text, bound->limit_text);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Adds the reason if there is a text. */
 static bool add_if_any(const struct review *review, enum reason reason, const char *text)
 {
-    if (text != NULL) {
+    if (text != nullptr) {
         VERDICT_ADD_REASON(review, reason, "%s", text);
     }
-    return text != NULL;
+    return text != nullptr;
 }
 
 /* A status that is not told is never wrong. A single one may be missed by accident. */
@@ -317,7 +318,7 @@ static const char *untold_status_text(const struct review *review)
                                 verdict_nanos_text(review->arena, silence), bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A body whose hash is not told is never counted as corrupted. */
@@ -327,8 +328,8 @@ static const char *untold_hash_text(const struct review *review)
     const struct expectation *bound =
         verdict_tightest_bound(review, METRIC_CORRUPTED, DISTURBANCE_NONE);
 
-    return bound == NULL || measurement->unhashed == 0
-               ? NULL
+    return bound == nullptr || measurement->unhashed == 0
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "the client told no 'body_sha256' of %llu successes since the first fault, so "
@@ -348,7 +349,7 @@ void verdict_find_what_figures_hide(const struct review *review)
 
 bool verdict_find_hollow(const struct review *review, struct run_result *run)
 {
-    const char *unhealthy = NULL;
+    const char *unhealthy = nullptr;
 
     if (!any_success(review->measurement)) {
         unhealthy = "not one request succeeded; that no bound was missed proves nothing";

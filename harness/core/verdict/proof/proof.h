@@ -55,17 +55,17 @@ bool verdict_find_hollow(const struct review *review, struct run_result *run);
 /* Adds the reason if successes or events were false, or a queue still grew. A run that fails has to
    tell that too, or whoever compares it with another would believe its figures. */
 void verdict_find_what_figures_hide(const struct review *review);
-/* Returns why it proves nothing that `verify` has found a write, or NULL. */
+/* Returns why it proves nothing that `verify` has found a write, or nullptr. */
 const char *verdict_why_finds_prove_nothing(const struct review *review);
-/* Returns that no write met the fault, or NULL. */
+/* Returns that no write met the fault, or nullptr. */
 const char *verdict_untried_writes(const struct review *review, const struct fault *fault);
 /* Likewise of the highest rate, where the load rises. */
 const char *verdict_peak_without_writes(const struct review *review);
-/* Returns why that fault, if it is a flap, has tried nothing, or NULL. */
+/* Returns why that fault, if it is a flap, has tried nothing, or nullptr. */
 const char *verdict_untried_flap(const struct review *review, uint32_t index);
-/* Returns which fault left untried what it is there to try, or NULL. */
+/* Returns which fault left untried what it is there to try, or nullptr. */
 const char *verdict_unfelt_fault(const struct review *review);
-/* Returns which fault met nobody because its node had been given up before, or NULL. */
+/* Returns which fault met nobody because its node had been given up before, or nullptr. */
 const char *verdict_early_failover(const struct review *review);
 const char *verdict_why_kind_is_unfelt(const struct review *review,
                                        const struct fault_record *record);
@@ -77,7 +77,7 @@ bool verdict_has_proxy_held_up_nobody(const struct review *review,
 const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                                           const struct fault_record *record);
 const struct spoiled_commits *verdict_find_commits(const struct review *review);
-/* Returns which fault with `after_commit` met only reads in all runs that count, or NULL. */
+/* Returns which fault with `after_commit` met only reads in all runs that count, or nullptr. */
 const char *verdict_untried_commit(struct arena *arena, const struct scenario_result *result);
 /* Did all random faults miss the callers, so that figures are missing and nothing else went
    wrong? */
@@ -94,7 +94,8 @@ bool verdict_is_path_unasked(const struct scenario *scenario, const struct journ
 bool verdict_had_no_stream_to_move(const struct review *review,
                                    const struct disturbance *disturbance);
 
-/* proof/stakes.c. Returns the reason if a fault came before there was anything to lose, or NULL. */
+/* proof/stakes.c. Returns the reason if a fault came before there was anything to lose, or nullptr.
+ */
 const char *verdict_nothing_to_lose(const struct review *review);
 /* Had all writes that `verify` asks for gone to other nodes, when the fault took its own away? */
 bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fault_record *record);
@@ -103,10 +104,10 @@ bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fa
 bool verdict_find_wrong_answers(const struct review *review);
 /* Tells of the answers that nobody could call right or wrong. There have to be some. */
 const char *verdict_why_unjudged(const struct review *review);
-/* Tells of new kinds of answers that are too few for that; NULL if there are none. */
+/* Tells of new kinds of answers that are too few for that; nullptr if there are none. */
 const char *verdict_suspected_answers(const struct review *review);
 
-/* Names a wait that the end of the run cut, and the bound that is not proved for that. NULL if
+/* Names a wait that the end of the run cut, and the bound that is not proved for that. nullptr if
    there is none. */
 const char *verdict_unended_wait(const struct review *review);
 /* The same of a budget that callers were still using up. */
@@ -125,7 +126,7 @@ const char *verdict_growing_queue(const struct review *review);
 const char *verdict_queue_under_fault(const struct review *review);
 
 /* Names a way in which callers were harmed that no expectation bounds, and the line that is missing
-   in `expect`. NULL if there is none. */
+   in `expect`. nullptr if there is none. */
 const char *verdict_hidden_harm(const struct review *review);
 /* Likewise, but only damage to data, which noise cannot fake. */
 const char *verdict_hidden_damage(const struct review *review);
@@ -142,20 +143,21 @@ const char *verdict_hidden_wait(const struct review *review);
 const char *verdict_slow_stretch(const struct review *review);
 /* The same of streams that went on with something else than their events. */
 const char *verdict_poor_events(const struct review *review);
-/* Tells how far a stream fell behind, a caller's or a page's; NULL if none did much. */
+/* Tells how far a stream fell behind, a caller's or a page's; nullptr if none did much. */
 const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
 const char *verdict_left_out(const struct review *review);
 const char *verdict_harm_of_newcomers(const struct review *review);
 /* Did its fault meet callers, and is it not judged since dark time came before their recovery? */
 bool verdict_is_swallowed(const struct measurement *measurement, uint32_t index);
-/* Names a bound that callers had missed before dark time excused them, or returns NULL. */
+/* Names a bound that callers had missed before dark time excused them, or returns nullptr. */
 const char *verdict_taken_by_dark(const struct review *review);
 const char *verdict_doubtful_dark(const struct review *review);
 /* Says why the fault shows nothing if it took the last node only since a standby counts as unable.
  */
 const char *verdict_unable_standby(const struct review *review, const struct fault_record *record);
-/* Names a bound on time that holds only without the callers who gave up soon, or returns NULL. */
+/* Names a bound on time that holds only without the callers who gave up soon, or returns nullptr.
+ */
 const char *verdict_kept_by_impatience(const struct review *review);
 bool verdict_was_giving_up_usual(const struct review *review, size_t group);
 /* Returns how many of those who were due in that time gave up, if their share is far over
@@ -179,17 +181,17 @@ const char *verdict_passing_failback(const struct review *review);
 const char *verdict_kept_by_bystanders(const struct review *review);
 const char *verdict_kept_by_drain(const struct review *review);
 const char *verdict_early_return(const struct review *review);
-/* Returns NULL unless a relapse of that disturbance may be the failover itself. */
+/* Returns nullptr unless a relapse of that disturbance may be the failover itself. */
 const char *verdict_late_failover(const struct review *review, uint32_t index);
 /* Was its relapse the first harm, at the end of a drain, and shorter than the limit? */
 bool verdict_is_relapse_at_exit(const struct measurement *measurement, uint32_t index, nanos limit);
 const char *verdict_minutes_by_mistake(const struct review *review);
-/* Returns why nothing in this run could have raised that count, or NULL. */
+/* Returns why nothing in this run could have raised that count, or nullptr. */
 const char *verdict_why_unmissable(const struct review *review, enum metric metric);
 /* Likewise if the scenario bounds no other figures than such. */
 const char *verdict_only_unmissable(const struct review *review);
 const char *verdict_unearned_figure(const struct review *review);
-/* Tells by expectation why the run's figures for that pool prove nothing, or NULL. */
+/* Tells by expectation why the run's figures for that pool prove nothing, or nullptr. */
 const char *const *verdict_find_unearned_in_pools(const struct review *review,
                                                   const struct run_result *run);
 /* Is verdict_find_hollow, or the same of a page, for a run that is judged once more. */
@@ -219,7 +221,7 @@ struct gaps {
     struct gap {
         nanos from;
         nanos to;
-    } * items;
+    } *items;
     size_t count;
 };
 
@@ -237,7 +239,7 @@ bool verdict_speaks_for_all_faults(const struct review *review, const struct exp
 /* Is it an upper bound, and one that speaks for that disturbance? */
 bool verdict_is_upper_bound_on(const struct review *review, const struct expectation *bound,
                                uint32_t disturbance);
-/* Returns the lowest such bound on that metric, or NULL. */
+/* Returns the lowest such bound on that metric, or nullptr. */
 const struct expectation *verdict_tightest_bound(const struct review *review, enum metric metric,
                                                  uint32_t index);
 
@@ -262,7 +264,7 @@ static inline void uncounted_add(struct uncounted *callers, nanos wait)
     callers->longest = nanos_max(callers->longest, wait);
 }
 
-/* Returns the bound on that disturbance which these callers alone would have missed, or NULL. */
+/* Returns the bound on that disturbance which these callers alone would have missed, or nullptr. */
 const struct expectation *verdict_missed_bound(const struct review *review, uint32_t disturbance,
                                                struct uncounted callers);
 /* Does a bound on `successes` say that callers may go unserved for good? */

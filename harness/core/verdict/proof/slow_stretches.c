@@ -27,19 +27,19 @@ static bool is_slow_in(const struct measurement *measurement, size_t index, uint
 static struct slowness slowness_among(const struct measurement *measurement, uint32_t disturbance,
                                       size_t from, size_t to)
 {
-    const struct request_record *first = NULL;
-    const struct request_record *last = NULL;
+    const struct request_record *first = nullptr;
+    const struct request_record *last = nullptr;
     struct slowness found = {.time = 0};
 
     for (size_t i = from; i < to; i++) {
         if (is_slow_in(measurement, i, disturbance)) {
             last = &measurement->requests[i];
-            first = first == NULL ? last : first;
+            first = first == nullptr ? last : first;
             found.count++;
             found.slowest = nanos_max(found.slowest, last->ended - last->due);
         }
     }
-    if (first != NULL) {
+    if (first != nullptr) {
         found.time = last->ended - first->due;
         found.percent = (unsigned)(found.count * 100 / ((size_t)(last - first) + 1));
     }
@@ -112,7 +112,7 @@ static const char *slowness_text(const struct review *review)
             return verdict_wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Waits in dark time add up likewise. They are in no figure of a disturbance but `outage`. */
@@ -126,7 +126,7 @@ static const char *dark_slowness_text(const struct review *review)
 
     if (verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true) ||
         verdict_is_bounded(review, METRIC_UNAVOIDABLE, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -143,7 +143,7 @@ static const char *dark_slowness_text(const struct review *review)
         slowest = nanos_max(slowest, record->ended - record->due);
     }
     if (most <= VERDICT_PATIENCE_NS) {
-        return NULL;
+        return nullptr;
     }
     const char *who = arena_printf(
         review->arena, "for %s in all callers waited while no node could answer, one of them",
@@ -160,7 +160,7 @@ static const char *outside_text(const struct review *review)
 
     if (found.count < VERDICT_CALLERS_MIN ||
         verdict_is_waiting_bounded(review, DISTURBANCE_NONE, true)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
@@ -175,13 +175,13 @@ static const char *outside_text(const struct review *review)
             return verdict_wait_text(review, who, found.slowest, METRIC_LATENCY_MAX);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_slow_stretch(const struct review *review)
 {
     const char *text = slowness_text(review);
 
-    text = text != NULL ? text : dark_slowness_text(review);
-    return text != NULL ? text : outside_text(review);
+    text = text != nullptr ? text : dark_slowness_text(review);
+    return text != nullptr ? text : outside_text(review);
 }

@@ -92,7 +92,7 @@ static const char *switchover_text(const struct review *review, const struct exp
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Whoever allows no stale read does not mean to allow a copy that is a second behind. */
@@ -112,7 +112,7 @@ static const char *staleness_text(const struct review *review, const struct expe
                        : QUIET_NS;
 
     if (resolution == NANOS_NEVER || resolution <= needed) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(
         review->arena,
@@ -123,9 +123,9 @@ static const char *staleness_text(const struct review *review, const struct expe
 
 const char *verdict_sparse_traffic(const struct review *review)
 {
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (size_t i = 0; text == NULL && i < review->scenario->expectation_count; i++) {
+    for (size_t i = 0; text == nullptr && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_SWITCHOVER) {
             text = switchover_text(review, bound);

@@ -52,7 +52,7 @@ const char *verdict_nothing_to_lose(const struct review *review)
 
     if (!(scenario->verify.enabled || scenario->registers.enabled) ||
         scenario->expectation_count == 0) {
-        return NULL;
+        return nullptr;
     }
     bool is_all_early = are_all_idle_and_early(scenario, measurement);
     for (size_t i = 0; i < measurement->fault_count; i++) {
@@ -69,7 +69,7 @@ const char *verdict_nothing_to_lose(const struct review *review)
                                 scenario->faults[record->fault].id);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fault_record *record)
@@ -77,7 +77,7 @@ bool verdict_were_stakes_elsewhere(const struct run_result *run, const struct fa
     const nanos *firsts = run->measurement.first_stake_by_node;
     bool any = false;
 
-    if (firsts == NULL || !takes_a_server_away(run->scenario, record) ||
+    if (firsts == nullptr || !takes_a_server_away(run->scenario, record) ||
         run->scenario->faults[record->fault].target == TARGET_LEADER) {
         return false;
     }

@@ -44,7 +44,7 @@ static const char *unreached_text(const struct review *review)
         }
     }
     if (count == 0) {
-        return NULL;
+        return nullptr;
     }
     const char *how =
         taken * 2 > count
@@ -84,25 +84,25 @@ static const char *untaken_write_text(const struct review *review)
                 http_method_word(entry->method), entry->path);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *swallowed_text(const struct review *review, enum write_fate fate,
                                   const char *how)
 {
-    const struct traffic_request *entry = NULL;
+    const struct traffic_request *entry = nullptr;
     unsigned long long count = 0;
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
         const struct traffic_request *own = &review->scenario->traffic.requests[record->mix];
-        if (record->write_fate == fate && (entry == NULL || entry == own)) {
+        if (record->write_fate == fate && (entry == nullptr || entry == own)) {
             entry = own;
             count++;
         }
     }
-    return entry == NULL
-               ? NULL
+    return entry == nullptr
+               ? nullptr
                : arena_printf(review->arena,
                               "%llu %s of '%s %s' %s told of a success while %s; if it is "
                               "kept all the same, let 'verify' look for it",
@@ -124,7 +124,7 @@ static const char *garbled_text(const struct review *review)
                             spliced, spliced == 1 ? "answer was" : "answers were each");
     }
     return crossed == 0
-               ? NULL
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "%llu %s the answer that a node gave for another path or user; look for a "
@@ -137,15 +137,15 @@ const char *verdict_made_up_answers(const struct review *review)
 {
     const char *text = garbled_text(review);
 
-    text = text != NULL
+    text = text != nullptr
                ? text
                : swallowed_text(review, WRITE_REFUSED,
                                 "the nodes gave that write nothing but errors or redirects");
-    text = text != NULL ? text
-                        : swallowed_text(review, WRITE_ONLY_READ,
-                                         "only a GET came to the nodes in place of that write");
-    text = text != NULL ? text : unreached_text(review);
-    return text != NULL ? text : untaken_write_text(review);
+    text = text != nullptr ? text
+                           : swallowed_text(review, WRITE_ONLY_READ,
+                                            "only a GET came to the nodes in place of that write");
+    text = text != nullptr ? text : unreached_text(review);
+    return text != nullptr ? text : untaken_write_text(review);
 }
 
 /* A register judges its own answers, and its paths hold ids that each node chooses. A `field` is
@@ -158,7 +158,7 @@ static unsigned long long count_altered(const struct review *review, bool with_h
         const struct request_record *record = &review->measurement->requests[i];
         const struct traffic_request *entry = &review->scenario->traffic.requests[record->mix];
         count += record->success && record->altered && entry->role == REGISTER_NO_ROLE &&
-                 (entry->right.has != NULL) == with_has;
+                 (entry->right.has != nullptr) == with_has;
     }
     return count;
 }
@@ -168,7 +168,7 @@ const char *verdict_altered_requests(const struct review *review)
     unsigned long long count = count_altered(review, false);
 
     return count == 0
-               ? NULL
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "%llu %s node otherwise than before the fault: "
@@ -190,7 +190,7 @@ const char *verdict_vouched_for_by_right(const struct review *review)
         unreached += is_of_no_node(review->measurement, record) && !is_looked_for;
     }
     if (altered + unreached == 0) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "%llu of the successes %s, and only 'right' vouches for these; see that "

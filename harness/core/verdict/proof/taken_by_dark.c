@@ -16,7 +16,7 @@ static const char *excused_silence_text(const struct review *review, uint32_t in
     const struct disturbance *disturbance = &measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
-    for (size_t i = 0; bound != NULL && i < measurement->excused_silence_count; i++) {
+    for (size_t i = 0; bound != nullptr && i < measurement->excused_silence_count; i++) {
         const struct excused_silence *silence = &measurement->excused_silences[i];
         nanos length = silence->dark_from - nanos_max(silence->due, disturbance->onset);
         if (disturbance->kind == DISTURBANCE_FAULT && silence->due < disturbance->end &&
@@ -28,7 +28,7 @@ static const char *excused_silence_text(const struct review *review, uint32_t in
                                 bound->name, verdict_nanos_text(review->arena, length));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 bool verdict_is_swallowed(const struct measurement *measurement, uint32_t index)
@@ -50,7 +50,7 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
     nanos hurt_for = 0;
 
     if (!verdict_is_swallowed(measurement, index)) {
-        return NULL;
+        return nullptr;
     }
     nanos last = measurement->faults[disturbance->faults[disturbance->fault_count - 1]].applied;
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -62,12 +62,12 @@ static const char *swallowed_wait_text(const struct review *review, uint32_t ind
         }
     }
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
-    if (bound == NULL || longest <= bound->limit) {
+    if (bound == nullptr || longest <= bound->limit) {
         bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
         longest = hurt_for;
     }
-    return bound == NULL || longest <= bound->limit
-               ? NULL
+    return bound == nullptr || longest <= bound->limit
+               ? nullptr
                : arena_printf(review->arena,
                               "'%s' leaves out %s, as it became dark before ten requests could "
                               "show a recovery; raise the rate, or let the next fault come later",
@@ -84,7 +84,7 @@ static const char *swallowed_failover_text(const struct review *review, uint32_t
     nanos hurt_for = 0;
 
     if (!verdict_is_swallowed(measurement, index)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
@@ -99,7 +99,7 @@ static const char *swallowed_failover_text(const struct review *review, uint32_t
     for (size_t i = 0; i < sizeof since_onset / sizeof *since_onset; i++) {
         const struct expectation *bound = verdict_tightest_bound(review, since_onset[i], index);
         const struct figure figure = disturbance->figures[since_onset[i]];
-        if (bound != NULL && hurt_for > bound->limit &&
+        if (bound != nullptr && hurt_for > bound->limit &&
             (figure.state != FIGURE_VALUE || figure.value > bound->limit)) {
             return arena_printf(
                 review->arena,
@@ -110,14 +110,14 @@ static const char *swallowed_failover_text(const struct review *review, uint32_t
                 verdict_nanos_text(review->arena, hurt_for));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *before_dark_text(const struct review *review, const struct expectation *bound,
                                     struct uncounted callers)
 {
-    return bound == NULL
-               ? NULL
+    return bound == nullptr
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "'%s' leaves out %lld caller%s as unavoidable who had waited for up to %s "
@@ -134,13 +134,13 @@ static const char *missed_before_dark_text(const struct review *review, uint32_t
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
     struct uncounted callers = {.count = 0};
 
-    for (size_t i = 0; bound != NULL && i < measurement->request_count; i++) {
+    for (size_t i = 0; bound != nullptr && i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (record->disturbance == index && record->before_dark > bound->limit) {
             uncounted_add(&callers, record->before_dark);
         }
     }
-    return callers.count == 0 ? NULL : before_dark_text(review, bound, callers);
+    return callers.count == 0 ? nullptr : before_dark_text(review, bound, callers);
 }
 
 /* A stretch is not quiet if one of its callers was slow already when it became dark. */
@@ -150,12 +150,12 @@ static const char *false_quiet_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
-    if (bound == NULL && disturbance->kept_target != NULL) {
+    if (bound == nullptr && disturbance->kept_target != nullptr) {
         bound = verdict_tightest_bound(review, METRIC_DETECTION, index);
     }
-    if (bound == NULL || !disturbance->was_active || !disturbance->recovered ||
+    if (bound == nullptr || !disturbance->was_active || !disturbance->recovered ||
         disturbance->kind != DISTURBANCE_FAULT) {
-        return NULL;
+        return nullptr;
     }
     size_t first = measure_requests_first_due(measurement, disturbance->quiet_from);
     for (size_t i = first; i < measurement->request_count; i++) {
@@ -172,10 +172,10 @@ static const char *false_quiet_text(const struct review *review, uint32_t index)
                                 bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
-/* Returns a written, active fault that joined the recovery and spared some node; or NULL. */
+/* Returns a written, active fault that joined the recovery and spared some node; or nullptr. */
 static const struct fault *fault_amid(const struct review *review,
                                       const struct disturbance *recovery)
 {
@@ -190,7 +190,7 @@ static const struct fault *fault_amid(const struct review *review,
             return &scenario->faults[record->fault];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A fault that joins a recovery gets no `detection`, nor any other figure that needs a target. */
@@ -200,23 +200,24 @@ static const char *joined_recovery_text(const struct review *review, uint32_t in
                                               METRIC_STREAM_SWITCHOVER};
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     const struct fault *fault =
-        disturbance->kind == DISTURBANCE_RECOVERY ? fault_amid(review, disturbance) : NULL;
-    const struct expectation *bound = NULL;
+        disturbance->kind == DISTURBANCE_RECOVERY ? fault_amid(review, disturbance) : nullptr;
+    const struct expectation *bound = nullptr;
 
-    if (fault == NULL) {
-        return NULL;
+    if (fault == nullptr) {
+        return nullptr;
     }
     if (!disturbance->recovered && disturbance->hurt_until > disturbance->onset) {
         bound = verdict_tightest_bound(review, METRIC_RELAPSES, index);
     }
-    for (size_t i = 0; bound == NULL && i < sizeof need_target / sizeof *need_target; i++) {
+    for (size_t i = 0; bound == nullptr && i < sizeof need_target / sizeof *need_target; i++) {
         bound = verdict_tightest_bound(review, need_target[i], index);
     }
-    return bound == NULL ? NULL
-                         : arena_printf(review->arena,
-                                        "'%s' says nothing of '%s', which came before callers had "
-                                        "recovered from dark time; let it come later",
-                                        bound->name, fault->id);
+    return bound == nullptr
+               ? nullptr
+               : arena_printf(review->arena,
+                              "'%s' says nothing of '%s', which came before callers had "
+                              "recovered from dark time; let it come later",
+                              bound->name, fault->id);
 }
 
 const char *verdict_taken_by_dark(const struct review *review)
@@ -233,14 +234,14 @@ const char *verdict_taken_by_dark(const struct review *review)
             uncounted_add(&excused[record->disturbance], record->before_dark);
         }
     }
-    for (uint32_t i = 0; text == NULL && i < count; i++) {
+    for (uint32_t i = 0; text == nullptr && i < count; i++) {
         text = before_dark_text(review, verdict_missed_bound(review, i, excused[i]), excused[i]);
-        text = text != NULL ? text : missed_before_dark_text(review, i);
-        text = text != NULL ? text : excused_silence_text(review, i);
-        text = text != NULL ? text : swallowed_wait_text(review, i);
-        text = text != NULL ? text : swallowed_failover_text(review, i);
-        text = text != NULL ? text : false_quiet_text(review, i);
-        text = text != NULL ? text : joined_recovery_text(review, i);
+        text = text != nullptr ? text : missed_before_dark_text(review, i);
+        text = text != nullptr ? text : excused_silence_text(review, i);
+        text = text != nullptr ? text : swallowed_wait_text(review, i);
+        text = text != nullptr ? text : swallowed_failover_text(review, i);
+        text = text != nullptr ? text : false_quiet_text(review, i);
+        text = text != nullptr ? text : joined_recovery_text(review, i);
     }
     return text;
 }

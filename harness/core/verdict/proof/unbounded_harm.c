@@ -48,7 +48,7 @@ const char *verdict_offer_for_all_runs(struct arena *arena, const struct scenari
     for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
         int64_t most = run->measurement.metrics[counts[i]].value;
         const char *line = strstr(text, budget_line(arena, counts[i], (uint64_t)most));
-        if (line == NULL) {
+        if (line == nullptr) {
             continue;
         }
         for (size_t k = 0; k < result->run_count; k++) {
@@ -131,7 +131,7 @@ static bool is_in_brief_outage(const struct review *review, nanos at)
         }
         const struct expectation *bound = verdict_tightest_bound(review, METRIC_OUTAGE, k);
         nanos length = all[k].onset - all[k - 1].onset;
-        return bound != NULL && length <= bound->limit &&
+        return bound != nullptr && length <= bound->limit &&
                verdict_is_bounded(review, METRIC_OUTAGE, k) &&
                length <=
                    rate_span(&review->scenario->traffic, at, QUIET_REQUESTS) + VERDICT_BLINK_NS &&
@@ -152,31 +152,31 @@ static const char *avoidable_text(const struct review *review)
                  !verdict_is_bounded(review, METRIC_FAILED_REQUESTS,
                                      verdict_judged_in(measurement, record));
     }
-    return count == 0 ? NULL : count_text(review, count, "failed", METRIC_FAILED_REQUESTS);
+    return count == 0 ? nullptr : count_text(review, count, "failed", METRIC_FAILED_REQUESTS);
 }
 
 static const char *unavoidable_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    struct gaps gaps = {.items = NULL};
+    struct gaps gaps = {.items = nullptr};
     uint64_t count = 0;
 
     if (verdict_is_bounded(review, METRIC_UNAVOIDABLE, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (!record->failed || !record->unavoidable) {
             continue;
         }
-        if (gaps.items == NULL) {
+        if (gaps.items == nullptr) {
             gaps = verdict_find_gaps(review);
         }
         count += !is_in_bounded_outage(review, &gaps, record->ended) &&
                  !is_in_brief_outage(review, record->ended);
     }
     return count == 0
-               ? NULL
+               ? nullptr
                : count_text(review, count, "failed while no node could answer them, or just after",
                             METRIC_UNAVOIDABLE);
 }
@@ -191,10 +191,10 @@ static bool are_all_unserved_bounded(const struct review *review)
 static const char *failures_text(const struct review *review)
 {
     if (are_all_unserved_bounded(review)) {
-        return NULL;
+        return nullptr;
     }
     const char *text = avoidable_text(review);
-    return text != NULL ? text : unavoidable_text(review);
+    return text != nullptr ? text : unavoidable_text(review);
 }
 
 /* ---- The other ways ---- */
@@ -245,7 +245,7 @@ static const char *giving_up_text(const struct review *review)
         count = count > 0 ? count : verdict_gave_up_in_a_burst(review);
     }
     return count == 0 || verdict_is_bounded(review, METRIC_CANCELLED, DISTURBANCE_NONE)
-               ? NULL
+               ? nullptr
                : count_text(review, count, "were given up by callers who were not served",
                             METRIC_CANCELLED);
 }
@@ -277,7 +277,7 @@ static const char *spoiled_retry_text(const struct review *review)
                 (long long)measurement->metrics[METRIC_ANSWERED_4XX].value);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Where no request reached a node, even a usual 4xx stands in for one. */
@@ -295,7 +295,7 @@ static const char *disguised_text(const struct review *review)
         }
     }
     if (count == 0 || are_4xx_bounded(review)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "%llu %s a 4xx (%u) that no node gave; to count that as failed, say at the "
@@ -320,7 +320,7 @@ static const char *damage_text(const struct review *review)
     }
     return measurement->unproven_bodies == 0 ||
                    measurement->metrics[METRIC_CORRUPTED].state != FIGURE_ABSENT
-               ? NULL
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "%llu caller%s took a body for good while 'corrupt' changed bytes, and "
@@ -334,7 +334,7 @@ static const char *sent_twice_text(const struct review *review)
 {
     unsigned long long count = review->measurement->writes_sent_twice;
 
-    return count == 0 ? NULL
+    return count == 0 ? nullptr
                       : arena_printf(review->arena,
                                      "%llu write%s reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
@@ -348,7 +348,7 @@ static const char *unnumbered_text(const struct review *review)
     unsigned long long count = review->measurement->unnumbered_writes;
 
     return count == 0
-               ? NULL
+               ? nullptr
                : arena_printf(review->arena,
                               "at least %llu writes reached a node without their number, and may "
                               "have been executed twice; pass X-Request-Id or Bascule-Request-Id "
@@ -360,7 +360,7 @@ const char *verdict_uncounted_duplicates(const struct review *review)
 {
     const char *text = sent_twice_text(review);
 
-    return text != NULL ? text : unnumbered_text(review);
+    return text != nullptr ? text : unnumbered_text(review);
 }
 
 /* Returns the earlier text, if there is one, or else one for a count that nothing bounds. */
@@ -369,7 +369,7 @@ static const char *or_count_text(const char *earlier, const struct review *revie
 {
     struct figure figure = review->measurement->metrics[metric];
 
-    if (earlier != NULL || figure.state != FIGURE_VALUE || figure.value <= 0 ||
+    if (earlier != nullptr || figure.state != FIGURE_VALUE || figure.value <= 0 ||
         verdict_is_bounded(review, metric, DISTURBANCE_NONE)) {
         return earlier;
     }
@@ -387,8 +387,8 @@ const char *verdict_hidden_damage(const struct review *review)
         or_count_text(text, review, METRIC_LOST, "callers were told of a success that no node has");
     text = or_count_text(text, review, METRIC_DUPLICATES,
                          "callers had their write executed more than once");
-    text = text != NULL ? text : sent_twice_text(review);
-    if (text == NULL && review->measurement->damaged_at_stubs > 0) {
+    text = text != nullptr ? text : sent_twice_text(review);
+    if (text == nullptr && review->measurement->damaged_at_stubs > 0) {
         text = arena_printf(
             review->arena,
             "stubs executed %llu of the writes twice, or acknowledged them without executing "
@@ -410,17 +410,17 @@ const char *verdict_seen_by_relays(const struct review *review)
         misled += record->made_up || record->altered || record->write_fate == WRITE_REFUSED ||
                   record->write_fate == WRITE_ONLY_READ;
     }
-    if (text != NULL || misled < QUIET_REQUESTS) {
+    if (text != nullptr || misled < QUIET_REQUESTS) {
         return text;
     }
     text = verdict_made_up_answers(review);
-    return text != NULL ? text : verdict_altered_requests(review);
+    return text != nullptr ? text : verdict_altered_requests(review);
 }
 
 static const char *events_text(const struct review *review)
 {
     const char *text =
-        or_count_text(NULL, review, METRIC_STREAM_LOST, "events of streams were lost");
+        or_count_text(nullptr, review, METRIC_STREAM_LOST, "events of streams were lost");
 
     return or_count_text(text, review, METRIC_STREAM_DUPLICATED,
                          "events of streams came more than once");
@@ -435,9 +435,9 @@ const char *verdict_hidden_harm(const struct review *review)
         verdict_altered_requests, verdict_left_out,    verdict_diluted_downtime,
         verdict_hidden_outage,    spoiled_retry_text,
     };
-    const char *text = NULL;
+    const char *text = nullptr;
 
-    for (size_t i = 0; review->scenario->expectation_count > 0 && text == NULL &&
+    for (size_t i = 0; review->scenario->expectation_count > 0 && text == nullptr &&
                        i < sizeof(ways) / sizeof(ways[0]);
          i++) {
         text = ways[i](review);

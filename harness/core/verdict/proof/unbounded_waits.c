@@ -72,7 +72,7 @@ static bool waited_in_bounded_outage(const struct review *review, const struct g
 static const char *waiting_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    struct gaps gaps = {.items = NULL};
+    struct gaps gaps = {.items = nullptr};
     nanos longest = 0;
     bool has_ended = true;
 
@@ -85,7 +85,7 @@ static const char *waiting_text(const struct review *review)
             verdict_is_waiting_bounded(review, counted_in, record->success)) {
             continue;
         }
-        if (gaps.items == NULL) {
+        if (gaps.items == nullptr) {
             gaps = verdict_find_gaps(review);
         }
         longest = waited_in_bounded_outage(review, &gaps, record) ? longest : wait;
@@ -98,7 +98,7 @@ static const char *waiting_text(const struct review *review)
                             "the client a time limit, or end the fault ('for')",
                             verdict_nanos_text(review->arena, longest));
     }
-    return longest == 0 ? NULL
+    return longest == 0 ? nullptr
                         : verdict_wait_text(review, "a caller waited", longest, METRIC_LATENCY_MAX);
 }
 
@@ -149,7 +149,7 @@ static nanos meant_part(const struct review *review, const struct expectation *b
    fault was over. */
 static const char *unjudged_outage_text(const struct review *review)
 {
-    struct gaps gaps = {.items = NULL};
+    struct gaps gaps = {.items = nullptr};
 
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
@@ -159,7 +159,7 @@ static const char *unjudged_outage_text(const struct review *review)
             (bound->pooled != POOLED_NONE && bound->pooled != POOLED_MAX)) {
             continue;
         }
-        gaps = gaps.items == NULL ? verdict_find_gaps(review) : gaps;
+        gaps = gaps.items == nullptr ? verdict_find_gaps(review) : gaps;
         for (size_t k = 0; k < gaps.count; k++) {
             const struct gap *gap = &gaps.items[k];
             if (meant_part(review, bound, *gap) > bound->limit &&
@@ -173,7 +173,7 @@ static const char *unjudged_outage_text(const struct review *review)
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 nanos verdict_longest_interval(const struct scenario *scenario)
@@ -212,7 +212,7 @@ static const char *silence_text(const struct review *review)
     bool is_long = gap.state == FIGURE_VALUE && gap.value > patience;
 
     if (verdict_is_bounded(review, METRIC_STREAM_GAP, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     if (is_long) {
         return verdict_wait_text(review, "a stream was silent", gap.value, METRIC_STREAM_GAP);
@@ -226,7 +226,7 @@ static const char *silence_text(const struct review *review)
         return verdict_wait_text(review, who, gap.value, METRIC_STREAM_GAP);
     }
     return measurement->silent_at_end == 0
-               ? NULL
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "a stream had been silent for %s when the run ended, and nothing "
@@ -240,8 +240,8 @@ const char *verdict_hidden_wait(const struct review *review)
 {
     const char *text = waiting_text(review);
 
-    text = text != NULL ? text : verdict_slow_stretch(review);
-    text = text != NULL ? text : unjudged_outage_text(review);
-    text = text != NULL ? text : silence_text(review);
-    return text != NULL ? text : verdict_poor_events(review);
+    text = text != nullptr ? text : verdict_slow_stretch(review);
+    text = text != nullptr ? text : unjudged_outage_text(review);
+    text = text != nullptr ? text : silence_text(review);
+    return text != nullptr ? text : verdict_poor_events(review);
 }

@@ -14,7 +14,7 @@ static const char *first_success_text(const struct review *review,
 {
     const struct fault_record *faults = review->measurement->faults;
     nanos success = disturbance->onset + disturbance->figures[METRIC_FIRST_SUCCESS].value;
-    const char *later = NULL;
+    const char *later = nullptr;
     bool is_of_target = false;
 
     for (size_t i = 0; i < disturbance->fault_count; i++) {
@@ -26,8 +26,8 @@ static const char *first_success_text(const struct review *review,
             is_of_target |= disturbance->takeovers[record->targets[k]] == success;
         }
     }
-    return later == NULL || !is_of_target
-               ? NULL
+    return later == nullptr || !is_of_target
+               ? nullptr
                : arena_printf(review->arena,
                               "'first_success' is an answer of a node that was hit, and counts "
                               "only since '%s' followed; give that fault a scenario of its own",
@@ -42,8 +42,8 @@ static const char *detection_text(const struct review *review,
     for (size_t i = 0; i < review->measurement->fault_count; i++) {
         const struct fault_record *order = &review->measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[order->fault];
-        if (fault->kind == FAULT_ISOLATE && order->refusal == NULL && order->planned <= detected &&
-            order->cleared > detected &&
+        if (fault->kind == FAULT_ISOLATE && order->refusal == nullptr &&
+            order->planned <= detected && order->cleared > detected &&
             verdict_share_a_node(order->targets, order->target_count, disturbance->targets,
                                  disturbance->target_count)) {
             return arena_printf(review->arena,
@@ -52,7 +52,7 @@ static const char *detection_text(const struct review *review,
                                 fault->id);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* A moment of dark time ends a disturbance, but not its fault. */
@@ -82,7 +82,7 @@ static const char *relapses_text(const struct review *review, uint32_t index)
                    !verdict_is_bounded(review, METRIC_SWITCHOVER, index)
                ? "callers never recovered, so that there could be no 'relapses'; add to expect: "
                  "'switchover: < 5s'"
-               : NULL;
+               : nullptr;
 }
 
 static bool is_judged(const struct review *review, enum metric metric, uint32_t index)
@@ -104,7 +104,7 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
     if (scenario_client_is_seen(&review->scenario->client) ||
         disturbance->kind != DISTURBANCE_FAULT || verdict_is_visitor(review->scenario) ||
         verdict_is_bounded(review, METRIC_SWITCHOVER, index)) {
-        return NULL;
+        return nullptr;
     }
     bool was_at_target = false;
     size_t end = measure_requests_first_due(measurement, disturbance->onset);
@@ -119,7 +119,7 @@ static const char *undeclared_spread_text(const struct review *review, uint32_t 
         }
     }
     return turns < VERDICT_CALLERS_MIN
-               ? NULL
+               ? nullptr
                : "'first_success' says nothing here, as nodes were serving by turns before the "
                  "fault; bound 'switchover'";
 }
@@ -157,10 +157,10 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
     struct uncounted callers = {.count = 0};
 
-    if (bound == NULL || bound->limit == 0 || bound->limit >= review->scenario->traffic.slow ||
+    if (bound == nullptr || bound->limit == 0 || bound->limit >= review->scenario->traffic.slow ||
         verdict_is_bounded(review, METRIC_WORST_LATENCY, index) ||
         verdict_is_bounded(review, METRIC_LATENCY_MAX, index)) {
-        return NULL;
+        return nullptr;
     }
     const nanos *usual = find_usual_waits(review);
     size_t end = measure_requests_first_due(measurement, disturbance->end);
@@ -175,7 +175,7 @@ static const char *unresolved_switchover_text(const struct review *review, uint3
         }
     }
     if (callers.count < QUIET_REQUESTS) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "'%s' leaves out %lld callers who waited for up to %s, as that is below "
@@ -191,12 +191,12 @@ static const char *late_event_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &review->measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
-    if (bound == NULL || bound->limit == 0 ||
+    if (bound == nullptr || bound->limit == 0 ||
         disturbance->event_delay - disturbance->lateness_max <=
             nanos_max(bound->limit, VERDICT_BLINK_NS) ||
         verdict_is_bounded(review, METRIC_STREAM_GAP, index) ||
         verdict_is_bounded(review, METRIC_STREAM_SWITCHOVER, index)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "'%s' leaves out an event that came %s late, as that is below "
@@ -213,7 +213,7 @@ static const char *early_wait_text(const struct review *review, uint32_t index)
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
 
     for (size_t i = 1;
-         bound != NULL && disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
+         bound != nullptr && disturbance->kind == DISTURBANCE_FAULT && i < disturbance->fault_count;
          i++) {
         const struct fault_record *early = &measurement->faults[disturbance->faults[i]];
         for (size_t k = measure_requests_first_due(measurement, early->onset);
@@ -229,7 +229,7 @@ static const char *early_wait_text(const struct review *review, uint32_t index)
             }
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *share_text(const struct review *review)
@@ -240,7 +240,7 @@ static const char *share_text(const struct review *review)
                    verdict_is_bounded(review, METRIC_SHARE, DISTURBANCE_NONE)
                ? "most requests got the same answer from two nodes, so 'share' may be that of a "
                  "mirror; ask for a path whose answer names its node"
-               : NULL;
+               : nullptr;
 }
 
 /* Traffic goes on until an operation has settled, so the longer it harms callers, the more requests
@@ -254,7 +254,7 @@ static const char *refilled_floor_text(const struct review *review)
 
     if (!scenario_has_fault(scenario, FAULT_RUN) || lacking == 0 ||
         verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE)) {
-        return NULL;
+        return nullptr;
     }
     int64_t planned = rate_first_from(&scenario->traffic, scenario->duration);
     for (size_t i = 0; i < scenario->expectation_count; i++) {
@@ -273,7 +273,7 @@ static const char *refilled_floor_text(const struct review *review)
                                 (long long)(metrics[METRIC_SUCCESS_RATIO].value * 95 / RATIO_ONE));
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *short_switchover_text(const struct review *review, uint32_t index)
@@ -281,33 +281,33 @@ static const char *short_switchover_text(const struct review *review, uint32_t i
     if (!is_judged(review, METRIC_SWITCHOVER, index)) {
         return verdict_is_swallowed(review->measurement, index)
                    ? unresolved_switchover_text(review, index)
-                   : NULL;
+                   : nullptr;
     }
     const char *text = unresolved_switchover_text(review, index);
-    return text != NULL ? text : late_event_text(review, index);
+    return text != nullptr ? text : late_event_text(review, index);
 }
 
 const char *verdict_unearned_figure(const struct review *review)
 {
     const char *text = share_text(review);
 
-    text = text != NULL ? text : refilled_floor_text(review);
-    for (uint32_t i = 0; text == NULL && i < review->measurement->disturbance_count; i++) {
+    text = text != nullptr ? text : refilled_floor_text(review);
+    for (uint32_t i = 0; text == nullptr && i < review->measurement->disturbance_count; i++) {
         const struct disturbance *disturbance = &review->measurement->disturbances[i];
         if (disturbance->fault_count > 1 && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
             text = first_success_text(review, disturbance);
         }
-        if (text == NULL && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
+        if (text == nullptr && is_judged(review, METRIC_FIRST_SUCCESS, i)) {
             text = undeclared_spread_text(review, i);
         }
-        text = text != NULL ? text : short_switchover_text(review, i);
-        if (text == NULL && is_judged(review, METRIC_DETECTION, i)) {
+        text = text != nullptr ? text : short_switchover_text(review, i);
+        if (text == nullptr && is_judged(review, METRIC_DETECTION, i)) {
             text = detection_text(review, disturbance);
         }
-        if (text == NULL && is_judged(review, METRIC_RELAPSES, i)) {
+        if (text == nullptr && is_judged(review, METRIC_RELAPSES, i)) {
             text = relapses_text(review, i);
         }
-        if (text == NULL && is_judged(review, METRIC_WORST_LATENCY, i)) {
+        if (text == nullptr && is_judged(review, METRIC_WORST_LATENCY, i)) {
             text = early_wait_text(review, i);
         }
     }

@@ -39,13 +39,13 @@ const char *verdict_why_unmissable(const struct review *review, enum metric metr
         return "the client gave up no node, so 'known_bad' says nothing; add a fault that it "
                "notices, such as 'hang'";
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_only_unmissable(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
-    const char *text = NULL;
+    const char *text = nullptr;
 
     for (size_t i = 0; i < scenario->expectation_count; i++) {
         enum metric metric = scenario->expectations[i].metric;
@@ -53,11 +53,11 @@ const char *verdict_only_unmissable(const struct review *review)
         if (metric == METRIC_FAILED_REQUESTS && review->measurement->request_count == 0) {
             text = "no request could have failed, as there are only streams; add to expect: "
                    "'stream_gap: < 5s'";
-        } else if (why != NULL) {
+        } else if (why != nullptr) {
             text = why;
         } else if (metric != METRIC_REQUESTS &&
                    (metric != METRIC_LOST || measure_has_writes(&scenario->traffic))) {
-            return NULL;
+            return nullptr;
         }
     }
     return text;

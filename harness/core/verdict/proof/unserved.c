@@ -79,7 +79,7 @@ static nanos unended_row(const struct review *review, enum unserved how)
 
     for (size_t group = 0; group < verdict_group_count(traffic); group++) {
         size_t count = 0;
-        const struct request_record *last = NULL;
+        const struct request_record *last = nullptr;
         nanos since = 0;
         for (size_t i = measurement->request_count; i > 0; i--) {
             const struct request_record *record = &measurement->requests[i - 1];
@@ -94,8 +94,9 @@ static nanos unended_row(const struct review *review, enum unserved how)
             since = record->due;
         }
         if (count >= 5 ||
-            (last != NULL && is_unserved_since(review, measurement->settled, group, how, last)) ||
-            (last != NULL && has_operation &&
+            (last != nullptr &&
+             is_unserved_since(review, measurement->settled, group, how, last)) ||
+            (last != nullptr && has_operation &&
              is_unserved_since(review, measurement->settled_early, group, how, last))) {
             return measurement->traffic_end - since;
         }
@@ -234,7 +235,7 @@ static nanos last_onset(const struct review *review, bool with_postscripts)
 {
     const struct measurement *measurement = review->measurement;
     nanos last = NANOS_NEVER;
-    const struct fault_record *holding = NULL;
+    const struct fault_record *holding = nullptr;
 
     if (measurement->fault_count == 0) {
         return measurement->settled == NANOS_NEVER ? NANOS_NEVER : measurement->usual_until;
@@ -243,7 +244,7 @@ static nanos last_onset(const struct review *review, bool with_postscripts)
         const struct fault_record *record = &measurement->faults[i];
         const struct fault *fault = &review->scenario->faults[record->fault];
         if (record->changed_nothing || (record->is_postscript && !with_postscripts) ||
-            (holding != NULL && scenario_fault_is_slight(review->scenario, fault))) {
+            (holding != nullptr && scenario_fault_is_slight(review->scenario, fault))) {
             continue;
         }
         nanos undone = nanos_min(verdict_acted_until(record), verdict_started_again(fault, record));
@@ -252,12 +253,12 @@ static nanos last_onset(const struct review *review, bool with_postscripts)
             !verdict_isolates_spare(review->scenario, measurement, record) &&
             !was_borne_until_a_rise(review, record)) {
             holding = record;
-        } else if (holding != NULL && (holding->is_bystander || (lasts && record->opens))) {
-            holding = NULL; /* Its end need not be that of the harm which this one does. */
+        } else if (holding != nullptr && (holding->is_bystander || (lasts && record->opens))) {
+            holding = nullptr; /* Its end need not be that of the harm which this one does. */
         }
         last = record->opens ? record->onset : last;
     }
-    if (holding != NULL) {
+    if (holding != nullptr) {
         return NANOS_NEVER;
     }
     /* An order to the client opens no disturbance, and may send callers to their harm. */
@@ -344,12 +345,12 @@ static const char *small_share_text(const struct review *review, const struct ex
         settled > lately(review) ||
         (!is_slow && !is_either && bound->metric != METRIC_FAILED_REQUESTS) ||
         (!is_slow && verdict_is_bounded(review, METRIC_SUCCESS_RATIO, DISTURBANCE_NONE))) {
-        return NULL;
+        return nullptr;
     }
     enum unserved how = is_either ? UNSERVED_DOWN : UNSERVED_FAILED;
     nanos wait = unended_share(review, is_slow ? UNSERVED_SLOW : how, settled);
     return wait <= excused
-               ? NULL
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "for the last %s some callers kept %s now and then, so '%s' only holds "
@@ -375,7 +376,7 @@ const char *verdict_growing_count(const struct review *review)
                                 bound->name);
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* For how long harm must have gone on at the end to be older than every postscript. */
@@ -393,7 +394,7 @@ static nanos age_of_postscripts(const struct measurement *measurement)
 static const char *open_budget_text(const struct review *review, nanos onset, nanos excused)
 {
     if (onset == NANOS_NEVER || verdict_allows_lasting_harm(review)) {
-        return NULL;
+        return nullptr;
     }
     for (size_t i = 0; i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
@@ -414,7 +415,7 @@ static const char *open_budget_text(const struct review *review, nanos onset, na
                 verdict_nanos_text(review->arena, wait), bound->name);
         }
         const char *text = small_share_text(review, bound, excused);
-        if (text != NULL) {
+        if (text != nullptr) {
             return text;
         }
     }
@@ -426,7 +427,7 @@ const char *verdict_open_budget(const struct review *review)
     const char *text = open_budget_text(review, last_onset(review, true), 0);
     nanos age = age_of_postscripts(review->measurement);
 
-    if (text != NULL || age == 0) {
+    if (text != nullptr || age == 0) {
         return text;
     }
     /* A postscript may have come between rare callers, or amid waits that disturb nobody. */

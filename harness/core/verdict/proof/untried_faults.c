@@ -156,7 +156,7 @@ static const char *why_streams_show_nothing(const struct review *review,
         return "no connection ended before the run did; kill its node meanwhile, or send requests "
                "with 'keepalive: false'";
     }
-    return NULL;
+    return nullptr;
 }
 
 static const char *why_unfelt(const struct review *review, const struct fault_record *record)
@@ -167,12 +167,12 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "its process ended only after the last caller had come, and callers were not seen "
                "to have left it; lengthen 'duration'";
     }
-    if (why != NULL || review->scenario->faults[record->fault].by_chance) {
+    if (why != nullptr || review->scenario->faults[record->fault].by_chance) {
         return why;
     }
     if (review->scenario->client.page.given) {
         why = verdict_why_share_is_unfelt(review, record);
-        return why != NULL ? why : verdict_unable_standby(review, record);
+        return why != nullptr ? why : verdict_unable_standby(review, record);
     }
     if (is_register_idle(review, record, record->onset, record->cleared) ||
         is_register_idle(review, record, record->onset, verdict_acted_until(record)) ||
@@ -189,7 +189,7 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                "rate";
     }
     why = why_streams_show_nothing(review, record);
-    if (why != NULL) {
+    if (why != nullptr) {
         return why;
     }
     if (were_all_unused(review, record)) {
@@ -197,7 +197,7 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                "address leads to those under 'nodes'";
     }
     why = verdict_why_share_is_unfelt(review, record);
-    if (why != NULL) {
+    if (why != nullptr) {
         return why;
     }
     if (may_be_bypassed(review, record)) {
@@ -209,7 +209,7 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "no request went to its node while it held; hold it longer, raise the rate, or hit "
                "a node that the client asks";
     }
-    if (record->twin != NULL &&
+    if (record->twin != nullptr &&
         (review->scenario->faults[record->fault].kind == FAULT_UPGRADE ||
          verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) &&
         !verdict_met_by(review, record).disturbed) {
@@ -227,17 +227,18 @@ const char *verdict_unfelt_fault(const struct review *review)
     for (size_t i = 0; i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
         const char *why = why_unfelt(review, record);
-        if (why != NULL) {
+        if (why != nullptr) {
             return arena_printf(review->arena, "fault '%s' shows nothing: %s",
                                 review->scenario->faults[record->fault].id, why);
         }
     }
     for (uint32_t i = 0; i < review->scenario->fault_count; i++) {
         const char *text = verdict_untried_flap(review, i);
-        text = text != NULL ? text : verdict_untried_writes(review, &review->scenario->faults[i]);
-        if (text != NULL) {
+        text =
+            text != nullptr ? text : verdict_untried_writes(review, &review->scenario->faults[i]);
+        if (text != nullptr) {
             return text;
         }
     }
-    return NULL;
+    return nullptr;
 }

@@ -9,7 +9,7 @@
    A single return may be late on a busy machine. So it takes half of them. */
 static const char *why_node_stayed_down(const struct review *review, uint32_t index)
 {
-    const struct fault_record *last = NULL;
+    const struct fault_record *last = nullptr;
     size_t returns = 0;
     size_t missed = 0;
 
@@ -18,12 +18,12 @@ static const char *why_node_stayed_down(const struct review *review, uint32_t in
         if (phase->fault != index || phase->applied == NANOS_NEVER) {
             continue;
         }
-        returns += last != NULL;
-        missed += last != NULL && last->cleared > phase->applied;
+        returns += last != nullptr;
+        missed += last != nullptr && last->cleared > phase->applied;
         last = phase;
     }
     if (missed == 0 || 2 * missed < returns) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "fault '%s' hardly flapped: in %zu of %zu up phases its node was not back; "
@@ -54,7 +54,7 @@ const char *verdict_untried_flap(const struct review *review, uint32_t index)
     const struct fault *fault = &review->scenario->faults[index];
 
     if (fault->kind != FAULT_FLAP || fault->by_chance) {
-        return NULL;
+        return nullptr;
     }
     if (has_flapped_unseen(review, index)) {
         return arena_printf(review->arena,

@@ -107,17 +107,17 @@ static const char *why_disk_is_unfelt(const struct review *review,
                "or give writes more weight";
     }
     if (met.disturbed) {
-        return NULL;
+        return nullptr;
     }
     if (review->scenario->client.page.given) {
         return record->was_shunned
                    ? "the page wrote nothing while it held; give it a task that does"
-                   : NULL;
+                   : nullptr;
     }
     if (!met.write) {
         return "no caller wrote while it held; add a write to 'traffic.requests'";
     }
-    return met.taken_write ? NULL
+    return met.taken_write ? nullptr
                            : "no write was taken while it held; see why the nodes refuse them";
 }
 
@@ -141,7 +141,7 @@ static bool has_spared_the_task(const struct review *review, const struct fault_
     const char *path = fault->parameters.path;
     const char *from = review->scenario->client.page.from;
 
-    if (path == NULL || from == NULL || fault->by_chance || text_equal(path, HEALTH_PATH) ||
+    if (path == nullptr || from == nullptr || fault->by_chance || text_equal(path, HEALTH_PATH) ||
         text_has_prefix(path, from)) {
         return false;
     }
@@ -184,7 +184,7 @@ static const char *why_name_is_unfelt(const struct review *review,
                "came to the new one; if the old one lives, stop it too, to see whether they can "
                "follow";
     }
-    return NULL;
+    return nullptr;
 }
 
 const char *verdict_why_kind_is_unfelt(const struct review *review,
@@ -201,7 +201,7 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
                "file or a service, or hold it longer";
     }
     if (record->hits == 0 &&
-        verdict_node_behind_proxy(review->scenario, review->arena, record) != NULL) {
+        verdict_node_behind_proxy(review->scenario, review->arena, record) != nullptr) {
         return "it hit nothing, and other nodes reach its node behind the proxy; use 'blackhole', "
                "or list the nodes that ask under 'services'";
     }
@@ -243,5 +243,5 @@ const char *verdict_why_kind_is_unfelt(const struct review *review,
         return "the node that lost its data answered no read at the end; see its log, or, if only "
                "a leader answers, give 'register' a 'local' that tells each key's value, or 404";
     }
-    return NULL;
+    return nullptr;
 }

@@ -71,7 +71,7 @@ static bool has_spared_all_attempts(const struct review *review, const struct fa
 static bool has_refused_no_caller(const struct review *review, const struct fault_record *record)
 {
     const struct fault_parameters *how = &review->scenario->faults[record->fault].parameters;
-    bool are_errors = how->path == NULL && how->ratio_ppm < RATIO_ONE;
+    bool are_errors = how->path == nullptr && how->ratio_ppm < RATIO_ONE;
 
     for (size_t i = 0; i < how->status_count; i++) {
         are_errors &= how->statuses[i] >= 500;
@@ -112,7 +112,7 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
         !(scenario_client_is_seen(&review->scenario->client)
               ? has_spared_all_attempts(review, record)
               : has_held_up_no_caller(review, record))) {
-        return NULL;
+        return nullptr;
     }
     return has_ratio
                ? "no caller had to wait, so it may have hit only health checks; raise 'ratio' or "
@@ -140,5 +140,5 @@ bool verdict_has_share_missed(const struct run_result *run, const struct fault_r
 {
     const struct review review = {.scenario = run->scenario, .measurement = &run->measurement};
 
-    return verdict_why_share_is_unfelt(&review, record) != NULL;
+    return verdict_why_share_is_unfelt(&review, record) != nullptr;
 }

@@ -44,7 +44,7 @@ static bool was_replaced_unable(const struct review *review, const struct fault_
 static bool kept_versions_apart(const struct review *review, const struct fault_record *turn)
 {
     size_t nodes = review->scenario->node_count;
-    const struct fault_record *first = NULL;
+    const struct fault_record *first = nullptr;
     size_t turns = 0;
 
     for (const struct fault_record *record = review->measurement->faults; record <= turn;
@@ -57,7 +57,7 @@ static bool kept_versions_apart(const struct review *review, const struct fault_
         }
         if (record->fault == turn->fault && record->target_count > 0 &&
             record->targets[0] < nodes) {
-            first = first != NULL ? first : record;
+            first = first != nullptr ? first : record;
             turns++;
         }
     }
@@ -91,5 +91,5 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
         return "the versions never served side by side, as a node takes as long to start as "
                "'each'; raise that";
     }
-    return NULL;
+    return nullptr;
 }

@@ -50,8 +50,8 @@ static bool has_write_come(const struct review *review, const struct fault_recor
         const struct traffic_request *entry = &traffic->requests[request->mix];
         bool counts = review->scenario->verify.enabled ? scenario_request_is_numbered_write(entry)
                                                        : method_is_write(entry->method);
-        if (counts && (fault == NULL || !(only_brushes(request, fault, from, to) ||
-                                          came_before_the_move(measurement, request, fault)))) {
+        if (counts && (fault == nullptr || !(only_brushes(request, fault, from, to) ||
+                                             came_before_the_move(measurement, request, fault)))) {
             return true;
         }
     }
@@ -87,7 +87,7 @@ static bool were_writes_spared(const struct review *review, const struct fault *
         }
         if ((record->opens && (record->was_active || counts_all)) ||
             verdict_is_move_by_order(scenario, record)) {
-            until = has_write_come(review, NULL, until, NANOS_NEVER)
+            until = has_write_come(review, nullptr, until, NANOS_NEVER)
                         ? until
                         : review->measurement->traffic_end;
             untried += until - nanos_min(from, until);
@@ -104,9 +104,9 @@ static bool has_no_write_followed(const struct review *review, const struct faul
     for (size_t i = 0; are_writes_asked(scenario) && i < review->measurement->fault_count; i++) {
         const struct fault_record *record = &review->measurement->faults[i];
         nanos done = verdict_acted_until(record);
-        if (record->operation != NULL && &scenario->faults[record->fault] == fault &&
+        if (record->operation != nullptr && &scenario->faults[record->fault] == fault &&
             done <= review->measurement->traffic_end - QUIET_NS) {
-            return !has_write_come(review, NULL, done, NANOS_NEVER);
+            return !has_write_come(review, nullptr, done, NANOS_NEVER);
         }
     }
     return false;
@@ -118,7 +118,7 @@ const char *verdict_untried_writes(const struct review *review, const struct fau
         were_writes_spared(review, fault, false) || were_writes_spared(review, fault, true);
 
     if (!were_spared && !has_no_write_followed(review, fault)) {
-        return NULL;
+        return nullptr;
     }
     return arena_printf(review->arena,
                         "no write%s came %s fault '%s' %s, so nobody knows what becomes of "
@@ -144,13 +144,13 @@ const char *verdict_peak_without_writes(const struct review *review)
         if (traffic->changes[i].rate_micro < peak) {
             continue;
         }
-        if (has_write_come(review, NULL, from, to)) {
-            return NULL;
+        if (has_write_come(review, nullptr, from, to)) {
+            return nullptr;
         }
         untried += to - from;
     }
     return untried < QUIET_NS
-               ? NULL
+               ? nullptr
                : arena_printf(
                      review->arena,
                      "no write%s came at the peak of the load, so nobody knows what becomes of "

@@ -41,7 +41,7 @@ struct stray_packet {
 /* Room for one packet and its time. */
 struct letter {
     struct iovec part;
-    _Alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(struct timespec))];
+    alignas(struct cmsghdr) char control[CMSG_SPACE(sizeof(struct timespec))];
     unsigned char packet[PACKET_BYTES_MAX];
 };
 
@@ -62,7 +62,7 @@ struct packet_tap {
 static bool is_watched(const struct arrivals_settings *settings, uint16_t node)
 {
     if (settings->scenario->nodes[node].kind == NODE_CONTAINER) {
-        return settings->places->own[node].inner_addresses != NULL;
+        return settings->places->own[node].inner_addresses != nullptr;
     }
     bool is_on_loopback = settings->places->own[node].address >> 24 == IN_LOOPBACKNET;
     bool is_ipv6 = settings->places->own[node].address == SOCKET_PLACE_IPV6_LOOPBACK;
@@ -81,7 +81,7 @@ static bool is_on_loopback_alone(const struct packet_tap *tap)
 static bool is_at(const struct node_place *place, uint32_t address, uint16_t port)
 {
     const uint32_t *inner = place->inner_addresses;
-    if (inner == NULL) {
+    if (inner == nullptr) {
         /* A load balancer that is told "localhost" may come over IPv6. */
         return place->port == port &&
                (place->address == address ||
@@ -123,17 +123,17 @@ static uint16_t node_at(const struct packet_tap *tap, uint32_t address, uint16_t
 
 static void keep_stray(struct packet_tap *tap, const unsigned char *packet, size_t size, nanos at)
 {
-    if (memchr(tap->is_unplaced, true, tap->settings.scenario->node_count) == NULL ||
+    if (memchr(tap->is_unplaced, true, tap->settings.scenario->node_count) == nullptr ||
         tap->stray_bytes + size > STRAY_BYTES_MAX) {
         return;
     }
     struct stray_packet *stray = malloc(sizeof *stray + size);
-    if (stray == NULL) {
+    if (stray == nullptr) {
         return;
     }
     *stray = (struct stray_packet){.at = at, .size = size};
     memcpy(stray->bytes, packet, size);
-    *(tap->first_stray == NULL ? &tap->first_stray : &tap->last_stray->next) = stray;
+    *(tap->first_stray == nullptr ? &tap->first_stray : &tap->last_stray->next) = stray;
     tap->last_stray = stray;
     tap->stray_bytes += size;
 }
@@ -189,7 +189,7 @@ static nanos time_of(const struct msghdr *message, nanos now, nanos to_monotonic
 {
     const struct cmsghdr *told = CMSG_FIRSTHDR(message);
     struct timespec stamp;
-    if (told == NULL || told->cmsg_level != SOL_SOCKET || told->cmsg_type != SCM_TIMESTAMPNS) {
+    if (told == nullptr || told->cmsg_level != SOL_SOCKET || told->cmsg_type != SCM_TIMESTAMPNS) {
         return now;
     }
     memcpy(&stamp, CMSG_DATA(told), sizeof stamp);
@@ -207,7 +207,7 @@ static int receive(struct packet_tap *tap)
                                                    .msg_control = letter->control,
                                                    .msg_controllen = sizeof letter->control};
     }
-    return recvmmsg(tap->watch.fd, tap->messages, PACKETS_A_CALL, MSG_DONTWAIT, NULL);
+    return recvmmsg(tap->watch.fd, tap->messages, PACKETS_A_CALL, MSG_DONTWAIT, nullptr);
 }
 
 static void packets_ready(struct loop_watch *watch, unsigned events)
@@ -238,7 +238,7 @@ static int set_filter(const struct packet_tap *tap, int fd)
     for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
         const struct node_place *place = &settings->places->own[node];
         if (is_watched(settings, node)) {
-            ports[count++] = place->inner_addresses != NULL ? place->inner_port : place->port;
+            ports[count++] = place->inner_addresses != nullptr ? place->inner_port : place->port;
         }
     }
     return tcp_packets_filter(fd, ports, count, settings->arena);
@@ -288,7 +288,7 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
         watched += is_watched(settings, node);
     }
     if (watched == 0) {
-        return NULL;
+        return nullptr;
     }
     struct packet_tap *tap = ARENA_NEW(settings->arena, struct packet_tap);
     tap->settings = *settings;
@@ -310,17 +310,17 @@ struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
 
 struct packet_tap *packet_tap_free(struct packet_tap *tap)
 {
-    while (tap != NULL && tap->first_stray != NULL) {
+    while (tap != nullptr && tap->first_stray != nullptr) {
         struct stray_packet *stray = tap->first_stray;
         tap->first_stray = stray->next;
         free(stray);
     }
-    if (tap != NULL && tap->watch.fd >= 0) {
-        (void)loop_watch(tap->settings.loop, &tap->watch, 0, NULL);
+    if (tap != nullptr && tap->watch.fd >= 0) {
+        (void)loop_watch(tap->settings.loop, &tap->watch, 0, nullptr);
         close(tap->watch.fd);
         tap->watch.fd = -1;
     }
-    return NULL;
+    return nullptr;
 }
 
 void packet_tap_hide(struct packet_tap *tap, uint16_t node, bool hidden)
@@ -330,14 +330,14 @@ void packet_tap_hide(struct packet_tap *tap, uint16_t node, bool hidden)
 
 void packet_tap_await_address(struct packet_tap *tap, uint16_t node, bool is_awaited)
 {
-    if (tap == NULL) {
+    if (tap == nullptr) {
         return;
     }
     struct stray_packet *next = tap->first_stray;
     tap->is_unplaced[node] = is_awaited;
-    tap->first_stray = NULL;
+    tap->first_stray = nullptr;
     tap->stray_bytes = 0;
-    while (next != NULL) {
+    while (next != nullptr) {
         struct stray_packet *stray = next;
         next = stray->next;
         read_packet(tap, stray->bytes, stray->size, stray->at);

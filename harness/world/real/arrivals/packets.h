@@ -16,17 +16,17 @@ struct packet_tap;
    (CAP_NET_RAW). */
 bool packet_tap_is_allowed(void);
 
-/* NULL: there is no node whose packets are wanted and could be read. */
+/* nullptr: there is no node whose packets are wanted and could be read. */
 struct packet_tap *packet_tap_new(const struct arrivals_settings *settings,
                                   struct arrival_reader *reader);
-/* Accepts NULL, returns NULL. */
+/* Accepts nullptr, returns nullptr. */
 struct packet_tap *packet_tap_free(struct packet_tap *tap);
 
 /* Packets that a blackhole drops do not arrive: the node is hidden meanwhile. */
 void packet_tap_hide(struct packet_tap *tap, uint16_t node, bool hidden);
 
 /* A container serves before its engine tells at which address. While that is awaited, packets of no
-   known node are kept, to be read again once it is known. Accepts NULL. */
+   known node are kept, to be read again once it is known. Accepts nullptr. */
 void packet_tap_await_address(struct packet_tap *tap, uint16_t node, bool is_awaited);
 
 #endif

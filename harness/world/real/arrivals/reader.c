@@ -148,7 +148,7 @@ static struct open_request *open_request_of(struct arrival_reader *arrivals,
 {
     struct open_request **of_node = &arrivals->open[flow->node];
 
-    if (*of_node == NULL) {
+    if (*of_node == nullptr) {
         *of_node = ARENA_ARRAY(arrivals->settings.arena, struct open_request, UINT16_MAX + 1);
     }
     return &(*of_node)[flow->port];
@@ -209,6 +209,17 @@ void arrivals_rule_out(struct arrival_reader *arrivals, nanos from, nanos to)
     }
 }
 
+/* A write without a number is told if it looks like the traffic, or like one that had a number. */
+static void tell_unnumbered(struct arrival_reader *arrivals, uint16_t node, uint64_t form,
+                            bool is_like_traffic, nanos at)
+{
+    bool is_rewritten = arrivals->was_numbered[form & REQUEST_FORM_OUTLINE];
+
+    if ((is_like_traffic || is_rewritten) && arrivals->unnumbered++ < UNNUMBERED_MAX) {
+        tell(arrivals, node, REQUEST_NONE, form, false, at);
+    }
+}
+
 void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flow,
                          const char *bytes, size_t size, nanos at)
 {
@@ -238,8 +249,9 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
         if (run == arrivals->settings.run) {
             arrivals->any_number = has_number = true;
             arrivals->any_own_number |= is_nameless || !begins_request;
-            if (!has_come_before(arrivals, flow, size, form != REQUEST_FORM_UNKNOWN, request)) {
-                bool is_get = is_read && form != REQUEST_FORM_UNKNOWN;
+            bool has_head = form != REQUEST_FORM_UNKNOWN;
+            if (!has_come_before(arrivals, flow, size, has_head, request)) {
+                bool is_get = is_read && has_head;
                 open_request_of(arrivals, &flow)->is_get = is_get;
                 arrivals->was_numbered[form & REQUEST_FORM_OUTLINE] = true;
                 tell(arrivals, flow.node, request, form, is_get, at);
@@ -259,10 +271,8 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
         }
         open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
-    bool is_rewritten = !is_ours && arrivals->was_numbered[form & REQUEST_FORM_OUTLINE];
-    if ((is_nameless || is_rewritten) && !is_read && form != REQUEST_FORM_UNKNOWN &&
-        arrivals->unnumbered++ < UNNUMBERED_MAX) {
-        tell(arrivals, flow.node, REQUEST_NONE, form, false, at);
+    if (!is_ours && !is_read && form != REQUEST_FORM_UNKNOWN) {
+        tell_unnumbered(arrivals, flow.node, form, is_nameless, at);
     }
     flow.sequence += (uint32_t)size;
     keep_search(arrivals, &flow, &search);
@@ -277,7 +287,7 @@ void arrivals_read_answer(struct arrival_reader *arrivals, const struct packet_f
     const char *blank;
 
     /* An interim answer, such as 100 Continue, may share its packet with the final one. */
-    while (status / 100 == 1 && (blank = memmem(bytes, size, "\r\n\r\n", 4)) != NULL) {
+    while (status / 100 == 1 && (blank = memmem(bytes, size, "\r\n\r\n", 4)) != nullptr) {
         size -= (size_t)(blank + 4 - bytes);
         bytes = blank + 4;
         status = status_line_read(bytes, size);

@@ -11,7 +11,6 @@
 #include "world/network/node_places.h"
 #include "world/world.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct arrival_reader;

@@ -76,7 +76,7 @@ const uint16_t *real_tap_relays(struct real *real)
     const struct scenario *scenario = real->settings.scenario;
     uint16_t *tells = ARENA_ARRAY(real->settings.arena, uint16_t, scenario->node_count);
 
-    for (uint16_t node = 0; real->arrivals != NULL && node < scenario->node_count; node++) {
+    for (uint16_t node = 0; real->arrivals != nullptr && node < scenario->node_count; node++) {
         if (scenario->nodes[node].url.is_tls || scenario_client_is_seen(&scenario->client)) {
             continue;
         }

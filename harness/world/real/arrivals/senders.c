@@ -8,7 +8,7 @@ bool arrivals_is_our_question(const char *bytes, size_t size)
 {
     static const char ours[] = "\n" HTTP_CLIENT_MARK ":";
 
-    return memmem(bytes, size, ours, sizeof ours - 1) != NULL;
+    return memmem(bytes, size, ours, sizeof ours - 1) != nullptr;
 }
 
 /* Returns the place behind that text, if more bytes follow it from `at` on; else `at`. */
@@ -45,7 +45,7 @@ bool arrivals_is_health_check(const struct scenario *scenario, const char *prefi
 {
     const char *path = scenario->client.health_check.path;
     size_t begin = skip(bytes, size, strlen("GET "), prefix, strlen(prefix));
-    size_t end = path == NULL ? begin : skip(bytes, size, begin, path, strlen(path));
+    size_t end = path == nullptr ? begin : skip(bytes, size, begin, path, strlen(path));
 
     return end > begin && bytes[end] == ' ';
 }

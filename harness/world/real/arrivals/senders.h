@@ -4,7 +4,6 @@
 
 #include "scenario/scenario.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 bool arrivals_is_our_question(const char *bytes, size_t size);
