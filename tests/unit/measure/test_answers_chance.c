@@ -87,6 +87,21 @@ TEST(rows_are_found)
     assert_false(spread(100000 / 10, 5, 1, 1)); /* one alone, in the last moment */
 }
 
+/* A standby without data serves in each of three failovers, and the primary for a moment between
+   them. Where half of the answers were such before, that is chance. */
+TEST(rows_do_not_vouch_for_each_other)
+{
+    enum { BEFORE = 4, PERIOD = 12, COUNT = BEFORE + 3 * PERIOD };
+
+    memset(kinds, 0, sizeof kinds);
+    for (size_t row = BEFORE; row < COUNT; row += PERIOD) {
+        memset(kinds + row, OTHER, 10);
+    }
+    assert_true(is_odd(COUNT, BEFORE));
+    kinds[0] = kinds[2] = OTHER;
+    assert_false(is_odd(COUNT, BEFORE));
+}
+
 /* One of three nodes that take turns is wrong for a while. */
 TEST(heaps_are_found)
 {

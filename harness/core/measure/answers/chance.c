@@ -12,7 +12,8 @@
      taken as (1 + seen) / (10 + others), as if ten more answers had been seen and one of them been
      unusual (Laplace's rule of succession, with a guess for the time when nothing is known). That
      makes 1/50 * 2/51 * ... * 10/59 for each of the 36 places at which the row may begin: 1 in 1.7
-     billion.
+     billion. But so the rows of several failovers would vouch for each other. Hence ten in a row
+     are never chance, unless more than a tenth of the answers before the fault were unusual.
    - In a heap: how many are there among any 20, 40, 80 ... successive answers? If one of three
      nodes that take turns is wrong for 2 s, no two come in a row, and they are few in a long run,
      but 27 of 80 where 33 of 900 are.
@@ -39,7 +40,7 @@
 #define GUESSED_ANSWERS 10.0
 #define GUESSED_UNUSUAL 1.0
 
-enum { HEAP_LEAST = 20 };
+enum { HEAP_LEAST = 20, CERTAIN_ROW = 10, HONEST_ONE_IN = 10 };
 
 struct tally {
     const struct series *series;
@@ -113,6 +114,9 @@ static bool is_in_a_row(const struct tally *tally, double level)
     double seen = (double)(tally->found - row);
     double chance = (double)(tally->since - row + 1);
 
+    if (row >= CERTAIN_ROW && tally->before * HONEST_ONE_IN <= tally->series->before) {
+        return true;
+    }
     for (size_t i = 0; i < row && chance > 0; i++) {
         chance *= (GUESSED_UNUSUAL + seen + (double)i) / (GUESSED_ANSWERS + others + (double)i);
     }
@@ -173,7 +177,7 @@ bool measure_answers_have_returned(const struct series *series, uint32_t kinds, 
    lasts. So here it is assumed that a sound server has at most one in ten. */
 bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level)
 {
-    enum { BEFORE_MIN = 15, HONEST_ONE_IN = 10, ENDLESS = 1000 };
+    enum { BEFORE_MIN = 15, ENDLESS = 1000 };
     struct tally tally = count_kinds(series, kinds);
 
     return series->before >= BEFORE_MIN && tally.before == 0 && tally.found > 1 &&

@@ -8,7 +8,7 @@
    are dealt out among them by chance. That is asked of the time before the first fault, when all of
    them were well. It may be too short to tell, so refusals are compared once more in the time
    since. And a node that has nothing at all, or media types of its own, is looked for in all
-   entries together. */
+   entries together; one that lacks a single path, in that entry over the whole run. */
 #include "core/measure/answers/kinds.h"
 
 #include "base/text.h"
@@ -103,22 +103,21 @@ static uint32_t deal_since_content(const struct measure_state *m, const struct e
     return kinds;
 }
 
-uint32_t measure_answers_find_empty_node(const struct measure_state *m,
-                                         const struct entry_answers *entries,
-                                         struct answer_change *ret)
+/* Looks at the entries from `first` to before `end` together. */
+static uint32_t find_empty_among(const struct measure_state *m, const struct entry_answers *entries,
+                                 size_t first, size_t end, double level, struct answer_change *ret)
 {
     size_t nodes = m->scenario->node_count;
-    size_t mixes = m->scenario->traffic.request_count;
     struct hand *hands = ARENA_ARRAY(m->scratch, struct hand, nodes + 1);
     size_t node = 0;
     uint32_t found = 0;
 
-    for (size_t mix = 0; mix < mixes; mix++) {
+    for (size_t mix = first; mix < end; mix++) {
         (void)deal_since_content(m, &entries[mix], nodes, hands);
     }
     while (node < nodes &&
            !(hands[node].answers >= QUIET_REQUESTS && hands[node].unusual == hands[node].answers &&
-             is_odd(&hands[node], &hands[nodes], FALSE_DOUBT_LEVEL / 100))) {
+             is_odd(&hands[node], &hands[nodes], level))) {
         node++;
     }
     if (node == nodes) {
@@ -127,7 +126,7 @@ uint32_t measure_answers_find_empty_node(const struct measure_state *m,
     *ret = (struct answer_change){.only_node = m->scenario->nodes[node].name,
                                   .count = hands[node].answers,
                                   .answers = hands[node].answers};
-    for (size_t mix = 0; mix < mixes; mix++) {
+    for (size_t mix = first; mix < end; mix++) {
         uint32_t kinds = deal_since_content(m, &entries[mix], node, hands) &
                          ~(UINT32_C(1) << entries[mix].usual);
         ret->others += kinds != 0 && found != 0;
@@ -135,6 +134,21 @@ uint32_t measure_answers_find_empty_node(const struct measure_state *m,
             found = kinds;
             ret->mix = (uint16_t)mix;
         }
+    }
+    return found;
+}
+
+/* An entry by itself needs no share of the level: with a tenth of honest refusals, ten of ten are
+   such once in ten billion runs. */
+uint32_t measure_answers_find_empty_node(const struct measure_state *m,
+                                         const struct entry_answers *entries,
+                                         struct answer_change *ret)
+{
+    size_t mixes = m->scenario->traffic.request_count;
+    uint32_t found = find_empty_among(m, entries, 0, mixes, FALSE_DOUBT_LEVEL / 100, ret);
+
+    for (size_t mix = 0; mix < mixes && found == 0; mix++) {
+        found = find_empty_among(m, entries, mix, mix + 1, FALSE_DOUBT_LEVEL, ret);
     }
     return found;
 }
