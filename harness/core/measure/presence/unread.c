@@ -48,8 +48,26 @@ static struct interval time_of_request(const struct measure_state *m, const stru
                              nanos_min(m->replies[request->request.request].ended, now)};
 }
 
+/* A node that has just taken over is told by the silence of the others. Requests that came to no
+   node, as those that still wait for a dead one, tell nothing. */
+static bool has_just_taken_over(const struct measure_state *m, uint16_t node, size_t made,
+                                nanos now)
+{
+    for (size_t i = made; i > 0; i--) {
+        const struct interval time =
+            time_of_request(m, m->events[EVENT_REQUEST].events[i - 1], now);
+        if (may_have_come_elsewhere(m, node, time)) {
+            return false;
+        }
+        if (may_have_come(m, node, time)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Can it have got no more than half of its share of the last requests, and of those of the last
-   second? A node that has just taken over is told by the silence of the others. */
+   second? */
 static bool is_called_rarely(const struct measure_state *m, uint16_t node, size_t made, nanos now)
 {
     const struct event *const *requests = m->events[EVENT_REQUEST].events;
@@ -64,8 +82,7 @@ static bool is_called_rarely(const struct measure_state *m, uint16_t node, size_
         count++;
         maybe_there += may_have_come(m, node, time_of_request(m, requests[i - 1], now));
     }
-    return 2 * nodes * maybe_there <= count &&
-           may_have_come_elsewhere(m, node, time_of_request(m, requests[made - 1], now));
+    return 2 * nodes * maybe_there <= count && !has_just_taken_over(m, node, made, now);
 }
 
 bool measure_presence_calls_went_elsewhere(const struct measure_state *m, uint16_t node,
