@@ -10,6 +10,23 @@
 
 #define PROTOCOL_VERSION 1
 
+/* JSON may hold U+2028 and U+2029 as they are, but the readline of Node ends a line at them. */
+static const char *escape_separators(struct arena *arena, const char *json)
+{
+    char *escaped = arena_alloc(arena, 2 * strlen(json) + 1);
+    char *next = escaped;
+
+    while (*json != '\0') {
+        if (strncmp(json, "\u2028", 3) == 0 || strncmp(json, "\u2029", 3) == 0) {
+            next = stpcpy(next, json[2] == "\u2028"[2] ? "\\u2028" : "\\u2029");
+            json += 3;
+        } else {
+            *next++ = *json++;
+        }
+    }
+    return escaped;
+}
+
 /* A JSON string, quotes included, in the arena. */
 static const char *quoted(struct arena *arena, const char *string)
 {
@@ -19,7 +36,7 @@ static const char *quoted(struct arena *arena, const char *string)
     char *text = arena_alloc(arena, length + 1);
     (void)json_dumpb(value, text, length, JSON_ENCODE_ANY);
     json_decref(value);
-    return text;
+    return escape_separators(arena, text);
 }
 
 const char *exec_protocol_start(struct arena *arena, const struct scenario *scenario,
@@ -35,7 +52,7 @@ const char *exec_protocol_start(struct arena *arena, const struct scenario *scen
     /* The options as they are: numbers as the scenario spells them. */
     const char *line =
         arena_printf(arena, "{\"op\":\"start\",\"protocol\":%d,\"nodes\":%s,\"options\":%s}\n",
-                     PROTOCOL_VERSION, text, options);
+                     PROTOCOL_VERSION, text, escape_separators(arena, options));
     free(text);
     json_decref(nodes);
     return line;

@@ -291,6 +291,21 @@ TEST(start_is_written)
     arena_done(&arena);
 }
 
+TEST(no_order_holds_what_node_takes_for_the_end_of_a_line)
+{
+    struct arena arena;
+    char bytes[256] = "";
+    const struct scenario scenario = {};
+    const struct traffic_request request = {.path = "/", .body = "\u2028\u2027\u2029"};
+    arena_init(&arena, 0);
+    assert_non_null(strstr(exec_protocol_start(&arena, &scenario, nullptr, "[\"\u2029\"]"),
+                           "\"options\":[\"\\u2029\"]}"));
+    struct http_client_body cut = exec_protocol_request(&arena, &request, 0);
+    (void)http_client_body_write(&cut, 1, bytes);
+    assert_non_null(strstr(bytes, "\"body\":\"\\u2028\u2027\\u2029\""));
+    arena_done(&arena);
+}
+
 TEST(orders_are_written)
 {
     struct arena arena;
