@@ -72,7 +72,18 @@ static bool has_refused(const struct door *door)
     return door->before != nullptr && !door->before->asked.right;
 }
 
-/* Returns the share of callers who failed between two questions as the last did. */
+static bool had_open_connection(const struct measure_state *m, size_t record)
+{
+    for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
+        if (m->attempts[id].reused) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the share of callers who failed between two questions as the last did. Those who found
+   all connections busy are newcomers themselves, and explain nothing unless one of them got in. */
 static double share_failing_alike(const struct measure_state *m, nanos from,
                                   const struct event *last)
 {
@@ -81,6 +92,8 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
     bool is_answer = last->asked.outcome == OUTCOME_ANSWER;
     double alike = 1;
     double all = 1;
+    double new_alike = 0;
+    bool has_one_got_in = false;
 
     for (size_t i = COUNT_UP_TO(m->ret->requests, m->ret->request_count, due, from);
          i < m->ret->request_count && m->ret->requests[i].due < last->at; i++) {
@@ -93,9 +106,13 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
             continue;
         }
         all++;
-        alike += has_suffered(traffic, record, mishap_of(last->asked.outcome));
+        bool is_alike = has_suffered(traffic, record, mishap_of(last->asked.outcome));
+        bool is_new = !had_open_connection(m, i);
+        alike += is_alike;
+        new_alike += is_alike && is_new;
+        has_one_got_in |= is_new && !record->failed;
     }
-    return alike / all;
+    return (has_one_got_in ? alike : alike - new_alike) / all;
 }
 
 /* Where some callers fail, some questions do, but not all for long. Returns when the row ends that

@@ -176,6 +176,7 @@ static void read_attempts(struct measure_state *m)
             m->attempts[id].outcome = event->attempt_end.outcome;
             m->attempts[id].status = event->attempt_end.status;
             m->attempts[id].sent = event->attempt_end.sent;
+            m->attempts[id].reused = event->attempt_end.reused;
             m->attempts[id].body_hash = event->attempt_end.body_hash;
             m->attempts[id].has_hash = event->attempt_end.outcome == OUTCOME_ANSWER;
         }

@@ -1,0 +1,10 @@
+# A deploy closes the port for 2.1 s and slows the server, so that some callers need a new connection and fail.
+# Right: inconclusive.
+name: newcomers-refused-like-those-who-find-no-idle-connection
+duration: 5s
+nodes: [{name: a, command: [../moody, $(address), $(port), conf=$(dir)/a, delay=0.1]}]
+client: {profile: none}
+traffic: {rate: 100/s, slow: 400ms, requests: [{path: /items}]}
+faults:
+  - {at: 1500ms, run: [../sway, a, listen=no, delay=0.17, --, sleep, "2.1", --, a], settle: 1s, inside: true}
+expect: {failed_requests: at most 110, downtime: < 3s}
