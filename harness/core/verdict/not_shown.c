@@ -102,21 +102,28 @@ static bool hears_of_cancels(const struct journal *journal)
     return false;
 }
 
-/* Has the client failed or repeated a request that this fault met? */
-static bool lost_patience(const struct measurement *measurement, const struct fault_record *fault)
+/* Has the client failed or repeated requests that this fault met, which were due so far apart? */
+static bool lost_patience(const struct measurement *measurement, const struct fault_record *fault,
+                          nanos apart)
 {
+    nanos first = NANOS_NEVER;
+
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *request = &measurement->requests[i];
         if (request->due < fault->cleared && request->ended > fault->applied &&
             (request->failed || request->attempts > 1)) {
-            return true;
+            first = nanos_min(first, request->due);
+            if (request->due - first >= apart) {
+                return true;
+            }
         }
     }
     return false;
 }
 
 /* Whether a client doubles writes when it has waited long enough shows only if it has. The faults
-   of a scenario are made for the limits that it passes as options. */
+   of a scenario are made for the limits that it passes as options. A client that leaves a slow
+   node for its health checks moves the requests under way, however patient it is with each. */
 static const char *why_too_patient(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -127,7 +134,8 @@ static const char *why_too_patient(const struct review *review)
         const struct fault *fault = &scenario->faults[record->fault];
         bool is_wait = fault->kind == FAULT_PAUSE || fault->kind == FAULT_SLOW;
         if (is_wait && record->met_request) {
-            return lost_patience(review->measurement, record)
+            return lost_patience(review->measurement, record,
+                                 fault->kind == FAULT_SLOW ? fault->parameters.by : 0)
                        ? nullptr
                        : arena_printf(review->arena,
                                       "the client sat out '%s': it would have to give up or hedge "
