@@ -113,5 +113,6 @@ step_clock() {
     local compiler
     read -r -a compiler <<<"${CC:-$("$root/tools/compiler")}"
     export stepped_clock=$BATS_FILE_TMPDIR/stepped_clock.so
-    "${compiler[@]}" -std=c23 -O2 -shared -fPIC -o "$stepped_clock" "$root/tests/tools/stepped_clock.c"
+    "${compiler[@]}" -std=c23 -D_GNU_SOURCE -O2 -shared -fPIC -o "$stepped_clock" \
+        "$root/tests/tools/stepped_clock.c"
 }
