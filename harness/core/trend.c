@@ -64,7 +64,8 @@ static bool is_over(const struct trend_point *points, size_t count, nanos growth
     }
     double expected = (double)growth * (double)(last->at - from->at) / NANOS_PER_S;
 
-    return only_falls || 2 * higher >= count || (double)(highest - lowest) * UNEVENNESS < expected;
+    return only_falls || 2 * higher >= count ||
+           (double)(highest - lowest) * (double)UNEVENNESS < expected;
 }
 
 nanos trend_growth(const struct trend_point *points, size_t count)

@@ -120,8 +120,9 @@ static bool is_usual(const struct measure_state *m, const struct recurrence *rec
     double past = (double)m->ret->first_fault + (double)m->scenario->warmup;
     double since = (double)m->ret->traffic_end - (double)m->ret->settled_early;
 
-    return recurrence->before > 0 && (double)recurrence->count * past <=
-                                         UNUSUAL_FACTOR * (double)(recurrence->before + 1) * since;
+    return recurrence->before > 0 &&
+           (double)recurrence->count * past <=
+               (double)(UNUSUAL_FACTOR * (recurrence->before + 1)) * since;
 }
 
 bool measure_recurrence_goes_on(const struct measure_state *m, const struct recurrence *recurrence)

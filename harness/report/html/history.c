@@ -39,7 +39,7 @@ static double x_of(const struct chart *chart, size_t index)
     size_t steps = chart->series->count - chart->first - 1;
     double part = steps == 0 ? 0.5 : (double)(index - chart->first) / (double)steps;
 
-    return LEFT + part * (WIDTH - LEFT - RIGHT);
+    return (double)LEFT + part * (WIDTH - LEFT - RIGHT);
 }
 
 /* Never is at the very top, above every number. */
@@ -188,7 +188,7 @@ static void put_scale(const struct chart *chart)
         put_level(chart, limit, "--fail", true);
     }
     if (top.value > 0) {
-        double apart = limited ? y_of(chart, top) - y_of(chart, limit) : HEIGHT;
+        double apart = limited ? y_of(chart, top) - y_of(chart, limit) : (double)HEIGHT;
         put_level(chart, top, "--line", apart > TEXT_APART || apart < -TEXT_APART);
     }
     put_day(chart, chart->first, 0, "start");

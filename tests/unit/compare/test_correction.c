@@ -34,7 +34,7 @@ TEST(many_figures_make_each_harder)
     questions[0].head = around(1150, 40, 12);
     total = compare_questions(questions, answers, 1);
     assert_int_equal(answers[0].outcome, COMPARE_WORSE);
-    assert_true(answers[0].p > 0.05 / MANY);
+    assert_true(answers[0].p > 0.05 / (double)MANY);
     total = compare_questions(questions, answers, MANY);
     assert_int_equal(answers[0].outcome, COMPARE_SAME);
     assert_int_equal(total.family, MANY);
