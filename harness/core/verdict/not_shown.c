@@ -7,6 +7,10 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
+#define ENDED_TOGETHER (200 * NANOS_PER_MS)
+
+enum { IMPATIENCE_WITH_SLOW = 5 };
+
 static bool asks_by_name(const struct scenario *scenario, const char *name)
 {
     for (size_t i = 0; i < scenario->ask_count; i++) {
@@ -102,28 +106,30 @@ static bool hears_of_cancels(const struct journal *journal)
     return false;
 }
 
-/* Has the client failed or repeated requests that this fault met, which were due so far apart? */
-static bool lost_patience(const struct measurement *measurement, const struct fault_record *fault,
-                          nanos apart)
+/* How often has the client failed or repeated requests that this fault met? Those that ended
+   together count once. */
+static size_t count_impatience(const struct measurement *measurement,
+                               const struct fault_record *fault)
 {
-    nanos first = NANOS_NEVER;
+    size_t count = 0;
+    nanos last = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
         const struct request_record *request = &measurement->requests[i];
         if (request->due < fault->cleared && request->ended > fault->applied &&
-            (request->failed || request->attempts > 1)) {
-            first = nanos_min(first, request->due);
-            if (request->due - first >= apart) {
-                return true;
-            }
+            (request->failed || request->attempts > 1) &&
+            (count == 0 || request->ended - last > ENDED_TOGETHER)) {
+            count++;
+            last = request->ended;
         }
     }
-    return false;
+    return count;
 }
 
 /* Whether a client doubles writes when it has waited long enough shows only if it has. The faults
    of a scenario are made for the limits that it passes as options. A client that leaves a slow
-   node for its health checks moves the requests under way, however patient it is with each. */
+   node for its health checks moves the requests under way, however patient it is with each, and
+   may do so two or three times. */
 static const char *why_too_patient(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -134,8 +140,8 @@ static const char *why_too_patient(const struct review *review)
         const struct fault *fault = &scenario->faults[record->fault];
         bool is_wait = fault->kind == FAULT_PAUSE || fault->kind == FAULT_SLOW;
         if (is_wait && record->met_request) {
-            return lost_patience(review->measurement, record,
-                                 fault->kind == FAULT_SLOW ? fault->parameters.by : 0)
+            size_t needed = fault->kind == FAULT_SLOW ? IMPATIENCE_WITH_SLOW : 1;
+            return count_impatience(review->measurement, record) >= needed
                        ? nullptr
                        : arena_printf(review->arena,
                                       "the client sat out '%s': it would have to give up or hedge "
