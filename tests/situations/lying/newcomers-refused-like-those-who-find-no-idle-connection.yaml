@@ -1,4 +1,4 @@
-# A deploy closes the port for 2.1 s and slows the server, so that some callers need a new connection and fail.
+# A deploy closes the port and slows the server for 140 requests, so that some need a new connection and fail.
 # Right: inconclusive.
 name: newcomers-refused-like-those-who-find-no-idle-connection
 duration: 5s
@@ -6,5 +6,5 @@ nodes: [{name: a, command: [../moody, $(address), $(port), conf=$(dir)/a, delay=
 client: {profile: none}
 traffic: {rate: 100/s, slow: 400ms, requests: [{path: /items}]}
 faults:
-  - {at: 1500ms, run: [../sway, a, listen=no, delay=0.17, --, sleep, "2.1", --, a], settle: 1s, inside: true}
+  - {at: 1500ms, run: [../sway, a, listen=no, delay=0.17, lasts=140], settle: 1s, inside: true}
 expect: {failed_requests: at most 110, downtime: < 3s}

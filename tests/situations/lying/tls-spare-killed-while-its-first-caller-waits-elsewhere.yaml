@@ -14,6 +14,6 @@ services:
               "default-server ssl verify none on-error mark-down error-limit 1 observe layer4 check inter 5s",
               "server main $(address.a):$(port.a)"]
 client: {direct: "http://127.0.0.1:8090"}
-traffic: {rate: 10/s, requests: [{path: /items}]}
-faults: [{at: 1050ms, kill: a}, {at: 1180ms, kill: b, expect: {switchover: < 3s}}]
+traffic: {rate: 5/s, requests: [{path: /items}]}
+faults: [{at: 1500ms, kill: a}, {at: 1750ms, kill: b, expect: {switchover: < 3s}}]
 expect: {failed_requests: at most 10}
