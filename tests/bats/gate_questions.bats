@@ -88,7 +88,7 @@ has_missed() {
 @test "gate: a client that sits a fault out has not shown what it does afterwards" {
     local name patient='client={attempt_timeout: 10s, request_deadline: 40s, health_check: none}'
     # A busy machine keeps callers waiting, too. The fault has to stand out against that.
-    # The reads that it moves when it leaves the node for its health were not hedged.
+    # It ejects the unhealthy node and repeats the reads under way, which must not pass for hedges.
     with_bug M22 hedge-spares-writes client.hedge.after=3s client.attempt_timeout=5s \
         'faults=[{at: 1s, for: 4s, slow: primary, by: 700ms, ratio: 10%}, {at: 2s, unhealthy: primary}]'
     with_bug M22 post-at-most-once "$patient"

@@ -72,7 +72,7 @@ static bool has_refused(const struct door *door)
     return door->before != nullptr && !door->before->asked.right;
 }
 
-static bool had_open_connection(const struct measure_state *m, size_t record)
+static bool reused_a_connection(const struct measure_state *m, size_t record)
 {
     for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
         if (m->attempts[id].reused) {
@@ -82,8 +82,8 @@ static bool had_open_connection(const struct measure_state *m, size_t record)
     return false;
 }
 
-/* Returns the share of callers who failed between two questions as the last did. Those who found
-   all connections busy are newcomers themselves, and explain nothing unless one of them got in. */
+/* Returns the share of callers who failed between two questions as the last did. While no new
+   connection gets through, failures on new connections are left out: they show a closed port. */
 static double share_failing_alike(const struct measure_state *m, nanos from,
                                   const struct event *last)
 {
@@ -93,7 +93,7 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
     double alike = 1;
     double all = 1;
     double new_alike = 0;
-    bool has_one_got_in = false;
+    bool did_new_get_in = false;
 
     for (size_t i = COUNT_UP_TO(m->ret->requests, m->ret->request_count, due, from);
          i < m->ret->request_count && m->ret->requests[i].due < last->at; i++) {
@@ -107,12 +107,12 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
         }
         all++;
         bool is_alike = has_suffered(traffic, record, mishap_of(last->asked.outcome));
-        bool is_new = !had_open_connection(m, i);
+        bool is_new = !reused_a_connection(m, i);
         alike += is_alike;
         new_alike += is_alike && is_new;
-        has_one_got_in |= is_new && !record->failed;
+        did_new_get_in |= is_new && !record->failed;
     }
-    return (has_one_got_in ? alike : alike - new_alike) / all;
+    return (did_new_get_in ? alike : alike - new_alike) / all;
 }
 
 /* Where some callers fail, some questions do, but not all for long. Returns when the row ends that

@@ -86,7 +86,7 @@ struct attempt {
     bool known;      /* false: no attempt has this id */
     bool has_hash;   /* body_hash is that of the answer as it came to the client */
     bool sent;       /* the request may have reached the node; of built-in clients only */
-    bool reused;     /* its connection had carried an attempt before; likewise */
+    bool reused;     /* its connection had carried an attempt before; of built-in clients only */
     bool cut;        /* its node did not send the whole answer */
 };
 

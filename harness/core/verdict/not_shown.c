@@ -7,9 +7,10 @@
 #include "base/text.h"
 #include "core/verdict/parts.h"
 
-#define ENDED_TOGETHER (200 * NANOS_PER_MS)
-
-enum { IMPATIENCE_WITH_SLOW = 5 };
+/* A client that ejects a node repeats all requests under way at once, without having hedged any.
+   It may eject a slow node two or three times, so it takes more occasions than that. */
+#define ONE_OCCASION (200 * NANOS_PER_MS)
+enum { SLOW_OCCASIONS_MIN = 5 };
 
 static bool asks_by_name(const struct scenario *scenario, const char *name)
 {
@@ -106,8 +107,7 @@ static bool hears_of_cancels(const struct journal *journal)
     return false;
 }
 
-/* How often has the client failed or repeated requests that this fault met? Those that ended
-   together count once. */
+/* On how many occasions has the client failed or repeated requests that this fault met? */
 static size_t count_impatience(const struct measurement *measurement,
                                const struct fault_record *fault)
 {
@@ -118,7 +118,7 @@ static size_t count_impatience(const struct measurement *measurement,
         const struct request_record *request = &measurement->requests[i];
         if (request->due < fault->cleared && request->ended > fault->applied &&
             (request->failed || request->attempts > 1) &&
-            (count == 0 || request->ended - last > ENDED_TOGETHER)) {
+            (count == 0 || request->ended - last > ONE_OCCASION)) {
             count++;
             last = request->ended;
         }
@@ -127,9 +127,7 @@ static size_t count_impatience(const struct measurement *measurement,
 }
 
 /* Whether a client doubles writes when it has waited long enough shows only if it has. The faults
-   of a scenario are made for the limits that it passes as options. A client that leaves a slow
-   node for its health checks moves the requests under way, however patient it is with each, and
-   may do so two or three times. */
+   of a scenario are made for the limits that it passes as options. */
 static const char *why_too_patient(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -140,7 +138,7 @@ static const char *why_too_patient(const struct review *review)
         const struct fault *fault = &scenario->faults[record->fault];
         bool is_wait = fault->kind == FAULT_PAUSE || fault->kind == FAULT_SLOW;
         if (is_wait && record->met_request) {
-            size_t needed = fault->kind == FAULT_SLOW ? IMPATIENCE_WITH_SLOW : 1;
+            size_t needed = fault->kind == FAULT_SLOW ? SLOW_OCCASIONS_MIN : 1;
             return count_impatience(review->measurement, record) >= needed
                        ? nullptr
                        : arena_printf(review->arena,

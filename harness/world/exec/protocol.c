@@ -10,15 +10,19 @@
 
 #define PROTOCOL_VERSION 1
 
-/* JSON may hold U+2028 and U+2029 as they are, but the readline of Node ends a line at them. */
+/* Node's readline ends a line at U+2028 and U+2029, which JSON allows unescaped. JSON_ENSURE_ASCII
+   would change all other non-ASCII text too, and the options do not pass through Jansson. */
 static const char *escape_separators(struct arena *arena, const char *json)
 {
     char *escaped = arena_alloc(arena, 2 * strlen(json) + 1);
     char *next = escaped;
 
     while (*json != '\0') {
-        if (strncmp(json, "\u2028", 3) == 0 || strncmp(json, "\u2029", 3) == 0) {
-            next = stpcpy(next, json[2] == "\u2028"[2] ? "\\u2028" : "\\u2029");
+        if (strncmp(json, "\u2028", 3) == 0) {
+            next = stpcpy(next, "\\u2028");
+            json += 3;
+        } else if (strncmp(json, "\u2029", 3) == 0) {
+            next = stpcpy(next, "\\u2029");
             json += 3;
         } else {
             *next++ = *json++;
