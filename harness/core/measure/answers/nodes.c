@@ -138,6 +138,42 @@ static uint32_t find_empty_among(const struct measure_state *m, const struct ent
     return found;
 }
 
+/* A list that is empty at the start is so at every node. So if the others only ever gave content,
+   all answers of this one count, provided that one of them came after such content. */
+static uint32_t find_only_one_to_lack(const struct measure_state *m,
+                                      const struct entry_answers *entry, size_t one,
+                                      struct answer_change *ret)
+{
+    bool had_content = false;
+    bool lacked_since = false;
+    uint32_t kinds = 0;
+    size_t count = 0;
+
+    for (size_t i = 0; i < entry->ends.count; i++) {
+        uint16_t node = m->servers[entry->ends.events[i]->request_end.request];
+        if (node >= m->scenario->node_count) {
+            continue;
+        }
+        if (has_content(&entry->kinds[entry->numbers[i]]) == (node == one)) {
+            return 0;
+        }
+        had_content |= node != one;
+        if (node == one) {
+            lacked_since = had_content;
+            kinds |= UINT32_C(1) << entry->numbers[i];
+            count++;
+        }
+    }
+    if (!lacked_since || count < QUIET_REQUESTS) {
+        return 0;
+    }
+    *ret = (struct answer_change){.mix = m->replies[entry->ends.events[0]->request_end.request].mix,
+                                  .only_node = m->scenario->nodes[one].name,
+                                  .count = count,
+                                  .answers = count};
+    return kinds;
+}
+
 /* An entry by itself needs no share of the level: with a tenth of honest refusals, ten of ten are
    such once in ten billion runs. */
 uint32_t measure_answers_find_empty_node(const struct measure_state *m,
@@ -149,6 +185,9 @@ uint32_t measure_answers_find_empty_node(const struct measure_state *m,
 
     for (size_t mix = 0; mix < mixes && found == 0; mix++) {
         found = find_empty_among(m, entries, mix, mix + 1, FALSE_DOUBT_LEVEL, ret);
+        for (size_t node = 0; node < m->scenario->node_count && found == 0; node++) {
+            found = find_only_one_to_lack(m, &entries[mix], node, ret);
+        }
     }
     return found;
 }
