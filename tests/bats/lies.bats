@@ -32,6 +32,18 @@ has_note() { # has_note REPORT WORDS
     done
 }
 
+@test "lies: a path that one node lacks is found, however rarely the other is asked for it" {
+    run -3 bascule simulate --seed 1 --seeds 1000 "$situations/lying/status-one-path-missing-at-one-of-two-nodes.yaml"
+    [[ $output == *"1000 seeds, all inconclusive"* ]]
+}
+
+@test "lies: a rare read that the standby fails is doubted, or named by the pass" {
+    run -3 bascule simulate --seed 1 --seeds 300 \
+        "$situations/lying/status-of-a-rare-read-fails-once-and-is-never-asked-again.yaml"
+    [[ $output =~ ([0-9]+)" passed; "([0-9]+)" with a note" ]]
+    [ "${BASH_REMATCH[1]}" -eq "${BASH_REMATCH[2]}" ]
+}
+
 @test "lies: deploys that did nothing, since their undo does not, make no median" {
     scenario deploys <<YAML
 repeat: 3

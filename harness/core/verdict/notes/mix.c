@@ -48,6 +48,34 @@ static void note_untried_entries(struct arena *arena, struct run_result *run)
     }
 }
 
+/* A rare entry may fail in a failover and never be asked again. */
+static void note_failed_last(struct arena *arena, struct run_result *run)
+{
+    const struct measurement *measurement = &run->measurement;
+    const struct traffic *traffic = &run->scenario->traffic;
+    bool *came_later = ARENA_ARRAY(arena, bool, traffic->request_count);
+    size_t served_later = 0;
+
+    for (size_t i = measurement->request_count; i > 0; i--) {
+        const struct request_record *record = &measurement->requests[i - 1];
+        if (record->mix >= traffic->request_count) {
+            continue;
+        }
+        if (record->failed && record->disturbed && served_later >= QUIET_REQUESTS &&
+            !came_later[record->mix]) {
+            const struct traffic_request *entry = &traffic->requests[record->mix];
+            reason_list_add(&run->notes, arena, REASONS, "mix",
+                            arena_printf(arena,
+                                         "the last %s %s failed, so nobody saw it work again; "
+                                         "raise its 'weight', or lengthen 'duration'",
+                                         http_method_word(entry->method), entry->path));
+            return;
+        }
+        came_later[record->mix] = true;
+        served_later += record->success;
+    }
+}
+
 /* A version may be wrong for one kind of request alone, or for streams. */
 static void note_untried_version(struct arena *arena, struct run_result *run)
 {
@@ -97,6 +125,7 @@ void verdict_note_untried_mix(struct arena *arena, struct run_result *run)
 {
     if (run->scenario->traffic.request_count > 1) {
         note_untried_entries(arena, run);
+        note_failed_last(arena, run);
         note_bypassed_entry(arena, run);
     }
     note_untried_version(arena, run);

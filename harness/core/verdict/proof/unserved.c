@@ -36,6 +36,26 @@ static bool tells_nothing(const struct review *review, const struct request_reco
            !was_unserved(&review->scenario->traffic, record, how);
 }
 
+/* Did nobody else go unserved since a fault last came or went, and had as many callers been served
+   by then as there are nodes? Such a failure is not one of the failover, but of what came of it. */
+static bool has_failed_alone(const struct review *review, nanos changed, enum unserved how,
+                             const struct request_record *failed)
+{
+    const struct measurement *measurement = review->measurement;
+    size_t served = 0;
+
+    for (size_t i = measure_requests_first_due(measurement, changed);
+         i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        if (record->mix != failed->mix && !record->answered_4xx &&
+            was_unserved(&review->scenario->traffic, record, how)) {
+            return false;
+        }
+        served += record->success && record->ended <= failed->due;
+    }
+    return served >= review->scenario->node_count;
+}
+
 /* Callers may be too rare for a row of five. Has none of the group, whose last request went
    unserved, been served since all settled? A 4xx may be chance, and so may one failure among
    those of others. */
@@ -62,7 +82,8 @@ static bool is_unserved_since(const struct review *review, nanos settled, size_t
     }
     if (own == 0) { /* Then nobody has seen that writes, or any requests, work again. */
         bool is_missed = verdict_is_group_of_writes(traffic, group) ||
-                         last == &measurement->requests[measurement->request_count - 1];
+                         last == &measurement->requests[measurement->request_count - 1] ||
+                         has_failed_alone(review, settled - QUIET_NS, how, last);
         return is_missed && settled <= measurement->traffic_end && last->failed &&
                last->ended >= measurement->first_fault;
     }
