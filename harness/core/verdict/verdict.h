@@ -54,7 +54,7 @@ struct expectation_result {
 
 /* Which requests were executed, and then got the error of a fault with `after_commit`? */
 struct spoiled_commits {
-    bool any_read, any_write;
+    bool any_read, any_write; /* a write that may be repeated counts as a read */
 };
 
 struct run_result {

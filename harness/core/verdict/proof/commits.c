@@ -1,17 +1,48 @@
-/* Did a write meet each fault with `after_commit`? A read may meet it first and send the client
-   away, and then `duplicates: 0` has tried nothing. Which request comes first is chance, so of
-   several runs one is enough. Only the logs of stubs tell. */
+/* Did a write meet each fault with `after_commit`? A read, or a write that may be repeated, may
+   meet it first and send the client away, and then `duplicates: 0` has tried nothing. Which request
+   comes first is chance, so of several runs one is enough. Only the logs of stubs tell. */
 #include "core/verdict/proof/proof.h"
+
+/* The writes that `duplicates` does not count, by request number. */
+struct repeatable {
+    bool *is_so;
+    size_t count;
+};
+
+/* Where all writes may be repeated, other rules say what that proves. */
+static struct repeatable find_repeatable(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct traffic *traffic = &review->scenario->traffic;
+    size_t records = measure_has_single_writes(traffic) ? measurement->request_count : 0;
+    struct repeatable found = {.count = 0};
+
+    for (size_t i = 0; i < records; i++) {
+        size_t needed = (size_t)measurement->requests[i].request + 1;
+        found.count = needed > found.count ? needed : found.count;
+    }
+    found.is_so = ARENA_ARRAY(review->arena, bool, found.count + 1);
+    for (size_t i = 0; i < records; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        found.is_so[record->request] =
+            record->mix < traffic->request_count && traffic->requests[record->mix].idempotent;
+    }
+    return found;
+}
 
 static void add_spoiled(const struct review *review, const struct fault_record *record,
                         struct spoiled_commits *spoiled)
 {
+    const struct repeatable repeatable = find_repeatable(review);
+
     for (size_t i = 0; i < review->journal->count; i++) {
         const struct event *event = journal_at(review->journal, i);
         if (event->kind == EVENT_EXECUTED && event->executed.status >= 400 &&
             event->executed.end >= record->applied && event->at <= record->cleared &&
             verdict_share_a_node(&event->node, 1, record->targets, record->target_count)) {
-            bool is_write = method_is_write((enum http_method)event->executed.method);
+            uint32_t request = event->executed.request;
+            bool is_write = method_is_write((enum http_method)event->executed.method) &&
+                            !(request < repeatable.count && repeatable.is_so[request]);
             spoiled->any_write |= is_write;
             spoiled->any_read |= !is_write;
         }
@@ -58,11 +89,12 @@ const char *verdict_untried_commit(struct arena *arena, const struct scenario_re
 {
     for (size_t i = 0; i < result->scenario->fault_count; i++) {
         if (was_met_by_reads_alone(result, i)) {
-            return arena_printf(arena,
-                                "fault '%s' shows nothing: only reads met it, so no write could be "
-                                "doubled; give it the 'path' of the write, or raise the 'weight' "
-                                "of writes",
-                                result->scenario->faults[i].id);
+            return arena_printf(
+                arena,
+                "fault '%s' shows nothing: only requests that may be repeated met it, so none "
+                "could count as "
+                "doubled; give it the 'path' of a write that must not be, or raise its 'weight'",
+                result->scenario->faults[i].id);
         }
     }
     return nullptr;
