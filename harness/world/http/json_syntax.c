@@ -1,5 +1,6 @@
 #include "world/http/json_syntax.h"
 
+#include "base/encoding.h"
 #include "base/text.h"
 #include "core/journal/journal.h"
 
@@ -149,6 +150,8 @@ static enum syntax_state in_string(struct json_syntax *syntax, uint8_t byte)
     if (byte >= ' ' && byte < 0x80) {
         return byte == '\\' ? ESCAPE : STRING;
     }
+    syntax->letter[0] = (char)byte;
+    syntax->taken = 1;
     syntax->owed = (uint8_t)(1 + (byte >= 0xe0) + (byte >= 0xf0));
     return byte >= 0xc2 && byte <= 0xf4 ? LETTER : WRONG;
 }
@@ -167,7 +170,16 @@ static enum syntax_state in_letter(struct json_syntax *syntax, enum syntax_state
     if (state == HEX ? !isxdigit(byte) : (byte & 0xc0) != 0x80) {
         return WRONG;
     }
-    return --syntax->owed > 0 ? state : STRING;
+    if (state == LETTER) {
+        syntax->letter[syntax->taken++] = (char)byte;
+    }
+    if (--syntax->owed > 0) {
+        return state;
+    }
+    /* A surrogate is no UTF-8, and neither is a letter in more bytes than it needs. */
+    uint32_t code = 0;
+    return state == HEX || encoding_decode(syntax->letter, syntax->taken, &code) > 0 ? STRING
+                                                                                     : WRONG;
 }
 
 static enum syntax_state in_word(struct json_syntax *syntax, uint8_t byte)

@@ -12,9 +12,11 @@ struct json_syntax {
     uint64_t objects; /* a bit for each of them, the innermost last: it is an object */
     const char *word; /* what is still to come of `true`, `false`, `null` or `while(1);` */
     uint8_t state;
-    uint8_t owed; /* bytes of a letter, or digits of its escape */
-    bool is_name; /* the string is that of a member */
-    bool skims;   /* from the first mistake on, or from the 65th open bracket */
+    char letter[4]; /* the bytes of a letter so far */
+    uint8_t taken;  /* how many these are */
+    uint8_t owed;   /* bytes of a letter, or digits of its escape */
+    bool is_name;   /* the string is that of a member */
+    bool skims;     /* from the first mistake on, or from the 65th open bracket */
     bool has_mistake;
     bool is_guarded;  /* something before it keeps pages from running it as a script */
     bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning */

@@ -102,17 +102,30 @@ static bool is_lax(const char *text)
 
 TEST(what_a_strict_reader_refuses_is_lax)
 {
-    static const char *const texts[] = {"[1,]",       "[1 2]",
-                                        "{\"a\":}",   "{\"a\":1,5}",
-                                        "{a:1}",      "{\"a\" 1}",
-                                        "[1}",        "[1]]",
-                                        "[1]0",       "{}\n{}",
-                                        "[NaN]",      "[nan]",
-                                        "[01]",       "[1.]",
-                                        "[1e+]",      "[-]",
-                                        "[\"\\'\"]",  "[\"\\u12\"]",
-                                        "[\"\xfc\"]", "[\"\xe9t\"]",
-                                        "[\"\n\"]",   "no healthy upstream"};
+    static const char *const texts[] = {"[1,]",
+                                        "[1 2]",
+                                        "{\"a\":}",
+                                        "{\"a\":1,5}",
+                                        "{a:1}",
+                                        "{\"a\" 1}",
+                                        "[1}",
+                                        "[1]]",
+                                        "[1]0",
+                                        "{}\n{}",
+                                        "[NaN]",
+                                        "[nan]",
+                                        "[01]",
+                                        "[1.]",
+                                        "[1e+]",
+                                        "[-]",
+                                        "[\"\\'\"]",
+                                        "[\"\\u12\"]",
+                                        "[\"\xfc\"]",
+                                        "[\"\xed\xa0\xbd\"]",
+                                        "[\"\xe0\x80\x80\"]",
+                                        "[\"\xe9t\"]",
+                                        "[\"\n\"]",
+                                        "no healthy upstream"};
 
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
         if (!is_lax(texts[i])) {
