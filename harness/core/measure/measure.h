@@ -379,6 +379,13 @@ struct stream_oddities {
     bool is_only_greeted;    /* again and again an opening brought events only at first */
 };
 
+/* Why some callers may be unable to read the answers to an entry. */
+enum laxness {
+    LAX_JSON,
+    LAX_BINARY,     /* they are other text than JSON, and binary */
+    LAX_COMPRESSED, /* in a coding that the request has not asked for */
+};
+
 enum astray {
     ASTRAY_AWAY,    /* out of the scenario */
     ASTRAY_BACK,    /* to the URL that was asked */
@@ -433,8 +440,8 @@ struct measurement {
     const char *dead_end;           /* likewise the last that made a redirect fail */
     bool *met_new_version;          /* by entry of the mix; nullptr without an upgrade */
     enum astray led_where;
+    enum laxness laxness; /* of `lax_entry` */
     bool new_version_fed_stream;
-    bool is_lax_by_binary;  /* `lax_entry` has no JSON, but other text that has become binary */
     bool may_have_parts;    /* some answers are unjudged only since they may have been cut */
     bool are_feeders_known; /* of each event of a stream it is known which node sent it */
     uint16_t unjudged_mix;  /* the entry of the first of the unjudged answers */

@@ -1,7 +1,7 @@
 /* What an answer tells beside its status: by its headers, and by what answer_body saw. */
 #include "base/check.h"
-#include "base/text.h"
 #include "world/http/client_attempt.h"
+#include "world/http/codings.h"
 
 #include <curl/curl.h>
 #include <stdlib.h>
@@ -20,14 +20,6 @@ static const char *header(const struct http_client_attempt *attempt, const char 
 static bool may_have_body(const struct http_client_attempt *attempt, uint16_t status)
 {
     return !attempt->message->is_head && status != 204 && status != 304;
-}
-
-/* Only an answer that was compressed unasked stays so. */
-static bool is_encoded(const struct http_client_attempt *attempt)
-{
-    const char *encoding =
-        attempt->message->unpacks ? nullptr : header(attempt, "Content-Encoding");
-    return encoding != nullptr && encoding[0] != '\0' && !text_equal_caseless(encoding, "identity");
 }
 
 static bool is_open_ended(const struct http_client_attempt *attempt)
@@ -99,7 +91,8 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
         flags |= answer_body_is_hollow(body) ? ANSWER_HOLLOW : 0;
         flags |= is_open_ended(attempt) ? ANSWER_OPEN_ENDED : 0;
     }
-    if (is_encoded(attempt)) {
+    /* libcurl unpacks all that it knows once anything is asked for, but a caller may not. */
+    if (!codings_were_asked_for(attempt->message->codings, header(attempt, "Content-Encoding"))) {
         flags |= ANSWER_ENCODED;
         judgement = BODY_UNJUDGED;
     }

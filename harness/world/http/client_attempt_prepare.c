@@ -23,7 +23,7 @@ static void set_method(const struct http_client_attempt *attempt)
     }
     SET(easy, CURLOPT_CUSTOMREQUEST, message->method);
     /* libcurl then unpacks all that it can; the scenario's header takes the place of its own. */
-    SET(easy, CURLOPT_ACCEPT_ENCODING, message->unpacks ? "" : nullptr);
+    SET(easy, CURLOPT_ACCEPT_ENCODING, message->codings != nullptr ? "" : nullptr);
     SET(easy, CURLOPT_FRESH_CONNECT, message->own_connection ? 1L : 0L);
     SET(easy, CURLOPT_FORBID_REUSE, message->own_connection ? 1L : 0L);
 }

@@ -125,7 +125,7 @@ void http_client_message_init(struct http_client_message *message, struct arena 
         message->method = http_method_word(request->method);
         message->path = request->path;
         message->is_head = request->method == METHOD_HEAD;
-        message->unpacks = has_header(request, "Accept-Encoding");
+        message->codings = scenario_header(request, "Accept-Encoding");
         message->sends_body =
             !message->is_head && (request->body != nullptr || method_has_body(request->method));
         message->body = http_client_body_cut(arena, request->body != nullptr ? request->body : "");

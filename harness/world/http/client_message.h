@@ -28,10 +28,10 @@ struct http_client_message {
         *lines; /* header lines "Name: value"; "Name:" keeps libcurl from adding its own */
     size_t line_count;
     struct curl_slist *list; /* the lines as libcurl takes them; by http_client_attempt_lines */
+    const char *codings;     /* its Accept-Encoding, which makes it unpack answers; nullptr */
     bool is_head;
     bool sends_body;     /* perhaps an empty one, so that Content-Length goes along */
     bool own_connection; /* a new one, closed afterwards */
-    bool unpacks;        /* it asks for a compressed answer, as a browser does */
     bool keyed;          /* the attempt adds an Idempotency-Key */
 };
 

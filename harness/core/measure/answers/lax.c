@@ -3,7 +3,8 @@
 
      {"mean": 4.5}   {"mean": 4.5}   ┤ fault ├   {"mean": NaN}   {"mean": NaN}
 
-   Other text has one such flaw: it is binary, as when its Content-Encoding is lost.
+   Other text has one such flaw: it is binary, as when its Content-Encoding is lost. And any body
+   may come compressed for a caller who has not asked for that, as from a cache without Vary.
    docs/metrics.md, "Right answers". */
 #include "core/measure/answers/kinds.h"
 
@@ -13,11 +14,20 @@ enum { KIND_STRICT, KIND_LAX, KINDS };
 
 /* Each json_flaw is counted by itself, so that a usual stray comma excuses no NaN. Callers who cut
    a guard off cannot read an answer that has none, which makes one more. */
-enum { FLAW_UNGUARDED = JSON_FLAWS, FLAWS };
+enum { FLAW_UNGUARDED = JSON_FLAWS, FLAW_COMPRESSED, FLAWS };
 
 static bool is_json(const struct answer_facts *answer)
 {
     return answer->media_type != nullptr && strstr(answer->media_type, "json") != nullptr;
+}
+
+/* Nobody knows what a client program has asked for. */
+static bool bears_mark(const struct measure_state *m, const struct answer_facts *answer,
+                       unsigned flaw)
+{
+    return flaw == FLAW_COMPRESSED ? (answer->flags & ANSWER_ENCODED) != 0 &&
+                                         !scenario_client_is_external(&m->scenario->client)
+                                   : answer_has_flaw(answer, flaw);
 }
 
 static bool has_flaw(const struct measure_state *m, const struct answer_facts *answer,
@@ -27,7 +37,7 @@ static bool has_flaw(const struct measure_state *m, const struct answer_facts *a
         return !answer_has_flaw(answer, JSON_GUARDED);
     }
     if (flaw != JSON_LAX) {
-        return answer_has_flaw(answer, flaw);
+        return bears_mark(m, answer, flaw);
     }
     if ((answer->flags & ANSWER_HOLLOW) != 0 && answer->length < strlen("[]") &&
         (answer->flags & ANSWER_TOLD) != 0) {
@@ -57,7 +67,7 @@ static void tally_new_flaws(const struct measure_state *m, const struct event_li
     size_t flawed = 0;
 
     for (size_t i = 0; i < served->count; i++) {
-        bool is_flawed = answer_has_flaw(&served->events[i]->request_end.answer, flaw);
+        bool is_flawed = bears_mark(m, &served->events[i]->request_end.answer, flaw);
         if (is_flawed && i < past) {
             tally->was_ever_usual = true;
             return;
@@ -168,7 +178,11 @@ void measure_answers_find_lax(struct measure_state *m)
         measure_group_events(m, m->events[EVENT_REQUEST_END], traffic->request_count, entry_served);
     for (unsigned flaw = 0; flaw < FLAWS && m->ret->lax_entry == nullptr; flaw++) {
         m->ret->lax_entry = find_entry(m, served, flaw);
-        m->ret->is_lax_by_binary = m->ret->lax_entry != nullptr && flaw == JSON_GARBLED &&
-                                   has_binary_text(&served[m->ret->lax_entry - traffic->requests]);
+        if (m->ret->lax_entry != nullptr && flaw == FLAW_COMPRESSED) {
+            m->ret->laxness = LAX_COMPRESSED;
+        } else if (m->ret->lax_entry != nullptr && flaw == JSON_GARBLED &&
+                   has_binary_text(&served[m->ret->lax_entry - traffic->requests])) {
+            m->ret->laxness = LAX_BINARY;
+        }
     }
 }

@@ -173,6 +173,25 @@ static const char *const astray_texts[ASTRAY_WAYS] = {
                      "count that as a failure, take the status out of 'right'",
 };
 
+static const char *const lax_texts[] = {
+    [LAX_JSON] = "hold what JSON does not allow, such as NaN, a warning, a byte-order mark, a "
+                 "second value or none, or gain or lose a guard like while(1)",
+    [LAX_BINARY] = "are binary although their type is text, as when Content-Encoding is lost",
+    [LAX_COMPRESSED] = "come compressed in a way that the request has not asked for",
+};
+
+static const char *lax_remedy(const struct measurement *measurement)
+{
+    if (measurement->laxness == LAX_COMPRESSED) {
+        return "if your callers unpack that, name it among the 'headers', as in 'Accept-Encoding: "
+               "gzip'";
+    }
+    return measurement->lax_entry->role != REGISTER_NO_ROLE
+               ? register_advice
+               : "if your callers read that, say at the request what they need: 'right: {has: "
+                 "\"TEXT\"}'";
+}
+
 const char *verdict_why_unjudged(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -184,7 +203,8 @@ const char *verdict_why_unjudged(const struct review *review)
             ? "answer was right was not to be seen, one of those"
             : "answers were right was not to be seen, the first of them",
         entry_name(review, measurement->unjudged_mix),
-        !measurement->may_have_parts ? "nobody told what their bodies hold, or they came compressed"
+        !measurement->may_have_parts
+            ? "nobody told what their bodies hold, or they came compressed unasked"
         : scenario_client_is_external(&review->scenario->client)
             ? "they are too short, or came in chunks, compressed or without a length, and the "
               "client may have taken a part for all; say how they end: 'right: {has: TEXT}'"
@@ -225,18 +245,11 @@ bool verdict_find_wrong_answers(const struct review *review)
         }
     }
     if (measurement->lax_entry != nullptr) {
-        VERDICT_ADD_REASON(
-            review, REASON_UNBOUNDED_HARM,
-            "since the first fault, or at one node, answers to '%s %s' %s; %s",
-            http_method_word(measurement->lax_entry->method), measurement->lax_entry->path,
-            measurement->is_lax_by_binary
-                ? "are binary although their type is text, as when Content-Encoding is lost"
-                : "hold what JSON does not allow, such as NaN, a warning, a byte-order mark, a "
-                  "second value or none, or gain or lose a guard like while(1)",
-            measurement->lax_entry->role != REGISTER_NO_ROLE
-                ? register_advice
-                : "if your callers read that, say at the request what they need: 'right: {has: "
-                  "\"TEXT\"}'");
+        VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM,
+                           "since the first fault, or at one node, answers to '%s %s' %s; %s",
+                           http_method_word(measurement->lax_entry->method),
+                           measurement->lax_entry->path, lax_texts[measurement->laxness],
+                           lax_remedy(measurement));
     }
     return measurement->lax_entry != nullptr;
 }
