@@ -44,6 +44,17 @@ has_note() { # has_note REPORT WORDS
     [ "${BASH_REMATCH[1]}" -eq "${BASH_REMATCH[2]}" ]
 }
 
+@test "lies: a share of connections is not corrupted by a bit that flips in a health check" {
+    scenario flips <<'YAML'
+duration: 6s
+faults: [{at: 1s, for: 4s, corrupt: primary, of: 50%}]
+expect: {corrupted: 0, failed_requests: 0}
+YAML
+    run -3 bascule simulate --seed 18 flips.yaml
+    [[ $output == *"no caller's answer was"* ]]
+    run -0 bascule simulate --seed 1 flips.yaml # Here the client left the node.
+}
+
 @test "lies: deploys that did nothing, since their undo does not, make no median" {
     scenario deploys <<YAML
 repeat: 3

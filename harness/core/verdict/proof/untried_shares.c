@@ -29,7 +29,8 @@ static nanos wait_of_a_hit(const struct fault *fault)
 {
     struct fault whole = *fault;
 
-    if (fault->kind == FAULT_RESET || fault->kind == FAULT_RESPOND) {
+    if (fault->kind == FAULT_RESET || fault->kind == FAULT_RESPOND ||
+        fault->kind == FAULT_CORRUPT) {
         return NANOS_NEVER;
     }
     whole.parameters.of_ppm = whole.parameters.ratio_ppm = RATIO_ONE;
@@ -92,6 +93,20 @@ static bool has_reset_too_late(const struct review *review, const struct fault_r
            has_spared_all_attempts(review, record);
 }
 
+/* A bit may also flip in a header that nobody reads. */
+static bool has_damaged_no_answer(const struct review *review, const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct figure corrupted = measurement->metrics[METRIC_CORRUPTED];
+    const bool are_bodies_whole =
+        corrupted.state == FIGURE_VALUE ? corrupted.value == 0 : measurement->unproven_bodies == 0;
+
+    return are_bodies_whole && measurement->streams.unproven == 0 && record->was_active &&
+           record->stream_hold_up != NANOS_NEVER &&
+           scenario_client_is_seen(&review->scenario->client) &&
+           has_spared_all_attempts(review, record);
+}
+
 const char *verdict_why_share_is_unfelt(const struct review *review,
                                         const struct fault_record *record)
 {
@@ -101,6 +116,12 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
         (fault->kind == FAULT_LOSS && fault->parameters.between == BETWEEN_CLIENTS);
     const uint32_t share = has_ratio ? fault->parameters.ratio_ppm : fault->parameters.of_ppm;
 
+    if (fault->kind == FAULT_CORRUPT) {
+        return has_damaged_no_answer(review, record) ? "no caller's answer was damaged, so it hit "
+                                                       "only health checks or idle headers; "
+                                                       "raise 'ratio' or 'of'"
+                                                     : nullptr;
+    }
     if (fault->kind == FAULT_RESPOND && has_refused_no_caller(review, record)) {
         return "no attempt of a caller failed, so it hit only health checks; raise 'ratio' or the "
                "rate";
