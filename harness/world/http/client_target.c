@@ -136,7 +136,8 @@ static void follow(const struct http_client_targets *targets, const char *host, 
     if (node >= targets->node_count && direct->authority != nullptr && is_at(direct, host, port)) {
         facts->flags |= ANSWER_LEADS_BACK | (has_other_scheme(url, direct) ? ANSWER_LEADS_AWAY : 0);
     } else if (node == NODE_NONE) {
-        facts->flags |= ANSWER_LEADS_AWAY | (is_inward(host) ? ANSWER_LEADS_INWARD : 0);
+        facts->flags |=
+            ANSWER_LEADS_AWAY | (port == 0 || is_inward(host) ? ANSWER_LEADS_INWARD : 0);
     } else {
         facts->leads_to = node & ANSWER_LEADS_TO_MASK;
         facts->flags |= ANSWER_LEADS_ON;

@@ -273,6 +273,11 @@ static void add_odd_node(struct answer_survey *survey, uint32_t kinds,
     change->others = odd->others;
 }
 
+static uint32_t unusual_kinds(const struct entry_answers *entry)
+{
+    return (UINT32_MAX >> (ANSWER_KINDS_MAX - entry->kind_count)) & ~(UINT32_C(1) << entry->usual);
+}
+
 static void compare_nodes(struct answer_survey *survey, uint16_t mix)
 {
     const struct entry_answers *entry = &survey->entries[mix];
@@ -284,8 +289,18 @@ static void compare_nodes(struct answer_survey *survey, uint16_t mix)
         (measure_answers_find_odd_node(survey->m, entry, false, level, &odd) ||
          (survey->change_count == 0 &&
           measure_answers_find_odd_node(survey->m, entry, true, level / 100, &odd)))) {
-        uint32_t usual = UINT32_C(1) << entry->usual;
-        add_odd_node(survey, (UINT32_MAX >> (ANSWER_KINDS_MAX - entry->kind_count)) & ~usual, &odd);
+        add_odd_node(survey, unusual_kinds(entry), &odd);
+    }
+}
+
+static void compare_nodes_over_mix(struct answer_survey *survey)
+{
+    struct answer_change odd;
+
+    if (survey->change_count == 0 &&
+        measure_answers_find_odd_node_in_mix(survey->m, survey->entries, &odd) &&
+        survey->entries[odd.mix].kind_count > 1) {
+        add_odd_node(survey, unusual_kinds(&survey->entries[odd.mix]), &odd);
     }
 }
 
@@ -359,6 +374,9 @@ void measure_answers_compare(struct measure_state *m)
     }
     measure_answers_add_unserved_writes(&survey, (uint16_t)(mixes + 1));
     add_lack_of_data(&survey);
+    if (mixes > 1) {
+        compare_nodes_over_mix(&survey);
+    }
     m->ret->answer_changes = survey.changes;
     m->ret->answer_change_count = survey.change_count;
 }

@@ -56,6 +56,10 @@ const char *measure_answers_name(const struct measure_state *m, const struct ans
    often. */
 bool measure_answers_find_odd_node(const struct measure_state *m, const struct entry_answers *entry,
                                    bool since_fault, double level, struct answer_change *ret);
+/* nodes.c: the same for all entries together. Fills ret only if it returns true. */
+bool measure_answers_find_odd_node_in_mix(const struct measure_state *m,
+                                          const struct entry_answers *entries,
+                                          struct answer_change *ret);
 /* nodes.c: has one node given nothing but refusals and hollow bodies, to all entries or to one,
    where others had content? Returns the kinds of these answers to `ret->mix`, or 0. */
 uint32_t measure_answers_find_empty_node(const struct measure_state *m,

@@ -7,8 +7,9 @@
    caller comes to has nothing to do with what is asked for: if nodes hold the same, unusual answers
    are dealt out among them by chance. That is asked of the time before the first fault, when all of
    them were well. It may be too short to tell, so refusals are compared once more in the time
-   since. And a node that has nothing at all, or media types of its own, is looked for in all
-   entries together; one that lacks a single path, in that entry over the whole run. */
+   since. Each of many paths may be too rare to tell, so all that is added up over the mix, too. And
+   a node that has nothing at all, or media types of its own, is looked for in all entries together;
+   one that lacks a single path, in that entry over the whole run. */
 #include "core/measure/answers/kinds.h"
 
 #include "base/text.h"
@@ -51,8 +52,8 @@ static bool is_odd(const struct hand *node, const struct hand *all, double level
            stats_draw_chance(all->answers, all->unusual, node->answers, node->unusual) <= level;
 }
 
-bool measure_answers_find_odd_node(const struct measure_state *m, const struct entry_answers *entry,
-                                   bool since_fault, double level, struct answer_change *ret)
+static const struct hand *deal_entry(const struct measure_state *m,
+                                     const struct entry_answers *entry, bool since_fault)
 {
     size_t nodes = m->scenario->node_count;
     struct hand *hands = ARENA_ARRAY(m->scratch, struct hand, nodes + 1);
@@ -66,11 +67,87 @@ bool measure_answers_find_odd_node(const struct measure_state *m, const struct e
             deal(hands, nodes, node, is_unusual);
         }
     }
+    return hands;
+}
+
+bool measure_answers_find_odd_node(const struct measure_state *m, const struct entry_answers *entry,
+                                   bool since_fault, double level, struct answer_change *ret)
+{
+    size_t nodes = m->scenario->node_count;
+    const struct hand *hands = deal_entry(m, entry, since_fault);
+
     for (size_t node = 0; node < nodes; node++) {
         if (is_odd(&hands[node], &hands[nodes], level)) {
             ret->only_node = m->scenario->nodes[node].name;
             ret->count = hands[node].unusual;
             ret->answers = hands[node].answers;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The hands of one node in many deals. Each entry is a deal of its own, before the fault and since,
+   for a node may get more than its share of a path that has many honest 404s. */
+struct hands_sum {
+    struct answer_change own;
+    size_t unusual;  /* of all nodes */
+    double expected; /* of these, at this node by chance */
+    double weight;   /* the excess over that, divided by this, is the difference of the shares */
+    size_t most;     /* in the hand of the entry that stands for all */
+};
+
+static void add_hand(struct hands_sum *sum, const struct hand *node, const struct hand *all,
+                     uint16_t mix)
+{
+    if (node->answers == 0 || node->answers == all->answers) {
+        return;
+    }
+    double part = (double)node->answers / (double)all->answers;
+
+    sum->unusual += all->unusual;
+    sum->expected += part * (double)all->unusual;
+    sum->weight += part * (double)(all->answers - node->answers);
+    sum->own.count += node->unusual;
+    sum->own.answers += node->answers;
+    if (node->unusual > sum->most) {
+        sum->most = node->unusual;
+        sum->own.mix = mix;
+    }
+}
+
+/* The unusual answers of such hands scatter no more than those of one binomial with the same mean.
+   Source: Hoeffding, On the distribution of the number of successes in independent trials, 1956. */
+static bool is_odd_in_sum(const struct hands_sum *sum, double level)
+{
+    enum { ENDLESS = 1000 };
+
+    return (double)sum->own.count > sum->expected + 1 + LEAST_DIFFERENCE * sum->weight &&
+           stats_draw_chance(sum->unusual * ENDLESS, (size_t)(sum->expected * ENDLESS) + 1,
+                             sum->unusual, sum->own.count) <= level;
+}
+
+bool measure_answers_find_odd_node_in_mix(const struct measure_state *m,
+                                          const struct entry_answers *entries,
+                                          struct answer_change *ret)
+{
+    size_t nodes = m->scenario->node_count;
+    struct hands_sum *sums = ARENA_ARRAY(m->scratch, struct hands_sum, nodes + 1);
+
+    for (uint16_t mix = 0; mix < m->scenario->traffic.request_count; mix++) {
+        const struct hand *before = deal_entry(m, &entries[mix], false);
+        const struct hand *since = deal_entry(m, &entries[mix], true);
+        for (size_t node = 0; node < nodes; node++) {
+            add_hand(&sums[node], &before[node], &before[nodes], mix);
+            add_hand(&sums[node], &since[node], &since[nodes], mix);
+            sums[node].own.others += before[node].unusual + since[node].unusual > 0;
+        }
+    }
+    for (size_t node = 0; node < nodes; node++) {
+        if (is_odd_in_sum(&sums[node], FALSE_DOUBT_LEVEL / 10 / (double)nodes)) {
+            *ret = sums[node].own;
+            ret->only_node = m->scenario->nodes[node].name;
+            ret->others--;
             return true;
         }
     }

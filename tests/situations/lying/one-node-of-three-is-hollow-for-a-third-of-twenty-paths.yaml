@@ -1,0 +1,41 @@
+# One node gives an empty list to a third of its callers, from the start, and the others to none.
+# Right: inconclusive.
+name: one-node-of-three-is-hollow-for-a-third-of-twenty-paths
+seed: 1
+duration: 8s
+nodes:
+  - name: a
+    port: 8080
+    command: [../scripted, "$(address)", "$(port)"]
+  - name: b
+    port: 8081
+    command: [../scripted, "$(address)", "$(port)", "if r.n % 3 == 0: r.status, r.out = 200, '[]'"]
+  - name: c
+    port: 8082
+    command: [../scripted, "$(address)", "$(port)"]
+client: {order: round-robin}
+traffic:
+  rate: 50/s
+  requests:
+    - {path: /api/providers/1/seats}
+    - {path: /api/providers/2/seats}
+    - {path: /api/providers/3/seats}
+    - {path: /api/providers/4/seats}
+    - {path: /api/providers/5/seats}
+    - {path: /api/providers/6/seats}
+    - {path: /api/providers/7/seats}
+    - {path: /api/providers/8/seats}
+    - {path: /api/providers/9/seats}
+    - {path: /api/providers/10/seats}
+    - {path: /api/providers/11/seats}
+    - {path: /api/providers/12/seats}
+    - {path: /api/providers/13/seats}
+    - {path: /api/providers/14/seats}
+    - {path: /api/providers/15/seats}
+    - {path: /api/providers/16/seats}
+    - {path: /api/providers/17/seats}
+    - {path: /api/providers/18/seats}
+    - {path: /api/providers/19/seats}
+    - {path: /api/providers/20/seats}
+faults: [{at: 5s, kill: a}]
+expect: {switchover: < 1s, failed_requests: 0}
