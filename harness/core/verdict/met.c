@@ -20,8 +20,9 @@ struct requests_met verdict_requests_met(const struct scenario *scenario,
         met.stumbled |= !request->success || request->attempts > 1;
         if (request->mix < scenario->traffic.request_count) {
             const struct traffic_request *entry = &scenario->traffic.requests[request->mix];
-            met.write |= method_is_write(entry->method);
-            met.taken_write |= method_is_write(entry->method) && request->status / 100 != 4;
+            const bool is_write = scenario_stands_for_writes(&scenario->traffic, request->mix);
+            met.write |= is_write;
+            met.taken_write |= is_write && request->status / 100 != 4;
             met.register_write |= entry->role == REGISTER_CREATES || entry->role == REGISTER_WRITES;
             met.register_read |= entry->role == REGISTER_READS;
         }

@@ -72,8 +72,7 @@ static bool went_writes_elsewhere(const struct run_result *run, const struct fau
     for (size_t i = 0; i < run->measurement.request_count; i++) {
         const struct request_record *request = &run->measurement.requests[i];
         if (request->ended < record->applied || request->due >= record->cleared ||
-            request->mix >= traffic->request_count ||
-            !method_is_write(traffic->requests[request->mix].method)) {
+            !scenario_stands_for_writes(traffic, request->mix)) {
             continue;
         }
         if (request->disturbed || request->attempts > 1 || request->place == NODE_NONE ||

@@ -3,29 +3,29 @@
    comes first is chance, so of several runs one is enough. Only the logs of stubs tell. */
 #include "core/verdict/proof/proof.h"
 
-/* The writes that `duplicates` does not count, by request number. */
-struct repeatable {
-    bool *is_so;
+/* By request number: does `duplicates` count it? Where no entry of the mix is such, or the number
+   is beyond `count`, the method tells. */
+struct single_writes {
+    bool *is_one;
     size_t count;
 };
 
-/* Where all writes may be repeated, other rules say what that proves. */
-static struct repeatable find_repeatable(const struct review *review)
+static struct single_writes find_single_writes(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
     const struct traffic *traffic = &review->scenario->traffic;
     size_t records = measure_has_single_writes(traffic) ? measurement->request_count : 0;
-    struct repeatable found = {.count = 0};
+    struct single_writes found = {.count = 0};
 
     for (size_t i = 0; i < records; i++) {
         size_t needed = (size_t)measurement->requests[i].request + 1;
         found.count = needed > found.count ? needed : found.count;
     }
-    found.is_so = ARENA_ARRAY(review->arena, bool, found.count + 1);
+    found.is_one = ARENA_ARRAY(review->arena, bool, found.count + 1);
     for (size_t i = 0; i < records; i++) {
         const struct request_record *record = &measurement->requests[i];
-        found.is_so[record->request] =
-            record->mix < traffic->request_count && traffic->requests[record->mix].idempotent;
+        found.is_one[record->request] =
+            record->mix < traffic->request_count && !traffic->requests[record->mix].idempotent;
     }
     return found;
 }
@@ -33,7 +33,7 @@ static struct repeatable find_repeatable(const struct review *review)
 static void add_spoiled(const struct review *review, const struct fault_record *record,
                         struct spoiled_commits *spoiled)
 {
-    const struct repeatable repeatable = find_repeatable(review);
+    const struct single_writes singles = find_single_writes(review);
 
     for (size_t i = 0; i < review->journal->count; i++) {
         const struct event *event = journal_at(review->journal, i);
@@ -41,8 +41,9 @@ static void add_spoiled(const struct review *review, const struct fault_record *
             event->executed.end >= record->applied && event->at <= record->cleared &&
             verdict_share_a_node(&event->node, 1, record->targets, record->target_count)) {
             uint32_t request = event->executed.request;
-            bool is_write = method_is_write((enum http_method)event->executed.method) &&
-                            !(request < repeatable.count && repeatable.is_so[request]);
+            bool is_write = request < singles.count
+                                ? singles.is_one[request]
+                                : method_is_write((enum http_method)event->executed.method);
             spoiled->any_write |= is_write;
             spoiled->any_read |= !is_write;
         }
@@ -53,7 +54,8 @@ const struct spoiled_commits *verdict_find_commits(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
-    if (!measure_has_writes(&scenario->traffic) ||
+    if (!(measure_has_writes(&scenario->traffic) ||
+          measure_has_single_writes(&scenario->traffic)) ||
         (!verdict_is_bounded(review, METRIC_DUPLICATES, DISTURBANCE_NONE) &&
          verdict_tightest_bound(review, METRIC_DUPLICATES, DISTURBANCE_NONE) == nullptr)) {
         return nullptr;

@@ -65,8 +65,7 @@ static nanos first_bite(const struct review *review, const struct fault_record *
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *request = &review->measurement->requests[i];
-        bool is_write = request->mix < traffic->request_count &&
-                        method_is_write(traffic->requests[request->mix].method);
+        bool is_write = scenario_stands_for_writes(traffic, request->mix);
         if (request->ended >= record->applied && request->due < record->cleared &&
             (is_write || request->disturbed)) {
             return nanos_max(request->due, record->effective);

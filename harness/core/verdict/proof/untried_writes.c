@@ -48,8 +48,9 @@ static bool has_write_come(const struct review *review, const struct fault_recor
             continue;
         }
         const struct traffic_request *entry = &traffic->requests[request->mix];
-        bool counts = review->scenario->verify.enabled ? scenario_request_is_numbered_write(entry)
-                                                       : method_is_write(entry->method);
+        bool counts = review->scenario->verify.enabled
+                          ? scenario_request_is_numbered_write(entry)
+                          : scenario_stands_for_writes(traffic, request->mix);
         if (counts && (fault == nullptr || !(only_brushes(request, fault, from, to) ||
                                              came_before_the_move(measurement, request, fault)))) {
             return true;
