@@ -1,5 +1,5 @@
 /* Which 4xx were given in place of a node? A few may be chance, but not those that no node said.
-   nginx says 404 for a 502 whose error page it lacks.
+   nginx says 404 for a 502 whose error page it lacks, also where a node had begun a 200.
 
      callers get   200  404  200 ┤ fault ├ 404  200  404
      nodes said    200  404  200 │          -   200  404      the first since the fault is one */
@@ -7,8 +7,37 @@
 
 enum { STATUSES = 100 };
 
+/* What nodes were seen to say to a request, a bit for each. */
+enum { SAID_4XX = 1, SAID_OTHERWISE = 2 };
+
+static void add_status(const struct measure_state *m, uint8_t *said, uint32_t request,
+                       uint16_t status)
+{
+    if (request < m->request_ids && status >= 200) {
+        said[request] |= status / 100 == 4 ? SAID_4XX : SAID_OTHERWISE;
+    }
+}
+
+static const uint8_t *find_said(const struct measure_state *m)
+{
+    const struct event_list *replied = &m->events[EVENT_REPLIED];
+    const struct event_list *logged = &m->events[EVENT_EXECUTED];
+    uint8_t *said = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+
+    for (size_t i = 0; i < replied->count; i++) {
+        add_status(m, said, replied->events[i]->arrived.request,
+                   replied->events[i]->arrived.status);
+    }
+    for (size_t i = 0; i < logged->count; i++) {
+        add_status(m, said, logged->events[i]->executed.request,
+                   logged->events[i]->executed.status);
+    }
+    return said;
+}
+
 void measure_presence_mark_disguised(struct measure_state *m, const bool *reached)
 {
+    const uint8_t *said = find_said(m);
     /* By entry and status: something before the nodes has always said that, as a rate limit does.
      */
     bool *is_usual =
@@ -16,7 +45,8 @@ void measure_presence_mark_disguised(struct measure_state *m, const bool *reache
 
     for (size_t i = 0; reached != nullptr && i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
-        if (record->answered_4xx && !reached[record->request]) {
+        if (record->answered_4xx &&
+            (!reached[record->request] || said[record->request] == SAID_OTHERWISE)) {
             bool *usual = &is_usual[record->mix * STATUSES + record->status % STATUSES];
             *usual |= record->ended < m->ret->first_fault;
             record->disguised = !*usual;
