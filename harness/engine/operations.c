@@ -28,7 +28,8 @@ void engine_operation_start(struct engine *engine, const struct plan_step *step)
 
     slot->is_operating = true;
     slot->done_at = NANOS_NEVER;
-    slot->give_up_at = step->at + engine->scenario->faults[step->fault].operation.within;
+    slot->within_until = step->at + engine->scenario->faults[step->fault].operation.within;
+    slot->give_up_at = slot->within_until;
     engine->operating++;
     engine->traffic_end = scenario_longest(engine->scenario);
     record_fault(engine, EVENT_FAULT_PLANNED, step->at, step->fault, CONFIRMED_BY_NOTHING);
@@ -40,14 +41,23 @@ void engine_operation_seen(struct engine *engine, const struct world_event *seen
 {
     uint32_t fault = seen->operation.fault;
     struct fault_slot *slot = &engine->faults[fault];
+    enum operation_stage stage = seen->operation.stage;
 
+    /* What it left behind is no longer its business once it is over. */
+    if (!slot->is_operating && slot->done_at != NANOS_NEVER &&
+        (stage == OPERATION_RESUMED || stage == OPERATION_DONE)) {
+        return;
+    }
     engine_record(engine, (struct event){.at = seen->at,
                                          .node = NODE_NONE,
                                          .kind = EVENT_OPERATION,
                                          .operation = seen->operation});
-    if (seen->operation.stage == OPERATION_STARTED) {
+    if (stage == OPERATION_STARTED) {
         record_fault(engine, EVENT_FAULT_EFFECTIVE, seen->at, fault, CONFIRMED_BY_STARTED);
-    } else if (seen->operation.stage == OPERATION_DONE) {
+    } else if (stage == OPERATION_RESUMED) {
+        slot->done_at = NANOS_NEVER;
+        slot->give_up_at = slot->within_until;
+    } else if (stage == OPERATION_DONE) {
         slot->done_at = seen->at;
         slot->give_up_at =
             nanos_min(slot->give_up_at,

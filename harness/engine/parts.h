@@ -47,6 +47,7 @@ struct fault_slot {
     nanos done_at; /* the programs of an operation; NANOS_NEVER: not yet */
     nanos ends_at; /* by its `for`, once its nodes are chosen */
     nanos give_up_at;
+    nanos within_until; /* when its `within` is over */
     bool is_operating;
     bool is_undone;
     bool awaits_new_leader; /* another fault waits for a new leader after this one */

@@ -79,6 +79,7 @@ enum operation_stage {
     OPERATION_EXITED,          /* its command */
     OPERATION_LEFTOVER_FAILED, /* a process that the command left behind */
     OPERATION_DONE,            /* The command is, what it left behind, and `until`. */
+    OPERATION_RESUMED, /* What seemed a server is at work again, and DONE comes once more. */
     OPERATION_UNDONE,
     OPERATION_STAGES
 };

@@ -123,10 +123,12 @@ nanos measure_operation_done_at(const struct measure_state *m, const struct faul
 {
     const struct event_list *news = &m->events[EVENT_OPERATION];
 
-    for (size_t i = 0; i < news->count; i++) {
-        if (news->events[i]->operation.fault == fault->fault &&
-            news->events[i]->operation.stage == OPERATION_DONE) {
-            return news->events[i]->at;
+    for (size_t i = news->count; i > 0; i--) {
+        const struct event *event = news->events[i - 1];
+        enum operation_stage stage = event->operation.stage;
+        if (event->operation.fault == fault->fault &&
+            (stage == OPERATION_DONE || stage == OPERATION_RESUMED)) {
+            return stage == OPERATION_DONE ? event->at : NANOS_NEVER;
         }
     }
     return NANOS_NEVER;
@@ -148,6 +150,7 @@ static void fill_operation(const struct measure_state *m, struct fault_record *f
             record->last_words[news->stage] = arena_printf(m->arena, "%s", news->last_words);
         }
     }
+    record->at[OPERATION_DONE] = measure_operation_done_at(m, fault);
     record->reached = was_reached(m, fault);
     fault->operation = record;
 }

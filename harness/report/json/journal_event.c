@@ -344,6 +344,7 @@ static void add_operation(struct text *line, const struct event *event)
                                                          [OPERATION_LEFTOVER_FAILED] =
                                                              "leftover_failed",
                                                          [OPERATION_DONE] = "done",
+                                                         [OPERATION_RESUMED] = "resumed",
                                                          [OPERATION_UNDONE] = "undone"};
 
     member_add_number(line, "fault", event->operation.fault);

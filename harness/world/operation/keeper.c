@@ -223,6 +223,19 @@ static void await_leftovers(struct keeper *keeper)
     }
 }
 
+/* A step of a job may listen for a while, as a smoke test or `kubectl port-forward` does. Returns
+   whether such a job is at work again before the next order. */
+static bool does_work_resume(struct keeper *keeper)
+{
+    int looks = 0;
+
+    while (looks < LOOKS_AT_REST && goes_on(keeper, KEEPER_START)) {
+        rest(keeper, LOOK_EVERY);
+        looks = leftovers_find_busy() != 0 ? looks + 1 : 0;
+    }
+    return goes_on(keeper, KEEPER_START);
+}
+
 /* Returns 0, or the status of an `until` that can never become true. */
 static uint8_t await_until(struct keeper *keeper)
 {
@@ -257,6 +270,13 @@ static void operate(struct keeper *keeper)
     uint8_t status = has_failed ? 0 : await_until(keeper);
     if (keeper->order == KEEPER_START) {
         report(keeper, OPERATION_DONE, status);
+    }
+    while (status == 0 && does_work_resume(keeper)) {
+        report(keeper, OPERATION_RESUMED, 0);
+        await_leftovers(keeper);
+        if (keeper->order == KEEPER_START) {
+            report(keeper, OPERATION_DONE, 0);
+        }
     }
     await_order(keeper, KEEPER_FINISH);
     if (operation->undo.count > 0) {
