@@ -239,9 +239,12 @@ static const struct event *find_new_lead(const struct measure_state *m,
                : nullptr;
 }
 
-/* Another site may come by chance, or from one node alone, but an address that is none may not. */
+/* Another site may come by chance, or from one node alone, but an address that is none may not.
+   Each of many entries may be too rare to tell, so those that led both ways are added up in
+   `by_node_so_far`. */
 static const struct event *find_broken_lead(const struct measure_state *m,
-                                            const struct event_list *served, enum astray where)
+                                            const struct event_list *served, enum astray where,
+                                            size_t *by_node_so_far)
 {
     size_t past = measure_events_before(served, (struct moment){.at = m->ret->usual_until});
     size_t *by_node = ARENA_ARRAY(m->scratch, size_t, 2 * m->scenario->node_count + 1);
@@ -265,17 +268,27 @@ static const struct event *find_broken_lead(const struct measure_state *m,
             by_node[2 * node + is_broken]++;
         }
     }
-    return (is_new && count >= NEW_FLAWS_FROM) || measure_answers_has_flawed_node(m, by_node)
+    for (size_t i = 0; count > 0 && count < served->count && i < 2 * m->scenario->node_count; i++) {
+        by_node_so_far[i] += by_node[i];
+    }
+    return (is_new && count >= NEW_FLAWS_FROM) || measure_answers_has_flawed_node(m, by_node) ||
+                   measure_answers_has_flawed_node(m, by_node_so_far)
                ? found
                : nullptr;
 }
 
+/* `by_way` holds the counters of find_broken_lead for each way, and is nullptr where all entries
+   are looked at as one. */
 static void look_for_new_leads(struct measure_state *m, const struct event_list *served,
-                               bool is_one_entry)
+                               size_t *by_way)
 {
+    const bool is_one_entry = by_way != nullptr;
+
     for (enum astray where = 0; m->ret->led_astray == nullptr && where < ASTRAY_WAYS; where++) {
         const struct event *end = find_new_lead(m, served, is_one_entry, where);
-        end = end == nullptr && is_one_entry ? find_broken_lead(m, served, where) : end;
+        end = end == nullptr && is_one_entry
+                  ? find_broken_lead(m, served, where, &by_way[2 * m->scenario->node_count * where])
+                  : end;
         if (end != nullptr) {
             m->ret->led_astray =
                 &m->scenario->traffic.requests[m->replies[end->request_end.request].mix];
@@ -316,9 +329,10 @@ void measure_answers_judge_redirects(struct measure_state *m)
     }
     const struct event_list *served =
         measure_group_events(m, *ends, traffic->request_count, entry_served);
+    size_t *by_way = ARENA_ARRAY(m->scratch, size_t, 2 * m->scenario->node_count * ASTRAY_WAYS + 1);
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        look_for_new_leads(m, &served[mix], true);
+        look_for_new_leads(m, &served[mix], by_way);
     }
-    look_for_new_leads(m, measure_group_events(m, *ends, 1, any_served), false);
+    look_for_new_leads(m, measure_group_events(m, *ends, 1, any_served), nullptr);
     m->ret->ailing_destination = measure_answers_find_ailing(m);
 }
