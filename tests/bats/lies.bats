@@ -55,6 +55,20 @@ YAML
     run -0 bascule simulate --seed 1 flips.yaml # Here the client left the node.
 }
 
+@test "lies: a pass tells of two named nodes that answer the same request with two types" {
+    scenario twins <<YAML
+duration: 2s
+nodes:
+  - $(server_at a 8080)
+  - {name: b, port: 8081, command: [$situations/server, "\$(address)", "\$(port)", type=text/html]}
+client: {profile: none}
+traffic: {rate: 20/s, slow: 3s, requests: [{path: /items, node: a}, {path: /items, node: b}]}
+expect: {failed_requests: 0}
+YAML
+    bascule run --isolate=auto -o out twins.yaml || true
+    has_note out/twins.json 'meant to be alike'
+}
+
 @test "lies: deploys that did nothing, since their undo does not, make no median" {
     scenario deploys <<YAML
 repeat: 3

@@ -339,7 +339,7 @@ void measure_answers_compare(struct measure_state *m)
     struct answer_survey survey = {
         .m = m,
         .entries = ARENA_ARRAY(m->scratch, struct entry_answers, mixes + 2),
-        .changes = ARENA_ARRAY(m->arena, struct answer_change, 3 * mixes + 3),
+        .changes = ARENA_ARRAY(m->arena, struct answer_change, 3 * mixes + 4),
     };
 
     choose_compared_statuses(m);
@@ -376,6 +376,7 @@ void measure_answers_compare(struct measure_state *m)
     add_lack_of_data(&survey);
     if (mixes > 1) {
         compare_nodes_over_mix(&survey);
+        measure_answers_compare_twins(&survey);
     }
     m->ret->answer_changes = survey.changes;
     m->ret->answer_change_count = survey.change_count;

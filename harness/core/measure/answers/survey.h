@@ -38,6 +38,9 @@ void measure_answers_describe(const struct answer_survey *survey, uint16_t mix, 
 /* emptied.c: fills ret only if it returns true. */
 bool measure_answers_find_emptied(const struct answer_survey *survey, struct answer_change *ret);
 
+/* twins.c: adds one change at most. */
+void measure_answers_compare_twins(struct answer_survey *survey);
+
 /* certain.c */
 bool measure_answers_are_plainly_refused(const struct answer_survey *survey, uint16_t mix);
 bool measure_answers_is_injected(const struct measure_state *m, const struct answer_kind *kind);

@@ -154,7 +154,9 @@ const char *verdict_suspected_answers(const struct review *review)
 
     return change->count == 0 || is_allowed(review, change)
                ? nullptr
-               : arena_printf(review->arena, "it may be chance, but it is new: %s",
+               : arena_printf(review->arena, "%s: %s",
+                              change->only_node != nullptr ? "if these nodes are meant to be alike"
+                                                           : "it may be chance, but it is new",
                               change_text(review, change));
 }
 
