@@ -14,8 +14,14 @@ static bool is_of_no_node(const struct measurement *measurement,
 }
 
 /* How else may requests have come to a node without being seen? */
-static const char *other_way(const struct scenario *scenario)
+static const char *other_way(const struct review *review)
 {
+    const struct scenario *scenario = review->scenario;
+
+    if (!scenario_client_is_external(&scenario->client) &&
+        review->measurement->requests[0].ended >= review->measurement->usual_until) {
+        return " (the warm-up does not show that this is usual; a later first fault may)";
+    }
     if (scenario_holds_bytes_back(scenario)) {
         return " (or they went past the fault, to a port that a node has told)";
     }
@@ -54,7 +60,7 @@ static const char *unreached_text(const struct review *review)
             : arena_printf(review->arena,
                            "while no request reached a node that could answer, or none gave that "
                            "answer%s",
-                           other_way(review->scenario));
+                           other_way(review));
 
     return arena_printf(
         review->arena, "%llu %s told of a success %s; %s", count,
