@@ -33,6 +33,9 @@ static nanos wait_of_a_hit(const struct fault *fault)
         fault->kind == FAULT_CORRUPT) {
         return NANOS_NEVER;
     }
+    if (fault->kind == FAULT_TRICKLE) {
+        return VERDICT_BLINK_NS / 10; /* One that holds nobody up for longer is as good as none. */
+    }
     whole.parameters.of_ppm = whole.parameters.ratio_ppm = RATIO_ONE;
     return silences(fault) ? 2 * VERDICT_BLINK_NS : measure_harm_least_wait(&whole);
 }
@@ -68,16 +71,28 @@ static bool has_spared_all_attempts(const struct review *review, const struct fa
     return met.any && !met.stumbled && met.longest < nanos_max(least, nanos_add(usual, least / 2));
 }
 
-/* Health checks may ask for the same path as callers. */
-static bool has_refused_no_caller(const struct review *review, const struct fault_record *record)
+/* Would a caller who met that `respond` be seen to have got no right answer? */
+static bool refuses_callers(const struct traffic *traffic, const struct fault_parameters *how)
 {
-    const struct fault_parameters *how = &review->scenario->faults[record->fault].parameters;
-    bool are_errors = how->path == nullptr && how->ratio_ppm < RATIO_ONE;
+    bool is_asked = false;
 
-    for (size_t i = 0; i < how->status_count; i++) {
-        are_errors &= how->statuses[i] >= 500;
+    for (size_t mix = 0; mix < traffic->request_count; mix++) {
+        const struct traffic_request *entry = &traffic->requests[mix];
+        is_asked |= how->path == nullptr || scenario_fault_covers_path(how, entry->path);
+        for (size_t i = 0; i < how->status_count; i++) {
+            if (how->statuses[i] < 400 ||
+                scenario_right_names_status(&entry->right, how->statuses[i])) {
+                return false;
+            }
+        }
     }
-    return are_errors && record->was_active && review->scenario->traffic.stream_count == 0 &&
+    return is_asked;
+}
+
+/* That is known only where all callers make requests, and their attempts are seen. */
+static bool has_spared_all_callers(const struct review *review, const struct fault_record *record)
+{
+    return record->was_active && review->scenario->traffic.stream_count == 0 &&
            scenario_client_is_seen(&review->scenario->client) &&
            has_spared_all_attempts(review, record);
 }
@@ -122,7 +137,15 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
                                                        "raise 'ratio' or 'of'"
                                                      : nullptr;
     }
-    if (fault->kind == FAULT_RESPOND && has_refused_no_caller(review, record)) {
+    if (fault->kind == FAULT_TRICKLE) {
+        return has_spared_all_callers(review, record)
+                   ? "it held no caller's answer up; lower its 'rate'"
+                   : nullptr;
+    }
+    /* Health checks may ask for the same path as callers. */
+    if (fault->kind == FAULT_RESPOND && fault->parameters.ratio_ppm < RATIO_ONE &&
+        refuses_callers(&review->scenario->traffic, &fault->parameters) &&
+        has_spared_all_callers(review, record)) {
         return "no attempt of a caller failed, so it hit only health checks; raise 'ratio' or the "
                "rate";
     }
