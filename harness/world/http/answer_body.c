@@ -109,7 +109,8 @@ static bool is_text(const char *media_type)
     return media_type != nullptr &&
            (strncmp(media_type, "text/", strlen("text/")) == 0 ||
             strstr(media_type, "/xml") != nullptr || strstr(media_type, "+xml") != nullptr ||
-            strstr(media_type, "/javascript") != nullptr);
+            strstr(media_type, "javascript") != nullptr ||
+            strstr(media_type, "ecmascript") != nullptr);
 }
 
 void answer_body_tell_mistakes(const struct answer_body *body, uint16_t status,

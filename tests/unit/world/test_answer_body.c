@@ -231,6 +231,8 @@ TEST(only_text_is_garbled_by_being_binary)
 {
     assert_true(is_garbled("\x1f\x8b\x08", "text/html"));
     assert_true(is_garbled("(\xb5/\xfd\x04", "image/svg+xml"));
+    assert_true(is_garbled("\x1f\x8b\x08", "application/x-javascript"));
+    assert_true(is_garbled("\x1f\x8b\x08", "application/ecmascript"));
     assert_false(is_garbled("\x1f\x8b\x08", "application/gzip"));
     assert_false(is_garbled("\x1f\x8b\x08", nullptr));
     assert_false(is_garbled("\t\033[1mcaf\xe9\r\n", "text/plain"));
