@@ -31,6 +31,16 @@ static bool has_joined_unseen(const struct review *review, const struct fault_re
            !scenario_judges_streams(review->scenario) && !verdict_met_by(review, record).any;
 }
 
+/* The requests of `settle` say nothing of the time in which its programs were at work. */
+static bool has_operated_unseen(const struct review *review, const struct fault_record *record)
+{
+    nanos done = verdict_acted_until(record);
+
+    return record->operation != nullptr && done >= nanos_add(record->onset, QUIET_NS) &&
+           !scenario_judges_streams(review->scenario) &&
+           !verdict_requests_met(review->scenario, review->measurement, record->onset, done).any;
+}
+
 static bool have_streams_missed_it(const struct review *review, const struct fault_record *record)
 {
     return record->opens && record->was_active && record->fell_between_events &&
@@ -183,6 +193,9 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     }
     if (is_dark_unseen(review, record)) {
         return "no request came while no node could answer; hold it longer, or raise the rate";
+    }
+    if (has_operated_unseen(review, record)) {
+        return "no request came while its programs ran; raise the rate of that time";
     }
     if (has_joined_unseen(review, record)) {
         return "no request came while it held; hold it longer, let it come sooner, or raise the "
