@@ -69,6 +69,12 @@ YAML
     has_note out/twins.json 'meant to be alike'
 }
 
+@test "lies: a pass names a kill that came between two requests and met only a stream" {
+    run -0 bascule simulate --seed 1 --set faults.0.kill=primary \
+        "$situations/lying/dark-between-two-requests-beside-a-bounded-stream.yaml"
+    [[ $output == *"'kill-1' met only streams"* ]]
+}
+
 @test "lies: deploys that did nothing, since their undo does not, make no median" {
     scenario deploys <<YAML
 repeat: 3

@@ -240,6 +240,14 @@ static void note_order(struct arena *arena, struct run_result *run,
     }
 }
 
+/* Requests may have been going to its node, and yet none came. */
+static bool came_between_requests(const struct run_result *run, const struct fault_record *record)
+{
+    return record->met_stream && run->measurement.request_count > 0 &&
+           !verdict_requests_met(run->scenario, &run->measurement, record->applied, record->cleared)
+                .any;
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -286,7 +294,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
                verdict_had_no_turn(run->scenario, measurement, record)) {
         what = "met no caller: no request went to its node while it held";
     } else if (run->verdict == VERDICT_PASS &&
-               verdict_met_only_streams(run->scenario, measurement, record)) {
+               (verdict_met_only_streams(run->scenario, measurement, record) ||
+                came_between_requests(run, record))) {
         what = "met only streams, so the bounds on requests say nothing of it";
     }
     if (what == nullptr && run->verdict == VERDICT_PASS) {

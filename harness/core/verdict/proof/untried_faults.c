@@ -3,13 +3,27 @@
 #include "base/text.h"
 #include "core/verdict/proof/proof.h"
 
+/* Streams try a fault that no request meets, unless the scenario asks whether requests are served.
+ */
+static bool do_streams_suffice(const struct review *review)
+{
+    static const enum metric of_requests[] = {METRIC_DOWNTIME, METRIC_FAILED_REQUESTS,
+                                              METRIC_UNAVOIDABLE, METRIC_SUCCESS_RATIO};
+    bool asks_for_requests = false;
+
+    for (size_t i = 0; i < sizeof of_requests / sizeof *of_requests; i++) {
+        asks_for_requests |= verdict_is_bounded(review, of_requests[i], DISTURBANCE_NONE);
+    }
+    return scenario_judges_streams(review->scenario) &&
+           (review->measurement->request_count == 0 || !asks_for_requests);
+}
+
 /* Did all nodes fail between two requests, or after the last? */
 static bool is_dark_unseen(const struct review *review, const struct fault_record *record)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (!record->opens || record->disturbance == DISTURBANCE_NONE ||
-        scenario_judges_streams(review->scenario)) {
+    if (!record->opens || record->disturbance == DISTURBANCE_NONE || do_streams_suffice(review)) {
         return false;
     }
     const struct disturbance *dark = &measurement->disturbances[record->disturbance];
@@ -37,7 +51,7 @@ static bool has_operated_unseen(const struct review *review, const struct fault_
     nanos done = verdict_acted_until(record);
 
     return record->operation != nullptr && done >= nanos_add(record->onset, QUIET_NS) &&
-           !scenario_judges_streams(review->scenario) &&
+           !do_streams_suffice(review) &&
            !verdict_requests_met(review->scenario, review->measurement, record->onset, done).any;
 }
 
