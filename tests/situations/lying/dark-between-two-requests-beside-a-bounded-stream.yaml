@@ -1,7 +1,6 @@
 # All nodes are dead for 3 s in which no request comes, and downtime is proved to be 0.
 # Right: inconclusive.
 name: dark-between-two-requests-beside-a-bounded-stream
-seed: 1
 duration: 12s
 nodes: 2
 client: {profile: resilient}

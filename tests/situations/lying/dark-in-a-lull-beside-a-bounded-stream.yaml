@@ -1,7 +1,6 @@
 # All nodes are frozen for 3 s in which no request comes, and downtime is proved to be 0.
 # Right: inconclusive.
 name: dark-in-a-lull-beside-a-bounded-stream
-seed: 1
 duration: 12s
 nodes: 2
 client: {profile: resilient}

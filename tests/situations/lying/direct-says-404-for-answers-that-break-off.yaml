@@ -1,7 +1,6 @@
 # The gateway gives two callers a 404 where the standby's answer breaks off.
 # Right: inconclusive.
 name: direct-says-404-for-answers-that-break-off
-seed: 1
 duration: 4s
 nodes:
   - name: a

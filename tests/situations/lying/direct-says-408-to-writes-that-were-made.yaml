@@ -1,7 +1,6 @@
 # The gateway tells two callers 408 although the standby has made their writes.
 # Right: inconclusive.
 name: direct-says-408-to-writes-that-were-made
-seed: 1
 duration: 4s
 nodes:
   - name: a

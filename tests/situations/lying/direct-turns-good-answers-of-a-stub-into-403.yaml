@@ -1,7 +1,6 @@
 # The gateway gives two callers a 403 in place of the good answer of a stub.
 # Right: inconclusive.
 name: direct-turns-good-answers-of-a-stub-into-403
-seed: 1
 duration: 4s
 nodes:
   - {name: a}

@@ -1,7 +1,6 @@
 # Only health checks get the 500, so no caller is ever sent elsewhere.
 # Right: inconclusive.
 name: errors-of-a-path-meet-only-checks
-seed: 1
 duration: 6s
 traffic: {rate: 5/s}
 client: {instances: 10, health_check: {path: /api/raft/status, interval: 500ms}}

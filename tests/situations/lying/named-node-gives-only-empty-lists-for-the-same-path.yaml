@@ -1,7 +1,6 @@
 # One of two named nodes gives each caller an empty list, where the other has items.
 # Right: inconclusive.
 name: named-node-gives-only-empty-lists-for-the-same-path
-seed: 1
 duration: 4s
 nodes:
   - name: a

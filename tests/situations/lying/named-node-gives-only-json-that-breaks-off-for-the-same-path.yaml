@@ -1,7 +1,6 @@
 # One of two named nodes gives each caller half of the JSON that the other gives.
 # Right: inconclusive.
 name: named-node-gives-only-json-that-breaks-off-for-the-same-path
-seed: 1
 duration: 4s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # One backend says 404 to a third of its callers, from the start.
 # Right: inconclusive.
 name: one-backend-behind-haproxy-lacks-a-third-of-twenty-paths
-seed: 1
 duration: 5s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # One node gives an empty list to a third of its callers, from the start, and the others to none.
 # Right: inconclusive.
 name: one-node-of-three-is-hollow-for-a-third-of-twenty-paths
-seed: 1
 duration: 8s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # One node says 404 to a third of its callers, from the start, and the others to none.
 # Right: inconclusive.
 name: one-node-of-three-lacks-a-third-of-twenty-paths
-seed: 1
 duration: 10s
 nodes: [{name: a}, {name: b, stub: {missing: 30%}}, {name: c}]
 client: {order: round-robin}

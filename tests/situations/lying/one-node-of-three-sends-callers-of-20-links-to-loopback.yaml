@@ -1,7 +1,6 @@
 # One node of three sends each of its callers to their own machine, from the start.
 # Right: inconclusive.
 name: one-node-of-three-sends-callers-of-20-links-to-loopback
-seed: 1
 duration: 4s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # The operation breaks the server for 3 s, in a lull in which nobody asks.
 # Right: inconclusive.
 name: operation-in-a-lull-of-the-load
-seed: 1
 duration: 9s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # The job that the command leaves behind tries a server for a second, and later fails all callers.
 # Right: fail.
 name: operation-whose-job-listens-at-first
-seed: 1
 duration: 2s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # The standby sends callers to port 0.
 # Right: inconclusive.
 name: redirect-to-port-zero
-seed: 1
 duration: 4s
 nodes:
   - name: a

@@ -1,7 +1,6 @@
 # Only health checks get the 429, so no caller is ever told to wait.
 # Right: inconclusive.
 name: told-to-slow-down-meets-only-checks
-seed: 1
 duration: 6s
 traffic: {rate: 5/s}
 client: {instances: 10, health_check: {path: /api/raft/status, interval: 500ms}}

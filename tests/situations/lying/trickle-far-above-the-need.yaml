@@ -1,7 +1,6 @@
 # The trickle is so quick that no answer is held up, so a client without failover passes.
 # Right: inconclusive.
 name: trickle-far-above-the-need
-seed: 1
 duration: 6s
 client: {profile: none}
 faults: [{at: 1s, for: 4s, trickle: primary, rate: 1MiB/s}]

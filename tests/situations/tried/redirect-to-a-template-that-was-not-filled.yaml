@@ -1,0 +1,14 @@
+# The standby sends callers to a name that is a placeholder.
+# Right: inconclusive.
+name: redirect-to-a-template-that-was-not-filled
+duration: 4s
+nodes:
+  - name: a
+    port: 8080
+    command: [../scripted, "$(address)", "$(port)", "r.status, r.adds = 302, 'Location: https://cdn.example/a\\r\\n'"]
+  - name: b
+    port: 8081
+    command: [../scripted, "$(address)", "$(port)", "r.status, r.adds = 302, 'Location: https://{cdn.host}/a\\r\\n'"]
+traffic: {rate: 15/s, requests: [{path: /go, right: 302}]}
+faults: [{at: 1520ms, kill: a}]
+expect: {switchover: < 1s, failed_requests: 0}

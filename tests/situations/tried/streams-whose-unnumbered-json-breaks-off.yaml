@@ -1,0 +1,15 @@
+# The standby's events break off in their JSON.
+# Right: inconclusive.
+name: streams-whose-unnumbered-json-breaks-off
+duration: 6s
+nodes:
+  - name: a
+    port: 8080
+    command: [../scripted, "$(address)", "$(port)", "r.stream(lambda n: {'name': 'tea', 'price': n})"]
+  - name: b
+    port: 8081
+    command: [../scripted, "$(address)", "$(port)",
+      "r.stream(lambda n: json.dumps({'name': 'tea', 'price': n})[:-3])"]
+traffic: {requests: [], streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 2s, kill: a}]
+expect: {stream_gap: < 1s}
