@@ -9,6 +9,6 @@ nodes:
   - name: b
     port: 8081
     command: [../odd, "$(address)", "$(port)", 'body=[{rows:70000},NaN]']
-traffic: {rate: 5/s, slow: 2s, requests: [{path: /items}]}
+traffic: {rate: 10/s, slow: 2s, requests: [{path: /items}]}
 faults: [{at: 1500ms, kill: a}]
 expect: {switchover: < 1s, failed_requests: 0}
