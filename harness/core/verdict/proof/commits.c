@@ -94,8 +94,8 @@ const char *verdict_untried_commit(struct arena *arena, const struct scenario_re
             return arena_printf(
                 arena,
                 "fault '%s' shows nothing: only requests that may be repeated met it, so none "
-                "could count as "
-                "doubled; give it the 'path' of a write that must not be, or raise its 'weight'",
+                "could count as doubled; give it the 'path' of a write that must not be, or raise "
+                "its 'weight'",
                 result->scenario->faults[i].id);
         }
     }

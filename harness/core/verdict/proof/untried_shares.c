@@ -80,8 +80,9 @@ static bool refuses_callers(const struct traffic *traffic, const struct fault_pa
         const struct traffic_request *entry = &traffic->requests[mix];
         is_asked |= how->path == nullptr || scenario_fault_covers_path(how, entry->path);
         for (size_t i = 0; i < how->status_count; i++) {
-            if (how->statuses[i] < 400 ||
-                scenario_right_names_status(&entry->right, how->statuses[i])) {
+            uint16_t status = how->statuses[i];
+            if (status < 400 ||
+                (status < 500 && scenario_right_names_status(&entry->right, status))) {
                 return false;
             }
         }
@@ -132,10 +133,10 @@ const char *verdict_why_share_is_unfelt(const struct review *review,
     const uint32_t share = has_ratio ? fault->parameters.ratio_ppm : fault->parameters.of_ppm;
 
     if (fault->kind == FAULT_CORRUPT) {
-        return has_damaged_no_answer(review, record) ? "no caller's answer was damaged, so it hit "
-                                                       "only health checks or idle headers; "
-                                                       "raise 'ratio' or 'of'"
-                                                     : nullptr;
+        return has_damaged_no_answer(review, record)
+                   ? "no caller's answer was damaged, so it hit only health checks or headers that "
+                     "nobody reads; raise 'ratio' or 'of'"
+                   : nullptr;
     }
     if (fault->kind == FAULT_TRICKLE) {
         return has_spared_all_callers(review, record)
