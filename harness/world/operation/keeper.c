@@ -206,12 +206,12 @@ static void run_command(struct keeper *keeper)
     }
 }
 
-static void await_leftovers(struct keeper *keeper)
+static void await_leftovers(struct keeper *keeper, struct known_servers *servers)
 {
     nanos tell_at = keeper->settings->is_attached ? loop_clock() + PATIENCE : NANOS_NEVER;
 
     for (int looks = 0; looks < LOOKS_AT_REST && goes_on(keeper, KEEPER_START);) {
-        pid_t busy = leftovers_find_busy();
+        pid_t busy = leftovers_find_busy(servers);
         looks = busy == 0 ? looks + 1 : 0;
         if (busy != 0 && loop_clock() >= tell_at) {
             tell_at = NANOS_NEVER;
@@ -225,13 +225,13 @@ static void await_leftovers(struct keeper *keeper)
 
 /* A step of a job may listen for a while, as a smoke test or `kubectl port-forward` does. Returns
    whether such a job is at work again before the next order. */
-static bool does_work_resume(struct keeper *keeper)
+static bool does_work_resume(struct keeper *keeper, struct known_servers *servers)
 {
     int looks = 0;
 
     while (looks < LOOKS_AT_REST && goes_on(keeper, KEEPER_START)) {
+        looks = leftovers_find_busy(servers) != 0 ? looks + 1 : 0;
         rest(keeper, LOOK_EVERY);
-        looks = leftovers_find_busy() != 0 ? looks + 1 : 0;
     }
     return goes_on(keeper, KEEPER_START);
 }
@@ -262,7 +262,7 @@ static void operate(struct keeper *keeper)
 
     run_command(keeper);
     bool has_failed = keeper->status != 0;
-    await_leftovers(keeper);
+    await_leftovers(keeper, nullptr);
     if (!has_failed && keeper->leftover.status != 0) {
         keeper->leftover.at = loop_clock();
         (void)send(keeper->control, &keeper->leftover, sizeof keeper->leftover, MSG_NOSIGNAL);
@@ -271,9 +271,10 @@ static void operate(struct keeper *keeper)
     if (keeper->order == KEEPER_START) {
         report(keeper, OPERATION_DONE, status);
     }
-    while (status == 0 && does_work_resume(keeper)) {
+    struct known_servers servers = {};
+    while (status == 0 && does_work_resume(keeper, &servers)) {
         report(keeper, OPERATION_RESUMED, 0);
-        await_leftovers(keeper);
+        await_leftovers(keeper, &servers);
         if (keeper->order == KEEPER_START) {
             report(keeper, OPERATION_DONE, 0);
         }

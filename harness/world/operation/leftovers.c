@@ -87,7 +87,21 @@ static bool is_server(const struct id_map *listeners, pid_t pid)
     return listens;
 }
 
-pid_t leftovers_find_busy(void)
+static bool is_or_was_server(const struct id_map *listeners, struct known_servers *known, pid_t pid)
+{
+    for (size_t i = 0; known != nullptr && i < known->count; i++) {
+        if (known->pids[i] == pid) {
+            return true;
+        }
+    }
+    bool listens = is_server(listeners, pid);
+    if (listens && known != nullptr && known->count < LEFTOVERS_SERVERS_MAX) {
+        known->pids[known->count++] = pid;
+    }
+    return listens;
+}
+
+pid_t leftovers_find_busy(struct known_servers *known)
 {
     struct descendants family = {};
     struct id_map listeners;
@@ -101,7 +115,7 @@ pid_t leftovers_find_busy(void)
     }
     for (size_t i = 0; i < family.count && busy == 0; i++) {
         pid_t pid = family.pids[i];
-        busy = is_server(&listeners, pid) || add_children(&family, pid) ? 0 : pid;
+        busy = is_or_was_server(&listeners, known, pid) || add_children(&family, pid) ? 0 : pid;
     }
     arena_done(&family.arena);
     return busy;

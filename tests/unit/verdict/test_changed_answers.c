@@ -150,6 +150,7 @@ TEST(bodies_that_nobody_saw_are_never_right)
 
     assert_non_null(text);
     assert_string_equal(
-        text, "whether 7 answers were right was not to be seen, the first of them to "
-              "'POST /orders': nobody told what their bodies hold, or they came compressed");
+        text,
+        "whether 7 answers were right was not to be seen, the first of them to "
+        "'POST /orders': nobody told what their bodies hold, or they came compressed unasked");
 }
