@@ -75,6 +75,22 @@ YAML
     [[ $output == *"'kill-1' met only streams"* ]]
 }
 
+# Who draws the errors is chance: beside any other fault a caller may, and the run then passes justly.
+@test "lies: a share of errors, for one path or for all, shows nothing if only health checks drew them" {
+    local path
+    for path in ', path: /api/raft/status' ''; do
+        scenario checks <<YAML
+duration: 6s
+traffic: {rate: 5/s}
+client: {instances: 10, health_check: {path: /api/raft/status, interval: 500ms}}
+faults: [{at: 1s, for: 4s, respond: primary, status: 500, ratio: 5%$path}]
+expect: {switchover: < 2s, failed_requests: 0}
+YAML
+        run -3 bascule simulate --seed 1 checks.yaml
+        [[ $output == *"no attempt of a caller"* ]]
+    done
+}
+
 @test "lies: deploys that did nothing, since their undo does not, make no median" {
     scenario deploys <<YAML
 repeat: 3
