@@ -105,7 +105,8 @@ struct answer_facts http_client_attempt_facts(struct http_client_attempt *attemp
         .flags = flags,
         .body = judgement,
     };
-    if ((flags & ANSWER_ENCODED) == 0) {
+    /* What libcurl has unpacked can be looked at, whether or not it was asked for. */
+    if ((flags & ANSWER_ENCODED) == 0 || attempt->message->codings != nullptr) {
         facts.is_unclosed = answer_body_is_unclosed(body, status, facts.media_type);
         facts.shows_end = answer_body_shows_end(body, status, facts.media_type);
         answer_body_tell_mistakes(body, status, &facts);
