@@ -199,8 +199,7 @@ size_t measure_answers_find_displaced(const struct entry_answers *entry, double 
 
     for (size_t i = 0; i < entry->kind_count; i++) {
         const struct answer_kind *kind = &entry->kinds[i];
-        if (i == entry->usual || kind->before == 0 || !answer_is_2xx(kind->status) ||
-            kind->is_hollow) {
+        if (i == entry->usual || kind->before == 0 || !answer_has_content(kind)) {
             continue;
         }
         if (entry->kinds[entry->usual].status == 204 && kind->status == 200

@@ -48,6 +48,19 @@ static inline bool answer_is_2xx(uint16_t status)
     return status >= 200 && status < 300;
 }
 
+static inline bool answer_has_content(const struct answer_kind *kind)
+{
+    return answer_is_2xx(kind->status) && !kind->is_hollow;
+}
+
+/* The node that gave the answer with which a request ended, or NODE_NONE. */
+static inline uint16_t answer_server(const struct measure_state *m, const struct event *end)
+{
+    uint32_t record = m->record_of[end->request_end.request];
+
+    return record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].place;
+}
+
 /* For a sentence: "404", "200 text/html". A kind is named by what tells it from the other one. */
 const char *measure_answers_name(const struct measure_state *m, const struct answer_kind *kind,
                                  const struct answer_kind *other);
@@ -65,7 +78,7 @@ bool measure_answers_find_odd_node_in_mix(const struct measure_state *m,
 uint32_t measure_answers_find_empty_node(const struct measure_state *m,
                                          const struct entry_answers *entries,
                                          struct answer_change *ret);
-/* nodes.c: has one node answered mostly with media types that no other gave for the same entries?
+/* foreign.c: has one node answered mostly with media types that no other gave for the same entries?
    Returns these kinds of `ret->mix`, whose usual kind becomes one of the other nodes, or 0. */
 uint32_t measure_answers_find_foreign_node(const struct measure_state *m,
                                            struct entry_answers *entries,

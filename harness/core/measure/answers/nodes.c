@@ -8,11 +8,10 @@
    are dealt out among them by chance. That is asked of the time before the first fault, when all of
    them were well. It may be too short to tell, so refusals are compared once more in the time
    since. Each of many paths may be too rare to tell, so all that is added up over the mix, too. And
-   a node that has nothing at all, or media types of its own, is looked for in all entries together;
-   one that lacks a single path, in that entry over the whole run. */
+   a node that has nothing at all is looked for in all entries together; one that lacks a single
+   path, in that entry over the whole run. */
 #include "core/measure/answers/kinds.h"
 
-#include "base/text.h"
 #include "core/stats.h"
 
 /* A node that differs by less may lag behind a little. */
@@ -22,13 +21,6 @@ struct hand {
     size_t answers;
     size_t unusual;
 };
-
-static uint16_t server_of(const struct measure_state *m, const struct event *end)
-{
-    uint32_t record = m->record_of[end->request_end.request];
-
-    return record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].place;
-}
 
 /* The last of the hands is that of all nodes. */
 static void deal(struct hand *hands, size_t nodes, size_t node, bool is_unusual)
@@ -60,7 +52,7 @@ static const struct hand *deal_entry(const struct measure_state *m,
 
     for (size_t i = since_fault ? entry->before : 0;
          i < (since_fault ? entry->ends.count : entry->before); i++) {
-        uint16_t node = server_of(m, entry->ends.events[i]);
+        uint16_t node = answer_server(m, entry->ends.events[i]);
         if (node < nodes) {
             bool is_unusual = since_fault ? !answer_is_2xx(entry->kinds[entry->numbers[i]].status)
                                           : entry->numbers[i] != entry->usual;
@@ -154,11 +146,6 @@ bool measure_answers_find_odd_node_in_mix(const struct measure_state *m,
     return false;
 }
 
-static bool has_content(const struct answer_kind *kind)
-{
-    return answer_is_2xx(kind->status) && !kind->is_hollow;
-}
-
 /* Answers count from the entry's first with content, since a list may be empty at the start.
    Returns the kinds without content that the one node gave. */
 static uint32_t deal_since_content(const struct measure_state *m, const struct entry_answers *entry,
@@ -169,8 +156,8 @@ static uint32_t deal_since_content(const struct measure_state *m, const struct e
     uint32_t kinds = 0;
 
     for (size_t i = 0; i < entry->ends.count; i++) {
-        uint16_t node = server_of(m, entry->ends.events[i]);
-        bool is_poor = !has_content(&entry->kinds[entry->numbers[i]]);
+        uint16_t node = answer_server(m, entry->ends.events[i]);
+        bool is_poor = !answer_has_content(&entry->kinds[entry->numbers[i]]);
         had_content |= !is_poor;
         if (had_content && node < nodes) {
             deal(hands, nodes, node, is_poor);
@@ -231,7 +218,7 @@ static uint32_t find_only_one_to_lack(const struct measure_state *m,
         if (node >= m->scenario->node_count) {
             continue;
         }
-        if (has_content(&entry->kinds[entry->numbers[i]]) == (node == one)) {
+        if (answer_has_content(&entry->kinds[entry->numbers[i]]) == (node == one)) {
             return 0;
         }
         had_content |= node != one;
@@ -267,77 +254,6 @@ uint32_t measure_answers_find_empty_node(const struct measure_state *m,
         }
     }
     return found;
-}
-
-/* Returns the kinds with content that the one node gave, or else those of all others. */
-static uint32_t kinds_with_content(const struct measure_state *m, const struct entry_answers *entry,
-                                   size_t one, bool of_one)
-{
-    uint32_t kinds = 0;
-
-    for (size_t i = 0; i < entry->ends.count; i++) {
-        uint16_t node = server_of(m, entry->ends.events[i]);
-        if (node < m->scenario->node_count && (node == one) == of_one &&
-            has_content(&entry->kinds[entry->numbers[i]])) {
-            kinds |= UINT32_C(1) << entry->numbers[i];
-        }
-    }
-    return kinds;
-}
-
-/* Returns those of the node's kinds whose media type none of the others has. */
-static uint32_t foreign_kinds(const struct entry_answers *entry, uint32_t own, uint32_t others)
-{
-    for (size_t i = 0; i < entry->kind_count; i++) {
-        for (size_t k = 0; (others >> i & 1) != 0 && k < entry->kind_count; k++) {
-            own &= ~((uint32_t)text_equal(entry->kinds[i].media_type, entry->kinds[k].media_type)
-                     << k);
-        }
-    }
-    return others == 0 ? 0 : own;
-}
-
-/* Sums up the entries in which the node had types of its own. Returns those of the first. */
-static uint32_t count_foreign(const struct measure_state *m, const struct entry_answers *entries,
-                              size_t node, struct answer_change *ret, size_t *ret_usual)
-{
-    uint32_t found = 0;
-
-    *ret = (struct answer_change){.only_node = m->scenario->nodes[node].name};
-    for (size_t mix = 0; mix < m->scenario->traffic.request_count; mix++) {
-        const struct entry_answers *entry = &entries[mix];
-        if (entry->kind_count < 2) {
-            continue;
-        }
-        uint32_t others = kinds_with_content(m, entry, node, false);
-        uint32_t kinds = foreign_kinds(entry, kinds_with_content(m, entry, node, true), others);
-        for (size_t i = 0; kinds != 0 && i < entry->ends.count; i++) {
-            ret->answers += server_of(m, entry->ends.events[i]) == node;
-            ret->count += server_of(m, entry->ends.events[i]) == node &&
-                          (kinds >> entry->numbers[i] & 1) != 0;
-        }
-        ret->others += kinds != 0 && found != 0;
-        if (kinds != 0 && found == 0) {
-            found = kinds;
-            ret->mix = (uint16_t)mix;
-            *ret_usual = (size_t)__builtin_ctz(others);
-        }
-    }
-    return found;
-}
-
-uint32_t measure_answers_find_foreign_node(const struct measure_state *m,
-                                           struct entry_answers *entries, struct answer_change *ret)
-{
-    for (size_t node = 0; node < m->scenario->node_count; node++) {
-        size_t usual = 0;
-        uint32_t kinds = count_foreign(m, entries, node, ret, &usual);
-        if (ret->count >= QUIET_REQUESTS && 2 * ret->count > ret->answers) {
-            entries[ret->mix].usual = usual;
-            return kinds;
-        }
-    }
-    return 0;
 }
 
 bool measure_answers_has_flawed_node(const struct measure_state *m, const size_t *counts)

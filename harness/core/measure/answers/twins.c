@@ -23,8 +23,7 @@ static bool ask_the_same(const struct traffic_request *a, const struct traffic_r
 static bool has_whole_content(const struct entry_answers *entry)
 {
     for (size_t i = 0; i < entry->ends.count; i++) {
-        const struct answer_kind *kind = &entry->kinds[entry->numbers[i]];
-        if (answer_is_2xx(kind->status) && !kind->is_hollow &&
+        if (answer_has_content(&entry->kinds[entry->numbers[i]]) &&
             !entry->ends.events[i]->request_end.answer.is_unclosed) {
             return true;
         }
