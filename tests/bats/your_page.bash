@@ -19,7 +19,8 @@ setup_file() {
     elif ! lacks=$(timeout 200 tests/browser/install clients/page "$page" 2>&1); then
         lacks=${lacks:-npm took too long}
     else
-        (cd "$page" && node node_modules/.bin/vite build --logLevel error --outDir "$built")
+        # Vite refuses to build a project twice at once, so suites that run side by side take turns.
+        (cd "$page" && flock build.lock node node_modules/.bin/vite build --logLevel error --outDir "$built")
         cp tests/page/*.html "$built"
         mkdir "$built/api" && echo '["made up"]' >"$built/api/providers"
     fi
