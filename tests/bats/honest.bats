@@ -97,3 +97,27 @@ YAML
     run -0 bascule simulate --seed 1 --seeds 300 turns.yaml
     [[ $output == *"300 seeds, all passed"* ]]
 }
+
+@test "honest: a cache that nobody saw before the first fault is doubted, and the advice holds" {
+    local at isolate=auto
+    for at in 0s 1s; do
+        scenario "from-$at" <<YAML
+duration: 5s
+nodes:
+  - {name: a, port: 8080, command: [$situations/server, "\$(address)", "\$(port)"]}
+  - {name: b, port: 8081, command: [$situations/server, "\$(address)", "\$(port)"]}
+services:
+  - {name: cache, port: 8090, command: [$situations/balancer, "\$(address)", "\$(port)",
+     "\$(address.a):\$(port.a)", "\$(address.b):\$(port.b)", flits]}
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 40/s, requests: [{path: /items}]}
+faults: [{at: $at, delay: all, by: 5ms}, {at: 2010ms, kill: a}]
+expect: {failed_requests: 0, downtime: < 1s}
+YAML
+    done
+    start from-0s --seed 1 from-0s.yaml
+    finish from-0s 3
+    report from-0s.reports/from-0s.json 'any(.reasons[]; .text | contains("a later first fault may"))'
+    start from-1s --seed 1 from-1s.yaml
+    finish from-1s 0
+}
