@@ -12,6 +12,8 @@ const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const VALUES_KEPT = 50;
 
 /**
+ * @typedef {{ url: string, method: string, postData?: string, headers?: Record<string, string> }} Request
+ *
  * @typedef {object} Call
  * @property {string} name such as "POST /api/auth/login"
  * @property {string} pattern the name without its ids, and marked if it is a stream, since that path may be fetched too
@@ -23,6 +25,7 @@ const VALUES_KEPT = 50;
  * @property {string} place the node's name, else host and port
  * @property {string} [node]
  * @property {boolean} isScripted a script asks, not an element
+ * @property {boolean} isConditional the script itself names what it has; the browser's cache gives it a 200
  * @property {boolean} isWanted its path may be that of the task's data
  * @property {boolean} isData ... and it goes to a node
  * @property {boolean} isStray a script asks where neither a node nor a service is
@@ -68,6 +71,11 @@ const digestOf = (text) => createHash('sha256').update(text).digest('hex');
 export const headerOf = (headers, wanted) =>
     Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1];
 
+/** Is the answer whole with its head, and empty? A 304 stands for what the page has, if it has asked for that.
+ * @param {Call} call @param {Record<string, string>} headers of the answer */
+export const hasNoBody = ({ status = 0, isConditional }, headers) => status === 204 || status === 205 ||
+    (status === 304 && !isConditional) || (status < 300 && headerOf(headers, 'content-length') === '0');
+
 /** The browser tells a body that is a Blob only if it is asked. That is worth it unless it may be a large upload.
  * @param {{ hasPostData?: boolean, postData?: string, headers: Record<string, string> }} request */
 export function hidesItsQuestion({ hasPostData, postData, headers }) {
@@ -87,7 +95,7 @@ export function questionNumber({ question }) {
 }
 
 /**
- * @param {{ url: string, method: string, postData?: string }} request @param {string} type as the browser has it
+ * @param {Request} request @param {string} type as the browser has it
  * @param {number} at @param {import('./tell.mjs').Options} options
  * @param {Set<string>} ofNodes the names of calls that nodes have got
  * @returns {Call}
@@ -117,6 +125,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
         node,
         place: node ?? url.host,
         isScripted,
+        isConditional: Object.keys(request.headers ?? {}).some((header) => /^if-/i.test(header)),
         isWanted,
         isData: isWanted && (node !== undefined || (isService && (from !== undefined || ofNodes.has(name)))),
         isStray: isScripted && node === undefined && !isService,

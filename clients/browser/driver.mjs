@@ -12,6 +12,7 @@
 //   early-visitor.mjs  has the page open before each fault
 //   watched-page.mjs   is the open page that may break late
 //   batches.mjs        misses one of several calls with new ids
+//   never-answered.mjs misses a call that has only ever failed
 //   detours.mjs        follows the parts of a page through redirects
 //   eyes.mjs           sees whether the task is done
 //   own-calls.mjs      tells the task's calls from polls and a status bar

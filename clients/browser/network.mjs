@@ -1,11 +1,12 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { Batches } from './batches.mjs';
-import { describeCall, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
+import { describeCall, hasNoBody, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
 import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Detours } from './detours.mjs';
 import { Dropped } from './dropped.mjs';
 import { Loops } from './loops.mjs';
+import { NeverAnswered } from './never-answered.mjs';
 import { noteRound } from './own-calls.mjs';
 import { Owed } from './owed.mjs';
 import { StandIns } from './stand-ins.mjs';
@@ -46,6 +47,7 @@ export class Network {
     #eventful = new Map();
     #standIns;
     #dropped;
+    #neverAnswered;
     #batches;
     #detours = new Detours();
     #jsonAnswers = new JsonAnswers();
@@ -62,6 +64,7 @@ export class Network {
         this.note = note;
         this.owed = new Owed(options, note);
         this.#dropped = new Dropped(note);
+        this.#neverAnswered = new NeverAnswered(this.owed, note);
         this.#batches = new Batches(note);
         this.#standIns = new StandIns(options.named);
     }
@@ -81,6 +84,7 @@ export class Network {
      * @param {number} before */
     tellMissing(before) {
         this.#dropped.tell(this.calls, now() - this.options.allowed);
+        this.#neverAnswered.tell(this.#asking, now() - this.options.allowed);
         return this.owed.tell(before);
     }
 
@@ -89,6 +93,7 @@ export class Network {
         this.tellHanging(LEFT_WITHIN);
         this.#dropped.tell(this.calls, now() - LEFT_WITHIN);
         this.#batches.tell(this.calls);
+        this.#neverAnswered.forget(this.#asking);
         this.open.clear();
         this.#pagesLeft++;
         this.#feeds.forEach((feed) => feed.forget());
@@ -116,7 +121,11 @@ export class Network {
 
     /** Some request has not even the head of its answer yet. */
     get isAsking() {
-        return [...this.open.values()].some((call) => !call.status && !call.failure);
+        return this.#asking.length > 0;
+    }
+
+    get #asking() {
+        return [...this.open.values()].filter((call) => !call.status && !call.failure);
     }
 
     get #serving() {
@@ -180,7 +189,7 @@ export class Network {
         return call.mustHaveBytes && call.bytes === 0 ? EMPTY : undefined;
     }
 
-    /** @param {string} id @param {{ url: string, method: string, postData?: string }} request
+    /** @param {string} id @param {import('./call.mjs').Request} request
      * @param {string} type @param {number} at */
     #begin(id, request, type, at) {
         if (!/^(http|ws)/.test(request.url) || request.method === 'OPTIONS') {
@@ -267,6 +276,10 @@ export class Network {
             this.owed.settle(call); // its next event may be far off, or the page may not read its body
         }
         this.#receive(call, event.timestamp, false);
+        // The browser calls an answer that the page does not read given up, even if there is nothing to read.
+        if (call.isScripted && !call.isStream && !call.failure && hasNoBody(call, headers)) {
+            this.#end(event);
+        }
     }
 
     /** A heartbeat or an error is no data, unless the stream has never had anything else.
@@ -395,6 +408,11 @@ export class Network {
             const text = oneLine(`${call.name} at ${call.place}: ${failure}`);
             const node = call.isData ? call.node : undefined;
             this.note('failed', { at: call.failedAt, node, text, relayed: call.isRelayed });
+            if (failure !== GIVEN_UP || seconds * 1000 > call.begunAt + LEFT_WITHIN) {
+                this.#neverAnswered.add(call);
+                // The next attempt may begin at once, so that one is always under way.
+                this.#neverAnswered.tell(this.#asking, now() - this.options.allowed);
+            }
         }
     }
 }

@@ -289,13 +289,15 @@ export class Owed {
             if (now() > since + usual + this.#patienceWith(habit)) {
                 const bytes = hasFailed ? 0 : undefined;
                 // The journal has no heads of parts and streams, so a number marks those of which one absence is
-                // enough. Pictures get none, since a page may load one again under any address.
+                // enough. A rare picture gets none, since a page may load it again under any address.
                 const { isPart, isStream, isBeacon, isPicture } = debt.call;
-                const number = (isPart || isStream) && !isBeacon && !isPicture ? questionNumber(debt.call) : undefined;
+                const isPolled = (this.#rows.get(pattern)?.count ?? 0) >= POLLED_FROM;
+                const isOnceEnough = (isPart || isStream) && (isPolled || (!isBeacon && !isPicture));
+                const number = isOnceEnough ? questionNumber(debt.call) : undefined;
                 this.note('unanswered', { span: now() - since, text: oneLine(pattern), bytes, question: number });
                 this.#told.set(isExact ? this.#keyOf(debt.call) : pattern, { ...debt });
                 debt.since = now();
-                if (!habit?.isStream && (this.#rows.get(pattern)?.count ?? 0) < POLLED_FROM) {
+                if (!habit?.isStream && !isPolled) {
                     this.#debts.delete(debt);
                 }
             }

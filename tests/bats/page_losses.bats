@@ -112,9 +112,29 @@ misses() {
     report "$result" '.verdict == "pass"'
 }
 
+@test "page: so is a call that never had an answer, unless it is under way at another node" {
+    beside notices,draft,chat
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'has failed or hung'
+    jq -r 'select(.page == "unanswered").text' "$journal" | LC_ALL=C sort |
+        diff - <(printf '%s\n' 'GET /events/chat (stream)' 'GET /long' 'POST /kept-draft')
+    beside 'notices,draft,chat&follows'
+    judge it.yaml
+    skip_if_busy
+    report "$result" '.verdict == "pass"'
+}
+
 @test "page: so is a call whose answer the browser refuses for its origin" {
     beside 'xhr&follows' private=/xhr
     misses /xhr
+}
+
+@test "page: a 204 in the place of content is hollow, although the page does not read it" {
+    beside 'optional&follows' omits=/optional
+    judge it.yaml
+    skip_if_busy
+    is_doubted_for 'GET /optional have been empty'
 }
 
 @test "page: what the other node has sent all along makes nothing good, nor does one stream make good two" {
