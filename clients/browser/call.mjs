@@ -9,6 +9,7 @@ const PROBE_PARTS = 'ready|live|alive|started|startup|status|check'; // Without 
 const PROBE = new RegExp(`^[^*]*/_*(${PROBE_WORDS})(/(${PROBE_PARTS}))?_*/?$|^\\w+ (/api|/-)?/ready$`, 'i');
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
+const ATTEMPT = /(?<=[?&])(attempts?|retry|retries|try|tries)([-_]?(count|number|no))?=\d+(&|$)/gi;
 const VALUES_KEPT = 50;
 
 /**
@@ -64,6 +65,9 @@ export const hasBroken = ({ status = 0, failure }) => status >= 500 || Boolean(f
 /** @param {string} path */
 export const withoutIds = (path) => path.replace(ID, '/*');
 
+/** The number of an attempt does not make it another request. @param {string} address or its query alone */
+export const withoutAttempt = (address) => address.replace(ATTEMPT, '').replace(/[?&]$/, '');
+
 /** Two questions may differ only at the end of a long body. @param {string} text */
 const digestOf = (text) => createHash('sha256').update(text).digest('hex');
 
@@ -110,7 +114,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
     // Pictures often have names of their own.
     const route = withoutIds(type === 'Image' ? name.replace(/[^/]*$/, '*') : name);
     const pattern = isStream ? `${route} (stream)` : route;
-    const asked = `${type === 'Image' ? url.pathname : ''}${url.search} ${request.postData ?? ''}`;
+    const asked = `${type === 'Image' ? url.pathname : ''}${withoutAttempt(url.search)} ${request.postData ?? ''}`;
     const isScripted = CALLS.has(type);
     const isProbe = PROBE.test(route) && !PROBE.test(`${request.method} ${from ?? ''}`);
     const isWanted = !isProbe && (from ? url.pathname.startsWith(from) : isScripted);

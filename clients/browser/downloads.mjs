@@ -73,7 +73,12 @@ export class Downloads {
                 this.#open.add(request);
             }
         });
-        context.on('response', (response) => this.#open.delete(response.request()));
+        context.on('response', (response) => {
+            // The browser takes these for an order to stay where it is, and shows no error.
+            if (this.#open.delete(response.request()) && [204, 205].includes(response.status())) {
+                this.#fail(response.url(), `a ${response.status()} in the place of the download`);
+            }
+        });
         context.on('requestfailed', (request) => this.#open.delete(request));
         context.on('page', (page) => page.on('download', (download) => this.#follow(download)));
     }

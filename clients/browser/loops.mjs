@@ -1,12 +1,11 @@
 // Notices that a page sends one request again and again without a pause.
+import { withoutAttempt } from './call.mjs';
 
 const LOOP = { count: 40, within: 3000 };
 // The time or a random number in a query only keeps caches away. Under another name the time may be a cursor ...
 const CACHE_BUSTER = /(?<=[?&])(((_|_?t|cb|nocache|cachebust\w*)=)?1\d{12}|(\w+=)?0\.\d{12,})(?=&|$)/gi;
 // ... but not in a request that keeps failing.
 const MILLISECONDS = /(?<!\d)1\d{12}(?!\d)/g;
-// Nor does the number of the attempt make that another request.
-const ATTEMPT = /(?<=[?&])(attempts?|retry|retries|try|tries)([-_]?(count|number|no))?=\d+/gi;
 const PRESENT_WITHIN = 10_000;
 const KEPT = 500;
 
@@ -32,7 +31,7 @@ export class Loops {
             return;
         }
         const exact = `${method} ${url.replace(CACHE_BUSTER, '')} ${postData}`;
-        const timeless = withoutPresent(exact.replace(ATTEMPT, ''));
+        const timeless = withoutPresent(`${method} ${withoutAttempt(url).replace(CACHE_BUSTER, '')} ${postData}`);
         this.#sent = this.#sent.filter((sent) => sent.call.begunAt > call.begunAt - LOOP.within).slice(-KEPT);
         const same = this.#sent.filter((sent) =>
             (isAsked && sent.exact === exact) || (sent.call.failure && sent.timeless === timeless));

@@ -95,6 +95,9 @@ static bool counts_right_answers(enum metric metric)
 
 static const char *aim_text(const struct scenario *scenario)
 {
+    if (scenario->client.profile == PROFILE_EXEC && scenario->traffic.rate_micro == 0) {
+        return "'current' is the one that does, if the client's events tell their 'node'";
+    }
     for (size_t i = 0; i < scenario->fault_count; i++) {
         if (scenario->faults[i].target == TARGET_CURRENT &&
             !scenario_client_is_seen(&scenario->client) && !scenario_has_only_stubs(scenario)) {
@@ -157,7 +160,8 @@ const char *verdict_why_not_measured(const struct review *review,
                             : arena_printf(review->arena, "fault '%s'",
                                            review->scenario->faults[expectation->fault].id);
     bool may_hide_stream = expectation->metric == METRIC_STREAM_SWITCHOVER &&
-                           review->scenario->client.profile == PROFILE_EXEC;
+                           review->scenario->client.profile == PROFILE_EXEC &&
+                           review->scenario->traffic.rate_micro > 0;
     return arena_printf(
         review->arena, "'%s' was not measured: %s disturbed %s node that was serving (%s)%s",
         expectation->name, fault, expectation->fault == FAULT_NONE ? "a" : "no",

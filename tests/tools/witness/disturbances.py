@@ -254,7 +254,9 @@ def find_missed(scene: Scene, disturbances: list[Disturbance]) -> None:
     """Whom callers missed was being used. Nodes: ten of them are no accident of the machine."""
     for disturbance in disturbances:
         missed = sum(r.disturbance is disturbance and r.due < disturbance.end for r in scene.disturbed)
-        served = any(r.ended <= disturbance.onset for r in scene.successes)
+        served = any(r.ended <= disturbance.onset for r in scene.successes) or any(
+            event["at"] < disturbance.onset and not event["dropped"]
+            for event in scene.run.events["stream_event"])
         for fault in disturbance.faults if disturbance.kind == "fault" else []:
             fault.was_idle = not fault.was_active
         if disturbance.kind == "fault" and served and missed > 0:

@@ -126,8 +126,21 @@ class Arrivals:
                    if any(-CALLS_APART <= event["at"] - start < CALLS_APART for start in begun)}
         return (nodes - called | rare) - at_work if called else set()
 
+    def feeders(self, now: int) -> set[int]:
+        """The nodes at which a stream may have been opened, by processes that still live."""
+        exits = {self.run.node(event): event["at"] for event in self.run.events["node"]
+                 if event["state"] == "exited" and event["at"] < now}
+        return {self.run.node(event) for event in self.run.events["executed"] + self.run.events["called"]
+                if exits.get(self.run.node(event), -NEVER) <= event["at"] < now
+                and 0 <= self.run.node(event) < len(self.run.nodes)}
+
     def is_at(self, targets: set[int], moment: Moment) -> bool:
         nodes = range(len(self.run.nodes))
+        callers = [] if self.run.events["request"] else streams.read_callers(self.run)
+        if callers and streams.are_placed(callers, moment[0]):
+            return False  # their events tell
+        if callers and (feeders := self.feeders(moment[0])):
+            return feeders <= targets
         before = [(request, node) for at, request, node in self.came if at < moment]
         latest = dict(before)  # a request that was repeated elsewhere waits there now
         if any(node in targets and self.ends.get(request, LATER_THAN_ALL) >= moment

@@ -210,6 +210,12 @@ def node_at(caller: Caller, opening: Opening, moment: int) -> int:
     return opening.node if opening.node != NOBODY or not seen else seen[-1]
 
 
+def are_placed(callers: list[Caller], moment: int) -> bool:
+    """Did the latest event of each name its node?"""
+    seen = [[node for time, _, node in caller.events if time <= moment] for caller in callers]
+    return all(nodes and nodes[-1] != NOBODY for nodes in seen)
+
+
 def any_on(callers: list[Caller], targets: set[int], moment: int) -> bool:
     """Was a stream open on one of the targets?"""
     return any(node_at(caller, opening, moment) in targets

@@ -194,7 +194,14 @@ static bool serves_requests(const struct survey *survey, const struct presence *
             return true;
         }
     }
-    return survey->arrivals != nullptr && !are_hidden_containers(survey, fault) &&
+    if (survey->arrivals == nullptr) {
+        return false;
+    }
+    enum feeders feeders = measure_presence_find_feeders(m, fault, at);
+    if (feeders != FEEDERS_UNSEEN) {
+        return feeders == FEEDERS_ARE_TARGETS;
+    }
+    return !are_hidden_containers(survey, fault) &&
            (measure_presence_arrivals_hold(survey->arrivals, fault,
                                            may_have_gone_unseen(survey, at)) ||
             may_serve_unseen(survey, fault, presence->now));
@@ -264,14 +271,15 @@ void measure_presence_of_faults(struct measure_state *m)
 /* So many disturbed callers are no accident. */
 static const size_t missed_min = 10;
 
-static bool any_success_until(const struct measure_state *m, nanos before)
+static bool had_served_anybody(const struct measure_state *m, nanos before)
 {
     for (size_t i = 0; i < m->ret->request_count; i++) {
         if (m->ret->requests[i].success && m->ret->requests[i].ended <= before) {
             return true;
         }
     }
-    return m->past != nullptr && m->past->any_success;
+    return measure_streams_events(m, INT64_MIN, before) > 0 ||
+           (m->past != nullptr && m->past->any_success);
 }
 
 /* Counts the callers due before that time whom a disturbance disturbed. If nobody had been served
@@ -283,7 +291,7 @@ static struct hurt_callers count_missing(const struct measure_state *m, uint32_t
     struct hurt_callers hurt = {.count = 0};
     nanos first = NANOS_NEVER;
 
-    if (disturbance->kind != DISTURBANCE_FAULT || !any_success_until(m, disturbance->onset)) {
+    if (disturbance->kind != DISTURBANCE_FAULT || !had_served_anybody(m, disturbance->onset)) {
         return hurt;
     }
     hurt.count = measure_carried(m, disturbance->onset) != nullptr ? m->past->disturbed_count : 0;

@@ -3,6 +3,7 @@
      client.c    where the built-in clients send their requests
      arrivals.c  where the requests of any other client arrive
      unread.c    where they cannot be, if only bytes are seen
+     feeders.c   where its streams may be, if there are no requests
      reach.c     whether they arrive at all
      made_up.c   which successes no node can have given
      swallowed.c which writes none has taken
@@ -77,6 +78,12 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
    no target is known to have answered one. Else nullptr. */
 const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
                                            const struct fault_record *fault);
+
+/* Which nodes feed a program that has nothing but streams? Events that name their node are left to
+   measure_streams_met. */
+enum feeders { FEEDERS_UNSEEN, FEEDERS_ARE_TARGETS, FEEDERS_MAY_BE_OTHERS };
+enum feeders measure_presence_find_feeders(const struct measure_state *m,
+                                           const struct fault_record *fault, nanos at);
 
 /* Did bytes come to other nodes while the last requests were made, and to this one none, or only as
    rarely as health checks do, and none when a request began that is still open? */

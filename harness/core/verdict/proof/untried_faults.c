@@ -162,12 +162,25 @@ static bool has_borrowed_times(const struct review *review, const struct fault_r
            !has_any_met_requests(review->measurement);
 }
 
+/* Without requests only the events of a program tell which node `current` is. */
+static bool has_lost_its_aim(const struct review *review, const struct fault_record *record)
+{
+    return review->scenario->faults[record->fault].target == TARGET_CURRENT && record->opens &&
+           !record->was_active && !review->measurement->met_nobody &&
+           review->scenario->client.profile == PROFILE_EXEC &&
+           review->measurement->request_count == 0;
+}
+
 static const char *why_streams_show_nothing(const struct review *review,
                                             const struct fault_record *record)
 {
     if (have_streams_missed_it(review, record)) {
         return "no event was due while it held, and no request came; hold it for longer than the "
                "streams' 'interval'";
+    }
+    if (has_lost_its_aim(review, record)) {
+        return "nobody knows whether a stream was at its node; have the client tell the 'node' of "
+               "each event";
     }
     if (has_cut_no_stream(review, record)) {
         return "no stream was cut while it held; lower 'after_bytes', or hold it longer";

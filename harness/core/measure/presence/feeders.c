@@ -1,0 +1,66 @@
+/* Where are the streams of a client program, if no request shows where it is? Its events may name
+   their node. Else it is only seen where it has opened one, and not where it has left:
+
+     primary   opened ─────────┤ killed   ├───────────────      may feed:  primary
+     backup                      opened ──────────────────                 then backup alone
+
+   A node that was opened may feed a stream for as long as its process lives. */
+#include "core/measure/presence/presence.h"
+
+static bool do_events_name_nodes(const struct measure_state *m, nanos at)
+{
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        const struct event_list *events = &m->callers[i].events;
+        size_t count = measure_events_before(events, (struct moment){at, UINT32_MAX});
+        if (count == 0 || events->events[count - 1]->node == NODE_NONE) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A stub logs the first stream of each path. Of a server of the user's only bytes are seen. */
+static bool may_feed(const struct measure_state *m, uint16_t node, nanos at)
+{
+    const struct event_list *changes = &m->events[EVENT_NODE];
+    const struct event_list *executed = &m->events[EVENT_EXECUTED];
+    struct interval life = {INT64_MIN, at};
+
+    for (size_t i = 0; i < changes->count && changes->events[i]->at < at; i++) {
+        const struct event *change = changes->events[i];
+        if (change->node == node && change->node_change.state == NODE_STATE_EXITED) {
+            life.from = change->at;
+        }
+    }
+    for (size_t i = 0; i < executed->count && executed->events[i]->at < at; i++) {
+        const struct event *opening = executed->events[i];
+        if (opening->node == node && opening->executed.request == REQUEST_NONE &&
+            opening->at >= life.from) {
+            return true;
+        }
+    }
+    return measure_presence_was_called(m, node, life);
+}
+
+enum feeders measure_presence_find_feeders(const struct measure_state *m,
+                                           const struct fault_record *fault, nanos at)
+{
+    enum feeders feeders = FEEDERS_UNSEEN;
+
+    if (m->events[EVENT_REQUEST].count > 0 || m->caller_count == 0) {
+        return FEEDERS_UNSEEN;
+    }
+    if (do_events_name_nodes(m, at)) {
+        return FEEDERS_MAY_BE_OTHERS;
+    }
+    for (uint16_t node = 0; node < m->scenario->node_count; node++) {
+        if (!may_feed(m, node, at)) {
+            continue;
+        }
+        if (!measure_presence_targets(fault, node)) {
+            return FEEDERS_MAY_BE_OTHERS;
+        }
+        feeders = FEEDERS_ARE_TARGETS;
+    }
+    return feeders;
+}
