@@ -367,6 +367,7 @@ struct stream_oddities {
     bool has_numbers;          /* on an event that is no heartbeat */
     bool has_only_erred;       /* it never had anything else but greetings and heartbeats */
     bool has_only_heartbeats;
+    bool has_moved;          /* one was seen to go to a node since the first fault */
     bool ends_unnumbered;    /* it is blind, and does not take any kind of message */
     bool ends_strange;       /* its last events were all of unusual kinds */
     bool is_mixed_otherwise; /* it has new kinds in the end, or lacks a usual one */

@@ -10,18 +10,13 @@ bool verdict_is_move_by_order(const struct scenario *scenario, const struct faul
 }
 
 bool verdict_have_orders_left_streams(const struct scenario *scenario,
-                                      const struct journal *journal,
                                       const struct measurement *measurement)
 {
     bool have_left = measurement->fault_count > 0 && scenario->traffic.stream_count > 0 &&
-                     scenario_client_is_seen(&scenario->client);
+                     !measurement->streams.has_moved;
 
     for (size_t i = 0; i < measurement->fault_count; i++) {
         have_left &= scenario->faults[measurement->faults[i].fault].kind == FAULT_SWITCH_TO;
-    }
-    for (size_t i = 0; have_left && i < journal->count; i++) {
-        const struct event *event = journal_at(journal, i);
-        have_left = event->kind != EVENT_STREAM_OPEN || event->at < measurement->first_fault;
     }
     return have_left;
 }

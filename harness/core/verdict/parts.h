@@ -272,7 +272,6 @@ bool verdict_isolates_spare(const struct scenario *scenario, const struct measur
                             const struct fault_record *record);
 /* Were all faults orders to switch, and did every stream stay where it was? */
 bool verdict_have_orders_left_streams(const struct scenario *scenario,
-                                      const struct journal *journal,
                                       const struct measurement *measurement);
 /* Is it an order that the client took, and that may send callers to another node? */
 bool verdict_is_move_by_order(const struct scenario *scenario, const struct fault_record *record);

@@ -64,3 +64,29 @@ enum feeders measure_presence_find_feeders(const struct measure_state *m,
     }
     return feeders;
 }
+
+static bool has_caller_moved(const struct caller *caller, nanos since)
+{
+    const struct event *const *events = caller->events.events;
+
+    for (size_t i = 1; i < caller->events.count; i++) {
+        if (events[i]->at >= since && events[i]->node != events[i - 1]->node) {
+            return true;
+        }
+    }
+    return caller->opening_count > 0 && caller->openings[caller->opening_count - 1].from >= since;
+}
+
+bool measure_presence_has_stream_moved(const struct measure_state *m)
+{
+    nanos since = m->ret->first_fault;
+    bool has_moved = false;
+
+    for (uint32_t i = 0; i < m->caller_count; i++) {
+        has_moved |= has_caller_moved(&m->callers[i], since);
+    }
+    for (uint16_t node = 0; !m->ret->are_feeders_known && node < m->scenario->node_count; node++) {
+        has_moved |= !may_feed(m, node, since) && may_feed(m, node, m->ret->traffic_end);
+    }
+    return has_moved;
+}

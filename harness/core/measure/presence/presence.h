@@ -84,6 +84,7 @@ const char *measure_presence_arrivals_twin(const struct arrival_presence *arriva
 enum feeders { FEEDERS_UNSEEN, FEEDERS_ARE_TARGETS, FEEDERS_MAY_BE_OTHERS };
 enum feeders measure_presence_find_feeders(const struct measure_state *m,
                                            const struct fault_record *fault, nanos at);
+bool measure_presence_has_stream_moved(const struct measure_state *m);
 
 /* Did bytes come to other nodes while the last requests were made, and to this one none, or only as
    rarely as health checks do, and none when a request began that is still open? */

@@ -153,8 +153,7 @@ void verdict_note_streams(struct arena *arena, const struct journal *journal,
                             "a stream brought only heartbeats, so just its connection was tried; "
                             "give its servers something to tell");
         }
-        if (scenario_client_is_seen(&run->scenario->client) &&
-            verdict_have_orders_left_streams(run->scenario, journal, &run->measurement)) {
+        if (verdict_have_orders_left_streams(run->scenario, &run->measurement)) {
             reason_list_add(&run->notes, arena, REASONS, "stream",
                             "'switch_to' moved no stream, so the bounds on streams say nothing of "
                             "the new node; 'isolate' the old one");

@@ -203,10 +203,14 @@ static const char *unmoved_text(const struct review *review)
         return nullptr;
     }
     if (measurement->request_count == 0) {
-        return verdict_have_orders_left_streams(review->scenario, review->journal, measurement)
+        if (!verdict_have_orders_left_streams(review->scenario, measurement)) {
+            return nullptr;
+        }
+        return scenario_client_is_seen(&review->scenario->client)
                    ? "'switch_to' moves no open stream, and nothing else was done; 'isolate' its "
                      "node"
-                   : nullptr;
+                   : "the client took the order 'switch_to', but no stream was seen to move; let "
+                     "open ones follow, and tell the 'node' of each event";
     }
     const struct fault_record *last = measure_last_fault(measurement);
     if (measurement->metrics[METRIC_SWITCH_TIME].state == FIGURE_UNRECOVERED &&
