@@ -106,6 +106,14 @@ bool measure_harm_blocks_path(const struct fault *fault, const char *path)
     return fault->parameters.path != nullptr && fault_blocks(fault, &request);
 }
 
+bool measure_harm_rules_out(const struct fault *fault, const char *path, nanos wait)
+{
+    const struct traffic_request request = {
+        .method = METHOD_GET, .path = path, .right.given = true};
+
+    return fault_blocks(fault, &request) || wait < measure_harm_least_wait(fault);
+}
+
 bool measure_harm_disables(const struct fault *fault)
 {
     /* A GET of "/" is spared only by faults of one path, of writes, and of the health endpoint. */

@@ -478,6 +478,8 @@ bool measure_harm_blocks(const struct measure_state *m, const struct effect *eff
                          const struct traffic_request *request);
 /* Is it a fault of that one path, which its targets cannot answer then? */
 bool measure_harm_blocks_path(const struct fault *fault, const char *path);
+/* Can its targets give no 2xx for that path, which it covers, within that wait? */
+bool measure_harm_rules_out(const struct fault *fault, const char *path, nanos wait);
 void measure_ability_sweep(struct measure_state *m);
 /* Which of the node's states holds at that time? */
 size_t measure_ability_index(const struct measure_state *m, uint16_t node, nanos at);

@@ -184,21 +184,26 @@ static bool was_unable(const struct measure_state *m, uint16_t node, struct inte
            (next == measured->state_count || measured->states[next].at > time.to);
 }
 
-/* A fault of one path leaves its node able, but not for that call. */
-static bool was_path_blocked(const struct measure_state *m, const struct event *event,
-                             struct interval time)
+/* A fault may leave its node able, but not for that call, or not so soon. */
+static bool was_ruled_out(const struct measure_state *m, const struct event *event,
+                          struct interval time)
 {
     const char *path = strchr(event->program.page.text, '/');
+    bool rules_out[FAULT_KINDS] = {false}; /* Of two of one kind the later one acts. */
 
     for (size_t i = 0; path != nullptr && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        if (fault->effective < time.from && fault->cleared > time.to &&
+        const struct fault *written = &m->scenario->faults[fault->fault];
+        if (fault->applied < time.to && fault->cleared > time.from &&
             measure_is_among(fault->targets, fault->target_count, event->node) &&
-            measure_harm_blocks_path(&m->scenario->faults[fault->fault], path)) {
-            return true;
+            scenario_fault_covers_path(&written->parameters, path)) {
+            rules_out[written->kind] =
+                fault->effective < time.from && fault->cleared > time.to &&
+                !scenario_fault_is_slight(m->scenario, written) &&
+                measure_harm_rules_out(written, path, event->program.page.span);
         }
     }
-    return false;
+    return memchr(rules_out, true, sizeof rules_out) != nullptr;
 }
 
 /* A service may answer by itself, also under a node's name if it has a cache. The edges of the time
@@ -211,7 +216,7 @@ static bool is_from_no_node(const struct measure_state *m, const struct event *e
 
     return told->is_relayed && told->bytes > 0 && time.from >= m->ret->first_fault &&
            (event->node != NODE_NONE
-                ? was_unable(m, event->node, time) || was_path_blocked(m, event, time)
+                ? was_unable(m, event->node, time) || was_ruled_out(m, event, time)
                 : k < m->dark_all.count && m->dark_all.items[k].from < time.from);
 }
 

@@ -1,0 +1,20 @@
+# A proxy without a cache passes on the answers of a primary that takes 300 ms.
+# Right: pass.
+name: page-sound-behind-a-proxy-of-a-slow-stub
+duration: 8s
+nodes: 2
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - |
+        N[0] = 'http://127.0.0.1:8090';
+        go = async () => { side(await at(0, '/api/providers', {signal: null})); show('Done'); };
+  - name: proxy
+    port: 8090
+    command: [../nginx, $(dir), $(port), "127.0.0.1:$(port.primary)", "127.0.0.1:$(port.primary)"]
+client: {page: {click: Go, see: Done, not: role=alert}}
+faults: [{at: 1s, for: 6s, slow: primary, by: 300ms}]
+expect: {switchover: under 3s, page_well: 100%}
