@@ -109,7 +109,7 @@ bool measure_page_has_felt(const struct measure_state *m, const struct fault_rec
     return false;
 }
 
-static bool is_write(const char *call)
+bool measure_page_is_write(const char *call)
 {
     for (enum http_method method = 0; method < HTTP_METHODS; method++) {
         if (method_is_write(method) && text_has_prefix(call, http_method_word(method))) {
@@ -136,7 +136,8 @@ bool measure_page_has_spared_writes(const struct measure_state *m, const struct 
     for (size_t i = 0; i < list->count; i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
-        if ((told->sign != PAGE_DATA && told->sign != PAGE_FAILED) || !is_write(told->text)) {
+        if ((told->sign != PAGE_DATA && told->sign != PAGE_FAILED) ||
+            !measure_page_is_write(told->text)) {
             continue;
         }
         if (event->at >= fault->onset && event->at - told->span < fault->cleared) {
@@ -167,7 +168,7 @@ bool measure_page_has_shunned(const struct measure_state *m, struct fault_record
                           measure_page_may_be_at_target(fault, event);
         bool tries_disk = (told->sign == PAGE_DATA || told->sign == PAGE_FAILED) &&
                           event->at >= fault->applied && begun < fault->cleared &&
-                          is_write(told->text);
+                          measure_page_is_write(told->text);
         if (is_renewed ? tries_node : tries_disk) {
             return false;
         }

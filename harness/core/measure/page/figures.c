@@ -105,6 +105,7 @@ void measure_page_figures(struct measure_state *m)
     measure_page_find_early_data(m);
     measure_page_find_emptied(m);
     measure_page_find_missed(m);
+    measure_page_find_unsent(m);
     measure_page_find_bystander(m);
     measure_page_find_sitting_out(m);
     measure_page_find_spared(m);

@@ -40,6 +40,7 @@ void measure_page_find_sitting_out(struct measure_state *m);
 bool measure_page_may_be_at_target(const struct fault_record *fault, const struct event *event);
 /* Returns their count if it is not among them. */
 size_t measure_page_find_call(const struct call_names *names, const char *call);
+bool measure_page_is_write(const char *call);
 bool measure_page_has_felt(const struct measure_state *m, const struct fault_record *fault);
 bool measure_page_has_shunned(const struct measure_state *m, struct fault_record *fault);
 bool measure_page_has_spared_writes(const struct measure_state *m,
@@ -64,5 +65,8 @@ void measure_page_find_queue(struct measure_state *m);
 
 /* spared.c */
 void measure_page_find_spared(struct measure_state *m);
+
+/* unsent.c */
+void measure_page_find_unsent(struct measure_state *m);
 
 #endif
