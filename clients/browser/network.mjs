@@ -20,7 +20,7 @@ const TELL_EVERY = 250; // of the data that go on coming over one call
 const PLAYABLE = 16384; // bytes of a recording, which a player need never read to its end
 const GIVEN_UP = 'given up by the page';
 const CLOSED = 'closed';
-const EMPTY = 'a 200 without a byte';
+const EMPTY = 'without a byte';
 const KEPT = 500; // of each list
 
 /** @typedef {import('./call.mjs').Call} Call */
@@ -186,7 +186,7 @@ export class Network {
         if (call.isJson && await this.#jsonAnswers.isSpoiled(call, askForBody)) {
             return 'JSON that cannot be read';
         }
-        return call.mustHaveBytes && call.bytes === 0 ? EMPTY : undefined;
+        return call.mustHaveBytes && call.bytes === 0 ? `a 200 ${EMPTY}` : undefined;
     }
 
     /** @param {string} id @param {import('./call.mjs').Request} request
@@ -258,8 +258,8 @@ export class Network {
             this.open.delete(event.requestId);
             this.owed.learn(call);
             this.owed.settle(call);
-        } else if (call.isPart && !call.isWanted && status === 200 && headerOf(headers, 'content-length') === '0') {
-            this.#fail(call, event.timestamp, EMPTY);
+        } else if (call.isPart && !call.isWanted && status < 300 && hasNoBody(call, headers)) {
+            this.#fail(call, event.timestamp, `a ${status} ${EMPTY}`);
         } else if ((call.isData || call.isPart) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {
             const how = status === 202 ? 'in the place of data'
