@@ -1,0 +1,21 @@
+# The standby has no database, and people see an error beside the heading.
+# Right: fail.
+name: page-error-named-by-a-text-with-a-hyphen
+duration: 6s
+nodes:
+  - {name: primary, stub: {routes: [{get: /items, body: {items: [tea, rice]}}]}}
+  - {name: backup, stub: {routes: [{get: /items, body: {error: no database}}]}}
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - |
+        const toast = `A time-out occurred`;
+        go = async () => {
+          document.querySelector('#side').innerHTML = (await ask('/items')).error ? toast : ''; show('Done');
+        };
+client: {page: {click: Go, see: Done, not: time-out}}
+faults: [{at: 1s, for: 4s, kill: primary}]
+expect: {page_wait: under 3s, page_well: 100%}

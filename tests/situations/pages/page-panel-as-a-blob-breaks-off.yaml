@@ -1,0 +1,36 @@
+# The standby breaks off a report that the page reads as a blob.
+# Right: inconclusive.
+name: page-panel-as-a-blob-breaks-off
+duration: 10s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.adds = "Access-Control-Allow-Origin: *\r\n"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.adds = "Access-Control-Allow-Origin: *\r\n"
+        if "panel" in r.path:
+          r.wfile.write(f"HTTP/1.1 200 OK\r\n{r.adds}Content-Length: 54\r\n\r\nhalf".encode()); r.status = 0
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - |
+        go = async () => {
+          await ask('/items');
+          side(await fetch(N[current] + '/panel').then(answer => answer.blob()).catch(() => ''));
+          show('Done');
+        };
+client: {page: {click: Go, see: Done, not: role=alert}}
+faults: [{at: 1s, for: 8s, kill: primary}]
+expect: {page_wait: under 3s, page_well: 100%}

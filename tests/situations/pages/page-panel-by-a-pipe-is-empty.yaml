@@ -1,0 +1,36 @@
+# The standby gives an empty answer for a panel that the page reads through a pipe.
+# Right: inconclusive.
+name: page-panel-by-a-pipe-is-empty
+duration: 10s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.adds = "Access-Control-Allow-Origin: *\r\n"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.adds = "Access-Control-Allow-Origin: *\r\n"
+        if "panel" in r.path: r.status, r.out = 200, ""
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - |
+        go = async () => {
+          await ask('/items');
+          for await (const text of (await fetch(N[current] + '/panel')).body.pipeThrough(new TextDecoderStream()))
+            side(text);
+          show('Done');
+        };
+client: {page: {click: Go, see: Done, not: role=alert}}
+faults: [{at: 1s, for: 8s, kill: primary}]
+expect: {page_wait: under 3s, page_well: 100%}

@@ -1,0 +1,36 @@
+# The standby says 202 to a panel, which takes only 200 and stays empty.
+# Right: inconclusive.
+name: page-panel-gets-202-that-it-does-not-read
+duration: 10s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.adds = "Access-Control-Allow-Origin: *\r\n"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.adds = "Access-Control-Allow-Origin: *\r\n"
+        if "panel" in r.path: r.status, r.out = 202, '{"status": "loading"}'
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - |
+        go = async () => {
+          await ask('/items');
+          const answer = await fetch(N[current] + '/panel');
+          side(answer.status == 200 ? await answer.text() : '');
+          show('Done');
+        };
+client: {page: {click: Go, see: Done, not: role=alert}}
+faults: [{at: 1s, for: 8s, kill: primary}]
+expect: {page_wait: under 3s, page_well: 100%}

@@ -1,0 +1,17 @@
+# The stream of notices hangs at the frozen primary at each load, and people get none.
+# Right: inconclusive.
+name: page-side-stream-hangs-at-each-load
+duration: 8s
+nodes: 2
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - |
+        new EventSource(N[0] + '/api/metrics/raft/events/stream?interval=100ms').onmessage = e => side(e.data);
+        go = async () => { await ask('/api/providers'); show('Done'); };
+client: {page: {click: Go, see: Done, not: role=alert}}
+faults: [{at: 1s, for: 6s, pause: primary}]
+expect: {page_wait: under 3s, page_well: 100%}

@@ -1,0 +1,13 @@
+# The second move of a stream takes 3 s, and the program tells its nodes.
+# Right: fail.
+name: program-stream-is-slow-at-its-second-move-told
+duration: 10s
+client:
+  exec:
+    - ../listener
+    - |
+      if s.moves == 2 and not hasattr(s, "waited"): s.waited = True; sleep(3)  # its backoff is never reset
+      s.tells["node"] = json.loads(s.data)["node"]
+traffic: {rate: 0/s, streams: [{kind: sse, path: /api/metrics/raft/events/stream, interval: 50ms}]}
+faults: [{at: 1s, for: 2s, kill: primary}, {at: 4s, for: 5s, kill: backup-1}]
+expect: {switchover: < 1s}

@@ -1,0 +1,13 @@
+# A program without failover is fed through a drain that leaves nothing of the fault.
+# Right: inconclusive.
+name: program-stream-sits-out-a-drain-that-uses-up-the-fault
+nodes:
+  - name: primary
+    command: [sh, -c, "trap '' TERM; ../scripted $0 $1 \"$2\" & trap 'sleep 3; kill -9 $!' TERM; wait; wait",
+              $(address), $(port), &feed 'r.stream(lambda n: {"event": n})']
+  - {name: backup, command: [../scripted, $(address), $(port), *feed]}
+duration: 7s
+client: {exec: [../listener, 'del nodes[1:]']}
+traffic: {rate: 0/s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 1s, for: 3s, terminate: primary}]
+expect: {stream_gap: < 1s}
