@@ -10,6 +10,7 @@ const PROBE = new RegExp(`^[^*]*/_*(${PROBE_WORDS})(/(${PROBE_PARTS}))?_*/?$|^\\
 const ID = /\/(?!v\d+(\/|$))[^/]*\d[^/]*/g; // a part of a path that has a digit, and is no version
 const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const ATTEMPT = /(?<=[?&])(attempts?|retry|retries|try|tries)([-_]?(count|number|no))?=\d+(&|$)/gi;
+const WRAPPING_MAX = 40; // bytes that an empty body may take in chunks, and compressed
 const VALUES_KEPT = 50;
 
 /**
@@ -46,6 +47,8 @@ const VALUES_KEPT = 50;
  * @property {boolean} [hasHung] and that was told
  * @property {number} [status]
  * @property {number} [answeredAt] when the head of its answer came
+ * @property {number} [headOnWire] its size
+ * @property {number} [announced] the length of a body that is not compressed
  * @property {boolean} [mustEnd] its answer is data only once it is whole
  * @property {string} [failure]
  * @property {number} [failedAt]
@@ -79,6 +82,13 @@ export const headerOf = (headers, wanted) =>
  * @param {Call} call @param {Record<string, string>} headers of the answer */
 export const hasNoBody = ({ status = 0, isConditional }, headers) => status === 204 || status === 205 ||
     (status === 304 && !isConditional) || (status < 300 && headerOf(headers, 'content-length') === '0');
+
+/** Of a body that goes into a Blob the browser tells no data, only how much came over the wire.
+ * @param {Call} call that is whole @param {number} onWire */
+export function lengthOfBody({ name, bytes, announced, headOnWire = Infinity }, onWire) {
+    const rest = onWire - headOnWire;
+    return bytes > 0 || name.startsWith('HEAD ') ? bytes : announced ?? (rest > WRAPPING_MAX ? rest : 0);
+}
 
 /** The browser tells a body that is a Blob only if it is asked. That is worth it unless it may be a large upload.
  * @param {{ hasPostData?: boolean, postData?: string, headers: Record<string, string> }} request */

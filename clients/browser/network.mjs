@@ -1,7 +1,7 @@
 // Follows the requests of one loaded page: which of them brought data from a node, and which failed or still wait.
 // It only listens: a header of ours would bring about preflights that the page does not have.
 import { Batches } from './batches.mjs';
-import { describeCall, hasNoBody, headerOf, hidesItsQuestion, questionNumber } from './call.mjs';
+import { describeCall, hasNoBody, headerOf, hidesItsQuestion, lengthOfBody, questionNumber } from './call.mjs';
 import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Detours } from './detours.mjs';
 import { Dropped } from './dropped.mjs';
@@ -171,6 +171,9 @@ export class Network {
                 ? Buffer.from(event.response.payloadData, 'base64').toString() : event.response.payloadData));
         on('Network.loadingFinished', async (event) => {
             const call = this.open.get(event.requestId);
+            if (call?.isScripted && !call.isStream) {
+                call.bytes = lengthOfBody(call, event.encodedDataLength);
+            }
             this.#end(event, call && !call.failure ? await this.#findDefect(call, () =>
                 session.send('Network.getResponseBody', { requestId: event.requestId })) : undefined);
         });
@@ -221,7 +224,7 @@ export class Network {
 
     /** @param {{ requestId: string, timestamp: number,
      *     response: { status: number, headers: Record<string, string>, mimeType?: string,
-     *         fromDiskCache?: boolean } }} event */
+     *         fromDiskCache?: boolean, encodedDataLength?: number } }} event */
     #answer(event) {
         const call = this.open.get(event.requestId);
         if (!call) {
@@ -242,6 +245,9 @@ export class Network {
             this.#jsonAnswers.mustBeJson(call, status, mimeType);
         call.mustHaveBytes = call.isPart && !call.isScripted && status === 200 &&
             headerOf(headers, 'content-length') === undefined;
+        call.headOnWire = event.response.encodedDataLength;
+        const length = headerOf(headers, 'content-encoding') ? undefined : headerOf(headers, 'content-length');
+        call.announced = /^\d+$/.test(length ?? '') ? Number(length) : undefined;
         const mustEnd = !call.isStream && this.#ending.has(`${call.pattern} ${call.isFetchedStream}`);
         Object.assign(call, { status, answeredAt: event.timestamp * 1000, mustEnd });
         call.missedSince = this.owed.since(call);

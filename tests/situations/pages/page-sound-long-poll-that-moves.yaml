@@ -26,8 +26,9 @@ services:
       - ../site
       - $(port)
       - |
-        (async () => { for (let n = 0;
-          ;) await fetch(N[n] + '/poll').then(r => r.text()).then(side, () => n = 1 - n); })();
+        (async () => {
+          for (let n = 0; ;) await fetch(N[n] + '/poll').then(r => r.text()).then(side, () => n = 1 - n);
+        })();
         setInterval(() => ask('/items').then(() => show(Date.now()), () => {}), 400);
 client: {page: {changes: "#out", every: 500ms, not: role=alert}}
 faults: [{at: 2s, kill: primary}]
