@@ -3,7 +3,15 @@
 name: page-panel-as-a-blob-of-chunks-is-empty
 duration: 8s
 nodes:
-  - {name: primary, port: 8080, command: [../server, $(address), $(port), whole=chunks, type=text/plain]}
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        r.wfile.write(b"HTTP/1.1 200 OK\r\nAccess-Control-Allow-Origin: *\r\nConnection: close\r\n"
+                      b"Transfer-Encoding: chunked\r\n\r\n100\r\n" + b"x" * 256 + b"\r\n0\r\n\r\n")
+        r.status = 0
   - {name: backup, port: 8081, command: [../server, $(address), $(port), body=, type=text/plain]}
 services:
   - name: web
