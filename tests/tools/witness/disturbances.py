@@ -93,8 +93,9 @@ class Disturbance:
 class Scene:
     """All that disturbances are made of."""
 
-    def __init__(self, run: Run, requests: list[Request], faults: list[Fault],
-                 effects: list[Effect], dark: list[list[Interval]]) -> None:
+    def __init__(self, run: Run, requests: list[Request], all_requests: list[Request],
+                 faults: list[Fault], effects: list[Effect], dark: list[list[Interval]]) -> None:
+        self.all_requests = all_requests  # those of the warm-up, too
         self.run, self.requests, self.faults, self.effects = run, requests, faults, effects
         mixes = len(run.scenario["requests"])
         used = {request.mix for request in requests} | set(range(mixes, len(dark)))
@@ -254,9 +255,7 @@ def find_missed(scene: Scene, disturbances: list[Disturbance]) -> None:
     """Whom callers missed was being used. Nodes: ten of them are no accident of the machine."""
     for disturbance in disturbances:
         missed = sum(r.disturbance is disturbance and r.due < disturbance.end for r in scene.disturbed)
-        served = any(r.ended <= disturbance.onset for r in scene.successes) or any(
-            event["at"] < disturbance.onset and not event["dropped"]
-            for event in scene.run.events["stream_event"])
+        served = presence.was_anybody_served(scene.run, scene.all_requests, disturbance.onset)
         for fault in disturbance.faults if disturbance.kind == "fault" else []:
             fault.was_idle = not fault.was_active
         if disturbance.kind == "fault" and served and missed > 0:

@@ -23,7 +23,8 @@ class Measured:
         dark = ability.find_dark(run, self.effects)
         disturbances.classify(run, self.requests, dark)
         presence.find_active(run, self.all_requests, self.faults)
-        self.scene = disturbances.Scene(run, self.requests, self.faults, self.effects, dark)
+        self.scene = disturbances.Scene(run, self.requests, self.all_requests, self.faults,
+                                        self.effects, dark)
         self.disturbances = disturbances.find_disturbances(self.scene)
         disturbances.assign(self.scene, self.disturbances)
         self.lateness = run_figures.Lateness(run, self.requests, self.faults)

@@ -34,7 +34,7 @@ struct survey {
     struct client_presence *client;    /* one of the built-in ones ... */
     struct arrival_presence *arrivals; /* ... or any other */
     const bool *watched;               /* by node */
-    nanos first_end, first_success;    /* of any request */
+    nanos first_end;                   /* of any request */
 };
 
 bool measure_presence_targets(const struct fault_record *fault, uint16_t node)
@@ -150,12 +150,19 @@ static bool are_hidden_containers(const struct survey *survey, const struct faul
     return true;
 }
 
-/* A leader serves callers through the other nodes, too. Until the first request has ended nobody
-   can tell. */
-static bool was_anybody_served(const struct survey *survey, nanos at)
+/* The warm-up counts. Until the first request has ended nobody can tell that it is not so. */
+static bool was_anybody_served(const struct measure_state *m, nanos at)
 {
-    return survey->first_success <= at || survey->first_end > at ||
-           measure_streams_events(survey->m, INT64_MIN, at) > 0;
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    size_t ended = 0;
+
+    for (; ended < ends->count && ends->events[ended]->at <= at; ended++) {
+        if (measure_answers_served(m, ends->events[ended])) {
+            return true;
+        }
+    }
+    return ended == 0 || measure_streams_events(m, INT64_MIN, at) > 0 ||
+           (m->past != nullptr && m->past->any_success);
 }
 
 /* May the next request go to that node? If there are only streams, they ask for a node only while
@@ -184,7 +191,7 @@ static bool serves_requests(const struct survey *survey, const struct presence *
     nanos at = presence->now.at;
 
     if (scenario_fault_deposes(m->scenario, &m->scenario->faults[fault->fault])) {
-        return was_anybody_served(survey, at);
+        return was_anybody_served(m, at); /* A leader serves through the other nodes, too. */
     }
     for (size_t i = 0; i < fault->target_count; i++) {
         uint16_t node = fault->targets[i];
@@ -246,19 +253,14 @@ static void answer_query(struct survey *survey, const struct query *query)
 void measure_presence_of_faults(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    struct survey survey = {.m = m, .first_end = NANOS_NEVER, .first_success = NANOS_NEVER};
+    struct survey survey = {.m = m,
+                            .first_end = ends->count > 0 ? ends->events[0]->at : NANOS_NEVER};
 
     if (scenario_client_is_seen(&m->scenario->client)) {
         survey.client = measure_presence_client_new(m);
     } else {
         survey.arrivals = measure_presence_arrivals_new(m);
         survey.watched = measure_presence_find_watched(m);
-    }
-    for (size_t i = 0; i < ends->count && survey.first_success == NANOS_NEVER; i++) {
-        survey.first_end = nanos_min(survey.first_end, ends->events[i]->at);
-        if (measure_answers_served(m, ends->events[i])) {
-            survey.first_success = ends->events[i]->at;
-        }
     }
     collect_queries(&survey);
     for (size_t i = 0; i < survey.count; i++) {
@@ -271,17 +273,6 @@ void measure_presence_of_faults(struct measure_state *m)
 /* So many disturbed callers are no accident. */
 static const size_t missed_min = 10;
 
-static bool had_served_anybody(const struct measure_state *m, nanos before)
-{
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        if (m->ret->requests[i].success && m->ret->requests[i].ended <= before) {
-            return true;
-        }
-    }
-    return measure_streams_events(m, INT64_MIN, before) > 0 ||
-           (m->past != nullptr && m->past->any_success);
-}
-
 /* Counts the callers due before that time whom a disturbance disturbed. If nobody had been served
    before, the fault took nothing away. */
 static struct hurt_callers count_missing(const struct measure_state *m, uint32_t index,
@@ -291,7 +282,7 @@ static struct hurt_callers count_missing(const struct measure_state *m, uint32_t
     struct hurt_callers hurt = {.count = 0};
     nanos first = NANOS_NEVER;
 
-    if (disturbance->kind != DISTURBANCE_FAULT || !had_served_anybody(m, disturbance->onset)) {
+    if (disturbance->kind != DISTURBANCE_FAULT || !was_anybody_served(m, disturbance->onset)) {
         return hurt;
     }
     hurt.count = measure_carried(m, disturbance->onset) != nullptr ? m->past->disturbed_count : 0;
