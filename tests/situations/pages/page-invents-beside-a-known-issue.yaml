@@ -1,5 +1,5 @@
 # The page says Done without data while all nodes are dead, and only its waits are known.
-# Right: fail.
+# Right: inconclusive.
 name: page-invents-beside-a-known-issue
 duration: 8s
 nodes: 2

@@ -1,6 +1,6 @@
-# After its failover the page probes the primary by a path of its own, and nobody notices.
-# Right: pass.
-name: page-sound-probe-for-the-way-back
+# After its failover the page probes the primary by a new path, which looks like a call that it has lost.
+# Right: inconclusive.
+name: page-probes-the-way-back-by-a-path-of-its-own
 duration: 8s
 nodes:
   - name: primary
