@@ -264,7 +264,8 @@ export class Network {
             this.open.delete(event.requestId);
             this.owed.learn(call);
             this.owed.settle(call);
-        } else if (call.isPart && !call.isWanted && status < 300 && hasNoBody(call, headers)) {
+        } else if (call.isPart && !call.isWanted && status <= (call.isPicture ? 200 : 205) && hasNoBody(call, headers)) {
+            // A picture that only counts its visitors may well get a 204.
             this.#fail(call, event.timestamp, `a ${status} ${EMPTY}`);
         } else if ((call.isData || call.isPart) &&
             this.#standIns.isOne(call, { isNamed: Boolean(named), type: mimeType, status }, this.isRehearsing)) {

@@ -16,7 +16,7 @@ export class NeverAnswered {
         this.note = note;
     }
 
-    /** @param {Call} call that has ended before its time, and not since the page had moved on */
+    /** @param {Call} call that has ended before its time, other than because the page moved on */
     add(call) {
         const { pattern, isData, isPart, status, failedAt = now() } = call;
         if ((isData || isPart) && (!status || hasBroken(call)) && !this.#told.has(pattern) &&
