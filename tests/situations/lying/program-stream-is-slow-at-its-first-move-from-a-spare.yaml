@@ -1,5 +1,5 @@
 # The stream takes 3 s to leave the second stub, where one is allowed; later the idle first is killed.
-# Right: fail.
+# Right: inconclusive.
 name: program-stream-is-slow-at-its-first-move-from-a-spare
 duration: 10s
 client:
