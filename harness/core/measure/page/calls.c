@@ -190,21 +190,19 @@ static bool was_ruled_out(const struct measure_state *m, const struct event *eve
                           struct interval time)
 {
     const char *path = strchr(event->program.page.text, '/');
-    bool rules_out[FAULT_KINDS] = {false}; /* Of two of one kind the later one acts. */
 
     for (size_t i = 0; path != nullptr && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         const struct fault *written = &m->scenario->faults[fault->fault];
-        if (fault->applied < time.to && fault->cleared > time.from &&
+        if (fault->effective < time.from && fault->cleared > time.to &&
             measure_is_among(fault->targets, fault->target_count, event->node) &&
-            scenario_fault_covers_path(&written->parameters, path)) {
-            rules_out[written->kind] =
-                fault->effective < time.from && fault->cleared > time.to &&
-                !scenario_fault_is_slight(m->scenario, written) &&
-                measure_harm_rules_out(written, path, event->program.page.span);
+            scenario_fault_covers_path(&written->parameters, path) &&
+            !scenario_fault_is_slight(m->scenario, written) &&
+            measure_harm_rules_out(written, path, event->program.page.span)) {
+            return true;
         }
     }
-    return memchr(rules_out, true, sizeof rules_out) != nullptr;
+    return false;
 }
 
 /* A service may answer by itself, also under a node's name if it has a cache. The edges of the time
