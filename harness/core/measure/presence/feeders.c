@@ -19,20 +19,21 @@ static bool do_events_name_nodes(const struct measure_state *m, nanos at)
     return true;
 }
 
-/* A stub logs the first stream of each path. Of a server of the user's only bytes are seen. */
-static bool may_feed(const struct measure_state *m, uint16_t node, nanos at)
+/* Did it get a stream by the end of that time, and since it last ended before that time? A stub
+   logs the first stream of each path. Of a server of the user's only bytes are seen. */
+static bool may_feed_in(const struct measure_state *m, uint16_t node, struct interval time)
 {
     const struct event_list *changes = &m->events[EVENT_NODE];
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
-    struct interval life = {INT64_MIN, at};
+    struct interval life = {INT64_MIN, time.to};
 
-    for (size_t i = 0; i < changes->count && changes->events[i]->at < at; i++) {
+    for (size_t i = 0; i < changes->count && changes->events[i]->at < time.from; i++) {
         const struct event *change = changes->events[i];
         if (change->node == node && change->node_change.state == NODE_STATE_EXITED) {
             life.from = change->at;
         }
     }
-    for (size_t i = 0; i < executed->count && executed->events[i]->at < at; i++) {
+    for (size_t i = 0; i < executed->count && executed->events[i]->at < time.to; i++) {
         const struct event *opening = executed->events[i];
         if (opening->node == node && opening->executed.request == REQUEST_NONE &&
             opening->at >= life.from) {
@@ -40,6 +41,11 @@ static bool may_feed(const struct measure_state *m, uint16_t node, nanos at)
         }
     }
     return measure_presence_was_called(m, node, life);
+}
+
+static bool may_feed(const struct measure_state *m, uint16_t node, nanos at)
+{
+    return may_feed_in(m, node, (struct interval){at, at});
 }
 
 enum feeders measure_presence_find_feeders(const struct measure_state *m,
@@ -63,6 +69,17 @@ enum feeders measure_presence_find_feeders(const struct measure_state *m,
         feeders = FEEDERS_ARE_TARGETS;
     }
     return feeders;
+}
+
+bool measure_presence_has_opened_none(const struct measure_state *m, uint16_t node,
+                                      struct interval time)
+{
+    bool is_seen = false;
+
+    for (uint16_t other = 0; other < m->scenario->node_count; other++) {
+        is_seen |= may_feed(m, other, m->ret->first_fault);
+    }
+    return is_seen && m->ret->request_count == 0 && !may_feed_in(m, node, time);
 }
 
 static bool has_caller_moved(const struct caller *caller, nanos since)

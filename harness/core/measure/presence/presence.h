@@ -85,6 +85,10 @@ enum feeders { FEEDERS_UNSEEN, FEEDERS_ARE_TARGETS, FEEDERS_MAY_BE_OTHERS };
 enum feeders measure_presence_find_feeders(const struct measure_state *m,
                                            const struct fault_record *fault, nanos at);
 bool measure_presence_has_stream_moved(const struct measure_state *m);
+/* Was such a program seen at some node before the first fault, and not at this one, which came back
+   at the start of that time? */
+bool measure_presence_has_opened_none(const struct measure_state *m, uint16_t node,
+                                      struct interval time);
 
 /* Did bytes come to other nodes while the last requests were made, and to this one none, or only as
    rarely as health checks do, and none when a request began that is still open? */

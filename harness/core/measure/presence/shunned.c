@@ -154,8 +154,11 @@ static bool has_starved_streams(const struct measure_state *m, uint16_t node, st
     const struct traffic *traffic = &m->scenario->traffic;
     bool has_fed_any = false;
 
-    if (node >= m->scenario->node_count || !m->ret->are_feeders_known) {
+    if (node >= m->scenario->node_count) {
         return false;
+    }
+    if (!m->ret->are_feeders_known) {
+        return measure_presence_has_opened_none(m, node, time);
     }
     for (size_t i = 0; i < traffic->stream_count; i++) {
         struct stream_callers entry = scenario_callers_of_entry(traffic, i);
