@@ -1,10 +1,12 @@
 // Follows the downloads of a tab from the click to the file. Playwright tells of one only once its head has come, and
 // a frozen node sends none.
-import { statSync } from 'node:fs';
+import { openAsBlob } from 'node:fs';
 import { withoutIds } from './call.mjs';
 import { now } from './tell.mjs';
 
 const HOLLOW_PART = 10; // of the smallest such file in the repetition that had the largest
+const HTML = /^\s*<(!doctype html|html|head|body|title|h1|div|p)\b/i;
+const SNIFFED = 256; // bytes
 const BINDING = 'basculeDownloads';
 
 /** Runs in each document. The request of a link with `download` shows nowhere else. @param {string} binding */
@@ -37,6 +39,8 @@ export class Downloads {
     /** @type {Set<string>} Those from which servers have sent files. */ #routes = new Set();
     /** @type {Map<string, number>} by kind, of this load */ #smallest = new Map();
     /** @type {Map<string, number>} by kind */ #usual = new Map();
+    /** @type {Set<string>} The kinds of this load that were HTML ... */ #pages = new Set();
+    /** @type {Set<string>} ... and those of repetitions that were done. */ #usualPages = new Set();
     #fail;
 
     /** @param {(url: string, failure: string) => void} fail */
@@ -54,10 +58,12 @@ export class Downloads {
         this.#loads.clear();
         this.#unanswered = 0;
         this.#smallest.clear();
+        this.#pages.clear();
     }
 
     /** A repetition is done. The files of an earlier one may have come from a server that was still starting. */
-    learnSizes() {
+    learn() {
+        this.#usualPages = this.#usualPages.union(this.#pages);
         this.#smallest.forEach((size, kind) => this.#usual.set(kind, Math.max(this.#usual.get(kind) ?? 0, size)));
     }
 
@@ -109,13 +115,20 @@ export class Downloads {
     /** Waits for it, and returns what is wrong with it. @param {import('playwright-core').Download} download */
     async #judge(download) {
         try {
-            const { size } = statSync(await download.path());
+            const file = await openAsBlob(await download.path());
+            const [size, isPage] = [file.size, HTML.test(await file.slice(0, SNIFFED).text())];
             const kinds = kindsOf(download);
             for (const kind of kinds) {
                 this.#smallest.set(kind, Math.min(this.#smallest.get(kind) ?? size, size));
+                if (isPage) {
+                    this.#pages.add(kind);
+                }
             }
-            const usual = kinds.map((kind) => this.#usual.get(kind)).find((least) => least !== undefined) ?? 0;
-            return size < usual / HOLLOW_PART ? 'the download is next to empty' : undefined;
+            const known = kinds.find((kind) => this.#usual.has(kind));
+            if (known !== undefined && isPage && !this.#usualPages.has(known)) {
+                return 'the download is a page of HTML, as it never was';
+            }
+            return size < (this.#usual.get(known ?? '') ?? 0) / HOLLOW_PART ? 'the download is next to empty' : undefined;
         } catch {
             return 'the download failed';
         }

@@ -6,6 +6,7 @@ import { BODY_WITHIN, Feed, JsonAnswers } from './contents.mjs';
 import { Detours } from './detours.mjs';
 import { Dropped } from './dropped.mjs';
 import { Loops } from './loops.mjs';
+import { LostTurns } from './lost-turns.mjs';
 import { NeverAnswered } from './never-answered.mjs';
 import { noteRound } from './own-calls.mjs';
 import { Owed } from './owed.mjs';
@@ -47,6 +48,7 @@ export class Network {
     #eventful = new Map();
     #standIns;
     #dropped;
+    #lostTurns;
     #neverAnswered;
     #batches;
     #detours = new Detours();
@@ -64,6 +66,7 @@ export class Network {
         this.note = note;
         this.owed = new Owed(options, note);
         this.#dropped = new Dropped(note);
+        this.#lostTurns = new LostTurns(note);
         this.#neverAnswered = new NeverAnswered(this.owed, note);
         this.#batches = new Batches(note);
         this.#standIns = new StandIns(options.named);
@@ -99,6 +102,7 @@ export class Network {
         this.#feeds.forEach((feed) => feed.forget());
         this.owed.forget();
         this.loops.forget();
+        this.#lostTurns.forget();
         [this.calls, this.data] = [[], []];
     }
 
@@ -277,6 +281,9 @@ export class Network {
             this.owed.learn(call); // it may have no body, or one that the page never reads
             this.owed.tellApart(call, this.#serving);
         }
+        if (!call.failure && call.isData && !call.isStream) {
+            this.#lostTurns.answer(call);
+        }
         this.#detours.arrive(call, mimeType, this.owed);
         const isTrusted = call.isStream && (this.#eventful.get(call.name) ?? 0) < MUTE_FROM;
         if (!call.failure && (isTrusted || (call.isPart && call.isWanted && !call.isStream && !call.mustEnd))) {
@@ -411,6 +418,7 @@ export class Network {
         if (!call.failure) {
             const heard = this.data.filter((data) => data.call === call).map(({ at }) => at);
             Object.assign(call, { failure, failedAt: Math.max(seconds * 1000, ...heard) });
+            this.#lostTurns.fail(call);
             this.owed.lose(call, failure !== GIVEN_UP && failure !== CLOSED);
             const text = oneLine(`${call.name} at ${call.place}: ${failure}`);
             const node = call.isData ? call.node : undefined;
