@@ -28,12 +28,15 @@ static bool has_only_started(const struct review *review, uint32_t fault)
 }
 
 /* What a figure needs, where that is easily overlooked. */
-static const char *need_text(enum metric metric)
+static const char *need_text(const struct measurement *measurement, enum metric metric)
 {
     if (metric == METRIC_FAILBACK) {
         return "; it needs a node that callers have reason to return to, and that is back ('for') "
                "for 1 s or more before the end or its next fault, and long enough for more than a "
                "trial";
+    }
+    if (metric == METRIC_STREAM_SWITCHOVER && !measurement->are_feeders_known) {
+        return "; it needs a client that tells the 'node' of each event; else bound 'stream_gap'";
     }
     if (metric == METRIC_STREAM_SWITCHOVER) {
         return "; it needs a stream that was on a node of that fault, and left it or fell silent; "
@@ -82,7 +85,7 @@ static const char *lacking_text(const struct review *review, const struct expect
     bool is_one_of_many = expectation->fault == FAULT_NONE && review->scenario->fault_count > 1;
     return arena_printf(
         review->arena, "'%s' could not be measured in the disturbance %s%s%s", expectation->name,
-        whose, need_text(expectation->metric),
+        whose, need_text(measurement, expectation->metric),
         is_one_of_many ? "; if another fault is meant, move the bound to its 'expect'" : "");
 }
 
@@ -136,7 +139,7 @@ const char *verdict_why_not_measured(const struct review *review,
     }
     if (!verdict_is_per_disturbance(expectation->metric, expectation->fault)) {
         return arena_printf(review->arena, "'%s' could not be measured in this run%s",
-                            expectation->name, need_text(expectation->metric));
+                            expectation->name, need_text(review->measurement, expectation->metric));
     }
     if (result->disturbance != DISTURBANCE_NONE) {
         return lacking_text(review, expectation,
@@ -177,10 +180,10 @@ const char *verdict_partial_count(const struct review *review)
         if (verdict_is_upper_bound(bound) && review->measurement->is_partial[bound->metric] &&
             seen > 0) {
             const char *why = verdict_register_why_unseen(review, bound->metric);
-            return arena_printf(review->arena,
-                                "'%s' is %lld or more, as not all could be counted%s%s",
-                                bound->name, (long long)seen, why != nullptr ? ": " : "",
-                                why != nullptr ? why : need_text(bound->metric));
+            return arena_printf(
+                review->arena, "'%s' is %lld or more, as not all could be counted%s%s", bound->name,
+                (long long)seen, why != nullptr ? ": " : "",
+                why != nullptr ? why : need_text(review->measurement, bound->metric));
         }
     }
     return nullptr;

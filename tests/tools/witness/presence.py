@@ -126,12 +126,12 @@ class Arrivals:
                    if any(-CALLS_APART <= event["at"] - start < CALLS_APART for start in begun)}
         return (nodes - called | rare) - at_work if called else set()
 
-    def feeders(self, now: int) -> set[int]:
-        """The nodes at which a stream may have been opened, by processes that still live."""
+    def feeders(self, now: int, until: int) -> set[int]:
+        """The nodes at which a stream may have been opened until then, by processes that live now."""
         exits = {self.run.node(event): event["at"] for event in self.run.events["node"]
                  if event["state"] == "exited" and event["at"] < now}
         return {self.run.node(event) for event in self.run.events["executed"] + self.run.events["called"]
-                if exits.get(self.run.node(event), -NEVER) <= event["at"] < now
+                if exits.get(self.run.node(event), -NEVER) <= event["at"] < until
                 and 0 <= self.run.node(event) < len(self.run.nodes)}
 
     def is_at(self, targets: set[int], moment: Moment) -> bool:
@@ -139,7 +139,7 @@ class Arrivals:
         callers = [] if self.run.events["request"] else streams.read_callers(self.run)
         if callers and streams.are_placed(callers, moment[0]):
             return False  # their events tell
-        if callers and (feeders := self.feeders(moment[0])):
+        if callers and (feeders := self.feeders(moment[0], moment[0]) or self.feeders(moment[0], NEVER)):
             return feeders <= targets
         before = [(request, node) for at, request, node in self.came if at < moment]
         latest = dict(before)  # a request that was repeated elsewhere waits there now

@@ -48,19 +48,13 @@ static bool may_feed(const struct measure_state *m, uint16_t node, nanos at)
     return may_feed_in(m, node, (struct interval){at, at});
 }
 
-enum feeders measure_presence_find_feeders(const struct measure_state *m,
-                                           const struct fault_record *fault, nanos at)
+static enum feeders find_feeders_in(const struct measure_state *m, const struct fault_record *fault,
+                                    struct interval time)
 {
     enum feeders feeders = FEEDERS_UNSEEN;
 
-    if (m->events[EVENT_REQUEST].count > 0 || m->caller_count == 0) {
-        return FEEDERS_UNSEEN;
-    }
-    if (do_events_name_nodes(m, at)) {
-        return FEEDERS_MAY_BE_OTHERS;
-    }
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
-        if (!may_feed(m, node, at)) {
+        if (!may_feed_in(m, node, time)) {
             continue;
         }
         if (!measure_presence_targets(fault, node)) {
@@ -69,6 +63,22 @@ enum feeders measure_presence_find_feeders(const struct measure_state *m,
         feeders = FEEDERS_ARE_TARGETS;
     }
     return feeders;
+}
+
+enum feeders measure_presence_find_feeders(const struct measure_state *m,
+                                           const struct fault_record *fault, nanos at)
+{
+    if (m->events[EVENT_REQUEST].count > 0 || m->caller_count == 0) {
+        return FEEDERS_UNSEEN;
+    }
+    if (do_events_name_nodes(m, at)) {
+        return FEEDERS_ARE_NAMED;
+    }
+    enum feeders feeders = find_feeders_in(m, fault, (struct interval){at, at});
+    /* A stream that has yet to be opened may never try the first node. */
+    return feeders != FEEDERS_UNSEEN
+               ? feeders
+               : find_feeders_in(m, fault, (struct interval){at, NANOS_NEVER});
 }
 
 bool measure_presence_has_opened_none(const struct measure_state *m, uint16_t node,

@@ -81,7 +81,7 @@ const char *measure_presence_arrivals_twin(const struct arrival_presence *arriva
 
 /* Which nodes feed a program that has nothing but streams? Events that name their node are left to
    measure_streams_met. */
-enum feeders { FEEDERS_UNSEEN, FEEDERS_ARE_TARGETS, FEEDERS_MAY_BE_OTHERS };
+enum feeders { FEEDERS_UNSEEN, FEEDERS_ARE_NAMED, FEEDERS_ARE_TARGETS, FEEDERS_MAY_BE_OTHERS };
 enum feeders measure_presence_find_feeders(const struct measure_state *m,
                                            const struct fault_record *fault, nanos at);
 bool measure_presence_has_stream_moved(const struct measure_state *m);

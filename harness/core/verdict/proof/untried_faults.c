@@ -166,8 +166,7 @@ static bool has_borrowed_times(const struct review *review, const struct fault_r
 static bool has_lost_its_aim(const struct review *review, const struct fault_record *record)
 {
     return review->scenario->faults[record->fault].target == TARGET_CURRENT && record->opens &&
-           !record->was_active && !review->measurement->met_nobody &&
-           review->scenario->client.profile == PROFILE_EXEC &&
+           !record->was_active && review->scenario->client.profile == PROFILE_EXEC &&
            review->measurement->request_count == 0;
 }
 
@@ -179,8 +178,11 @@ static const char *why_streams_show_nothing(const struct review *review,
                "streams' 'interval'";
     }
     if (has_lost_its_aim(review, record)) {
-        return "nobody knows whether a stream was at its node; have the client tell the 'node' of "
-               "each event";
+        return review->measurement->are_feeders_known
+                   ? "no event had come from its node just then; let it come later, or give the "
+                     "streams a 'warmup'"
+                   : "nobody knows whether a stream was at its node; have the client tell the "
+                     "'node' of each event";
     }
     if (has_cut_no_stream(review, record)) {
         return "no stream was cut while it held; lower 'after_bytes', or hold it longer";
