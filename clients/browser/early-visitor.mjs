@@ -7,7 +7,7 @@
 //
 // What a page has learned from a click may harm it later, as its choice of a node or a list of failed ones does. So
 // where the task can be done again without a load, a regular's page stays as its rehearsal has left it, is clicked after
-// each fault, and is not loaded anew.
+// each repetition from the first fault on, and is not loaded anew.
 //
 // Yet another one is mostly looked at: see watched-page.mjs. Where there is nothing to click, it is the only one.
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -112,6 +112,8 @@ export class EarlyVisitor {
         } else if (this.#faultAt === Infinity &&
             (isTroubleNew || (isLastFault && this.#watched.takeLastTurn(this.#lastClickAt)))) {
             this.#due = [this.#watched.person];
+        } else if (this.#faultAt === Infinity) {
+            await this.#clickRegularAgain();
         }
         while (this.#due.length > 0 && !this.#due[0].isStopped) {
             const [page] = this.#due;
@@ -124,6 +126,15 @@ export class EarlyVisitor {
             if (node !== undefined) {
                 this.#stays.push({ clickedAt, node });
             }
+            await this.#prepareNext(page);
+        }
+    }
+
+    /** Its failover may have used up its retries, or have left it busy or logged out. */
+    async #clickRegularAgain() {
+        const page = this.#regular;
+        if (page && this.#clicked.has(page) && this.#isRegularUsed && !page.isStopped) {
+            await page.doTask(this.#loads.get(page), { early: true, isReused: true });
             await this.#prepareNext(page);
         }
     }
