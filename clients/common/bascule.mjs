@@ -64,7 +64,7 @@ export function tellAnswer({ status, headers, bytes }, order) {
         ...(bytes && {
             length: bytes.length,
             body_sha256: createHash('sha256').update(bytes).digest('hex'),
-            body: order.want === 'body' || (/json|text\/|xml|javascript/.test(type) && bytes.length <= TEXT_TOLD)
+            body: order.want === 'body' || (/json|text\/|xml|javascript/i.test(type) && bytes.length <= TEXT_TOLD)
                 ? beginning(bytes) : undefined,
         }),
     };

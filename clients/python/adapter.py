@@ -55,7 +55,7 @@ def told(answer: urllib3.HTTPResponse, order: Order) -> Dict[str, Any]:
         "encoding": answer.headers.get("Content-Encoding"),
         "location": answer.headers.get("Location", "" if 300 <= answer.status < 400 else None),
     }
-    is_text = any(word in str(what["type"]) for word in ("json", "text/", "xml", "javascript"))
+    is_text = any(word in str(what["type"]).lower() for word in ("json", "text/", "xml", "javascript"))
     if order.get("want") == "body" or (is_text and len(data) <= TEXT_TOLD):
         what["body"] = data[:BODY_TOLD].decode(errors="replace")
     return what
