@@ -23,7 +23,8 @@ const GLANCE = 100; // between two looks at the calls of a page that has just lo
 
 /** @param {import('./tell.mjs').Options} options */
 export function countEarlyPages(options) {
-    if (options.faults === 0 || options.task !== undefined || options.changes !== undefined) {
+    if (options.faults === 0 || options.changes !== undefined ||
+        (options.task !== undefined && options.not === undefined)) {
         return 0;
     }
     return 1 + (canLieOpen(options) ? Math.min(options.faults, PAGES_MAX) : 0);
@@ -54,9 +55,9 @@ export class EarlyVisitor {
         this.pages = regular ? [...pages, regular] : pages;
     }
 
-    /** @param {Person} page */
+    /** Only a task knows the way to its page, which so stays as that has left it. @param {Person} page */
     async #open(page) {
-        this.#loads.set(page, (await page.openPage()).loaded);
+        this.#loads.set(page, page.task ? Promise.resolve(true) : (await page.openPage()).loaded);
     }
 
     /** The first fault may come at once, so the run waits for these loads, and for the calls by which a page may

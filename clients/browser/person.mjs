@@ -32,6 +32,7 @@ export class Person {
     #triedAt = 0;
     #stoppedAt = Infinity;
     #hasToldLoop = false;
+    #isEarly = false; // this repetition is on a page that has lain open since before a fault
     #eyes;
     /** @type {(began: number) => Promise<void>} What happens after each repetition, before its pause. */
     afterTask = async () => {};
@@ -65,11 +66,15 @@ export class Person {
 
     /** @param {Sight} sight @param {Promise<boolean>} [opening] whether a load that began earlier succeeds */
     async #doSteps(sight, opening) {
-        const { page } = this.tab;
         const { open, fill, click } = this.options;
         const hasLainOpen = await opening;
         const firstLook = hasLainOpen && this.#lookBeforeActing(sight);
-        if (!hasLainOpen && (open !== undefined || !this.task)) {
+        if (hasLainOpen && this.task) {
+            await firstLook;
+            await this.tab.reset(false); // A task begins afresh.
+        }
+        const { page } = this.tab;
+        if (this.task ? open !== undefined : !hasLainOpen) {
             await page.goto(open ?? '/', { waitUntil: 'domcontentloaded' });
         }
         sight.step = 'the task to end';
@@ -152,7 +157,7 @@ export class Person {
         if (canLieOpen(this.options) && !isReused) {
             learnOwnCalls(this.tab.network.data.filter(({ call }) => call.begunAt > since && call.begunAt <= at));
         }
-        this.#tell('done', at, { node });
+        this.#tell('done', at, { node, early: this.#isEarly });
     }
 
     /** @param {number} waited */
@@ -310,6 +315,7 @@ export class Person {
 
     /** Returns the node that the page kept to, if it chose one. @param {Promise<boolean>} [opening] */
     async doTask(opening, { began = now(), early = false, isReused = false } = {}) {
+        this.#isEarly = early;
         this.#load(opening, isReused);
         this.#tell('began', began, { early });
         if (!await this.#persist(began)) {

@@ -209,7 +209,9 @@ static void is_ready(struct engine *engine, const struct world_event *seen)
 static void page_seen(struct engine *engine, const struct world_event *seen)
 {
     if (seen->said.page.sign == PAGE_DONE) {
-        engine->serving = seen->node != NODE_NONE ? seen->node : engine->serving;
+        if (seen->node != NODE_NONE && !seen->said.page.is_early) {
+            engine->serving = seen->node;
+        }
         engine->due += seen->at >= 0;
         engine->ok += seen->at >= 0;
     }

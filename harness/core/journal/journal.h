@@ -225,7 +225,7 @@ struct page_facts {
     uint8_t sign;       /* enum page_sign */
     uint8_t reason;     /* FLAW */
     bool is_relayed;    /* DATA, FAILED: the page asked a service, not a node itself */
-    bool is_early;      /* BEGAN: on the page that has lain open since before a fault */
+    bool is_early;      /* BEGAN, DONE: on a page that has lain open since before a fault */
 };
 
 enum phase {

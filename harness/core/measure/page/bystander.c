@@ -24,7 +24,7 @@ static size_t count_moves(const struct measure_state *m, struct interval time)
     for (size_t i = 0; i < list->count && list->events[i]->at < time.to; i++) {
         const struct event *event = list->events[i];
         if (event->program.page.sign == PAGE_DONE && event->at >= time.from &&
-            event->node != NODE_NONE) {
+            event->node != NODE_NONE && !event->program.page.is_early) {
             moves += last != NODE_NONE && event->node != last;
             last = event->node;
         }

@@ -123,6 +123,9 @@ static bool meets_page(const struct measure_state *m, const struct fault_record 
         if (event->program.page.sign == PAGE_STAYED) {
             continue; /* It tells of an earlier time. */
         }
+        if (event->program.page.is_early && event->at < fault->onset) {
+            continue; /* That page is not where the tab is. */
+        }
         bool is_done = event->program.page.sign == PAGE_DONE;
         bool is_there = measure_is_among(fault->targets, fault->target_count, event->node) ||
                         (is_done && event->node == NODE_NONE);
