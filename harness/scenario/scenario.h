@@ -399,7 +399,8 @@ static inline bool scenario_holds_bytes_back(const struct scenario *scenario)
 /* Does it cut answers only after more bytes than an event may have? */
 static inline bool scenario_fault_cuts_late(const struct fault *fault)
 {
-    return (fault->kind == FAULT_STALL || fault->kind == FAULT_TRUNCATE) &&
+    return (fault->kind == FAULT_STALL || fault->kind == FAULT_TRUNCATE ||
+            fault->kind == FAULT_RESET) &&
            fault->parameters.after_bytes > 1;
 }
 

@@ -343,13 +343,14 @@ struct padding {
 
 /* How the worst stream went wrong, although none was silent for long. */
 struct stream_oddities {
-    nanos lag;               /* so far it fell behind ... */
-    nanos lag_at_end;        /* ... and so far it was behind in the end */
-    nanos flapped;           /* for so long it was overdue in all phases of one flap */
-    nanos flapped_dark;      /* likewise in those that dark time excuses */
-    uint64_t unproven;       /* events that came while `corrupt` changed the bytes of their node */
-    uint64_t of_the_gone;    /* events that a program told of nodes which were killed or frozen */
-    uint64_t lost_to_errors; /* events whose number came only on an error */
+    nanos lag;            /* so far it fell behind ... */
+    nanos lag_at_end;     /* ... and so far it was behind in the end */
+    nanos flapped;        /* for so long it was overdue in all phases of one flap */
+    nanos flapped_dark;   /* likewise in those that dark time excuses */
+    uint64_t unproven;    /* events that came while `corrupt` changed the bytes of their node */
+    uint64_t of_the_gone; /* events that a program told of nodes which were killed or frozen */
+    bool has_gone_past_the_wire; /* ... or whose port a fault had cut off */
+    uint64_t lost_to_errors;     /* events whose number came only on an error */
     int64_t lost_to_other_kinds; /* ... or on a message of an unusual kind */
     int64_t outstanding;         /* events that heartbeats announced, and that never came */
     const struct fault_record *unsurvived; /* since then it has had no true event; nullptr */

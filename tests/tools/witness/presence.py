@@ -141,6 +141,8 @@ class Arrivals:
             return False  # their events tell
         if callers and (feeders := self.feeders(moment[0], moment[0]) or self.feeders(moment[0], NEVER)):
             return feeders <= targets
+        if callers and targets <= set(nodes) - self.unwatched():
+            return False  # their streams lie on another port
         before = [(request, node) for at, request, node in self.came if at < moment]
         latest = dict(before)  # a request that was repeated elsewhere waits there now
         if any(node in targets and self.ends.get(request, LATER_THAN_ALL) >= moment

@@ -65,6 +65,19 @@ static enum feeders find_feeders_in(const struct measure_state *m, const struct 
     return feeders;
 }
 
+/* Streams that are seen at none of these lie on another port, or end at a service. */
+static bool are_targets_watched(const struct measure_state *m, const struct fault_record *fault)
+{
+    const bool *watched = measure_presence_find_watched(m);
+
+    for (size_t i = 0; i < fault->target_count; i++) {
+        if (fault->targets[i] >= m->scenario->node_count || !watched[fault->targets[i]]) {
+            return false;
+        }
+    }
+    return true;
+}
+
 enum feeders measure_presence_find_feeders(const struct measure_state *m,
                                            const struct fault_record *fault, nanos at)
 {
@@ -76,9 +89,11 @@ enum feeders measure_presence_find_feeders(const struct measure_state *m,
     }
     enum feeders feeders = find_feeders_in(m, fault, (struct interval){at, at});
     /* A stream that has yet to be opened may never try the first node. */
-    return feeders != FEEDERS_UNSEEN
-               ? feeders
-               : find_feeders_in(m, fault, (struct interval){at, NANOS_NEVER});
+    if (feeders == FEEDERS_UNSEEN) {
+        feeders = find_feeders_in(m, fault, (struct interval){at, NANOS_NEVER});
+    }
+    return feeders == FEEDERS_UNSEEN && are_targets_watched(m, fault) ? FEEDERS_MAY_BE_OTHERS
+                                                                      : feeders;
 }
 
 bool measure_presence_has_opened_none(const struct measure_state *m, uint16_t node,

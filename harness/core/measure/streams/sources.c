@@ -49,11 +49,18 @@ static bool silences_streams(const struct fault *fault)
            !(kind == FAULT_BLACKHOLE && fault->parameters.direction == DIRECTION_IN);
 }
 
-static bool is_silenced(const struct measure_state *m, uint16_t node, nanos at)
+static bool cuts_streams_off(const struct fault *fault)
+{
+    return fault_kind_class(scenario_fault_acts_as(fault)) != FAULT_CLASS_PROCESS &&
+           silences_streams(fault);
+}
+
+static bool is_held_by(const struct measure_state *m, bool (*is_meant)(const struct fault *),
+                       uint16_t node, nanos at)
 {
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *record = &m->ret->faults[i];
-        if (silences_streams(&m->scenario->faults[record->fault]) &&
+        if (is_meant(&m->scenario->faults[record->fault]) &&
             at > nanos_add(record->effective, handed_on_within_ns) &&
             at < record->cleared - thaws_within_ns &&
             measure_is_among(record->targets, record->target_count, node)) {
@@ -66,7 +73,7 @@ static bool is_silenced(const struct measure_state *m, uint16_t node, nanos at)
 static bool has_source(const struct measure_state *m, const nanos *fed, nanos at)
 {
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
-        if (at <= fed[node] && !is_silenced(m, node, at)) {
+        if (at <= fed[node] && !is_held_by(m, silences_streams, node, at)) {
             return true;
         }
     }
@@ -89,9 +96,34 @@ static bool is_gone(const struct measure_state *m, uint16_t node, nanos at)
     return false;
 }
 
+/* A fault on the wire hits one port, and a stream may lie on another. An event without a name is
+   taken for that of the only node that was called. */
+static bool has_gone_past_the_wire(const struct measure_state *m, const struct event *event,
+                                   uint16_t only_called)
+{
+    uint16_t node = event->node != NODE_NONE ? event->node : only_called;
+
+    return node < m->scenario->node_count && m->scenario->nodes[node].kind != NODE_STUB &&
+           is_held_by(m, cuts_streams_off, node, event->at);
+}
+
+static uint16_t find_only_called(const struct measure_state *m)
+{
+    const struct event_list *calls = &m->events[EVENT_CALLED];
+
+    for (size_t i = 1; i < calls->count; i++) {
+        if (calls->events[i]->node != calls->events[0]->node) {
+            return NODE_NONE;
+        }
+    }
+    return calls->count > 0 && !scenario_has_node(m->scenario, NODE_STUB) ? calls->events[0]->node
+                                                                          : NODE_NONE;
+}
+
 static void count_events_of_the_gone(struct measure_state *m)
 {
     const struct event_list *told = &m->events[EVENT_STREAM_EVENT];
+    const uint16_t only_called = find_only_called(m);
 
     for (size_t i = 0; i < told->count && told->events[i]->at < m->ret->traffic_end; i++) {
         const struct event *event = told->events[i];
@@ -103,6 +135,7 @@ static void count_events_of_the_gone(struct measure_state *m)
                 (event->node != NODE_NONE && event->node != node) || is_gone(m, node, event->at);
         }
         m->ret->streams.of_the_gone += are_gone;
+        m->ret->streams.has_gone_past_the_wire |= has_gone_past_the_wire(m, event, only_called);
     }
 }
 

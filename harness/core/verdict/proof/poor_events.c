@@ -222,6 +222,10 @@ static const char *other_messages_text(const struct review *review)
                             "frozen; it has to tell only what came, and in 'node' from where",
                             (unsigned long long)measurement->streams.of_the_gone);
     }
+    if (measurement->streams.has_gone_past_the_wire) {
+        return "events went on while the port of their node was cut off, so the stream lies on "
+               "another one, which that fault spares; try it with 'pause' or 'kill'";
+    }
     if (measurement->streams.has_run_dry) {
         return "a stream had events up to the first fault, and only heartbeats since; a longer "
                "'warmup' tells whether that is usual";
