@@ -39,8 +39,7 @@ export class Downloads {
     /** @type {Set<string>} Those from which servers have sent files. */ #routes = new Set();
     /** @type {Map<string, number>} by kind, of this load */ #smallest = new Map();
     /** @type {Map<string, number>} by kind */ #usual = new Map();
-    /** @type {Set<string>} The kinds of this load that were HTML ... */ #pages = new Set();
-    /** @type {Set<string>} ... and those of repetitions that were done. */ #usualPages = new Set();
+    /** @type {Map<string, boolean>} by source: was its first file HTML? */ #wasPage = new Map();
     #fail;
 
     /** @param {(url: string, failure: string) => void} fail */
@@ -58,12 +57,10 @@ export class Downloads {
         this.#loads.clear();
         this.#unanswered = 0;
         this.#smallest.clear();
-        this.#pages.clear();
     }
 
     /** A repetition is done. The files of an earlier one may have come from a server that was still starting. */
-    learn() {
-        this.#usualPages = this.#usualPages.union(this.#pages);
+    learnSizes() {
         this.#smallest.forEach((size, kind) => this.#usual.set(kind, Math.max(this.#usual.get(kind) ?? 0, size)));
     }
 
@@ -120,15 +117,14 @@ export class Downloads {
             const kinds = kindsOf(download);
             for (const kind of kinds) {
                 this.#smallest.set(kind, Math.min(this.#smallest.get(kind) ?? size, size));
-                if (isPage) {
-                    this.#pages.add(kind);
-                }
             }
-            const known = kinds.find((kind) => this.#usual.has(kind));
-            if (known !== undefined && isPage && !this.#usualPages.has(known)) {
+            const source = download.url().startsWith('http')
+                ? routeOf(download.url()) + new URL(download.url()).search : kinds[1];
+            if (!this.#wasPage.getOrInsert(source, isPage) && isPage) {
                 return 'the download is a page of HTML, as it never was';
             }
-            return size < (this.#usual.get(known ?? '') ?? 0) / HOLLOW_PART ? 'the download is next to empty' : undefined;
+            const usual = kinds.map((kind) => this.#usual.get(kind)).find((least) => least !== undefined) ?? 0;
+            return size < usual / HOLLOW_PART ? 'the download is next to empty' : undefined;
         } catch {
             return 'the download failed';
         }

@@ -104,7 +104,7 @@ export class Eyes {
         const { oddities, downloads } = this.tab.loads;
         const hadAlert = !isWatching && this.tab.dialogs.some(({ isAlert }) => isAlert);
         narrowHabits([...oddities, ...hadAlert ? [ALERT] : []]);
-        downloads.learn();
+        downloads.learnSizes();
     }
 
     /** @param {Sight} sight */

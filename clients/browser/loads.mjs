@@ -3,9 +3,13 @@
 import { withoutIds } from './call.mjs';
 import { Downloads } from './downloads.mjs';
 import { isHabit } from './habits.mjs';
+import { now } from './tell.mjs';
+
+const ERROR_STAYS = 1000; // from the first look at it, since a task may go on to the next page at once
 
 export class Loads {
     /** @type {string | undefined} */ #documentError;
+    /** @type {{ text: string, until?: number } | undefined} The latest of those. */ #passingError;
     /** @type {string | undefined} No later document makes that good. */ #downloadError;
     /** @type {Set<string>} All that went wrong, also by habit. */ oddities = new Set();
     #isRehearsing;
@@ -19,11 +23,13 @@ export class Loads {
     }
 
     get error() {
-        return this.#documentError ?? this.#downloadError;
+        const passing = this.#passingError;
+        const isInMind = passing && (passing.until ??= now() + ERROR_STAYS) > now();
+        return this.#documentError ?? (isInMind ? passing.text : this.#downloadError);
     }
 
     forget() {
-        this.#documentError = this.#downloadError = undefined;
+        this.#documentError = this.#passingError = this.#downloadError = undefined;
         this.oddities.clear();
         this.downloads.forget();
     }
@@ -36,6 +42,12 @@ export class Loads {
         return this.#isRehearsing() || isHabit(kind) ? undefined : `${pathname}: ${failure}`;
     }
 
+    /** @param {string} [text] of the error that the latest document is, if it is one */
+    #show(text) {
+        this.#documentError = text;
+        this.#passingError = text === undefined ? this.#passingError : { text };
+    }
+
     /** @param {import('playwright-core').Page} page */
     listen(page) {
         const isLoad = (/** @type {import('playwright-core').Request} */ request) =>
@@ -43,14 +55,14 @@ export class Loads {
         page.on('response', (response) => {
             if (isLoad(response.request())) {
                 const status = response.status();
-                this.#documentError = status >= 400 ? this.#errorOf(response.url(), `status ${status}`) : undefined;
+                this.#show(status >= 400 ? this.#errorOf(response.url(), `status ${status}`) : undefined);
             }
         });
         page.on('requestfailed', (request) => {
             const failure = request.failure()?.errorText ?? 'it failed';
             // A load is aborted by the next one, and where it turns out to be a download.
             if (isLoad(request) && failure !== 'net::ERR_ABORTED') {
-                this.#documentError = this.#errorOf(request.url(), failure);
+                this.#show(this.#errorOf(request.url(), failure));
             }
         });
     }

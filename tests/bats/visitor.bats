@@ -155,3 +155,11 @@ register:
     run -3 bascule run --strict --client "$client" gate/values.yaml
     report reports/values.json 'is_busy or .verdict == "skipped"'
 }
+
+@test "visitor: a question about streams is not shown by a fault that met only requests" {
+    local sockets=$root/tests/situations/socketeer kill=$root/scenarios/gate/websocket-kill.yaml
+    run -3 bascule run --strict --client "$sockets c.first=()=>2" "$kill"
+    report reports/websocket-kill.json 'is_busy or (.verdict == "skipped" and (tostring | contains("met a stream")))'
+    run bascule run --strict --client "$sockets" "$kill"
+    report reports/websocket-kill.json 'is_busy or .verdict == "pass"'
+}

@@ -150,6 +150,25 @@ static const char *why_too_patient(const struct review *review)
     return nullptr;
 }
 
+/* Where events name no node, a stream shows that it was met by moving or waiting. */
+static bool asks_for_streams_unmet(const struct review *review)
+{
+    const struct measurement *measurement = review->measurement;
+    bool asks = false;
+
+    for (size_t i = 0; i < review->scenario->ask_count; i++) {
+        asks |= text_has_prefix(review->scenario->asks[i], "stream_");
+    }
+    for (size_t i = 0; asks && i < measurement->fault_count; i++) {
+        if (measurement->faults[i].met_stream ||
+            (!measurement->are_feeders_known &&
+             measurement->faults[i].stream_hold_up >= VERDICT_BLINK_NS)) {
+            return false;
+        }
+    }
+    return asks && measurement->fault_count > 0;
+}
+
 const char *verdict_why_visitor_is_untried(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
@@ -165,6 +184,10 @@ const char *verdict_why_visitor_is_untried(const struct review *review)
         return "it asks for 'herd', and nobody sees the health checks of a program";
     }
     /* A scenario of the gate aims at where the built-in client is. This one may be elsewhere. */
+    if (!review->measurement->met_nobody && asks_for_streams_unmet(review)) {
+        return "no fault met a stream of this client, which would have to open it at the first "
+               "node";
+    }
     return scenario->ask_count > 0 && review->measurement->met_nobody
                ? "no fault met a caller of this client, which would have to begin with the first "
                  "node, or to take turns"

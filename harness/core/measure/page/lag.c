@@ -26,11 +26,11 @@ static void see_change(struct measure_state *m, struct figure_changes *seen, nan
     if (at < m->ret->first_fault) {
         seen->first = seen->count++ == 0 ? at : seen->first;
         seen->last = at;
-    } else if (seen->count < 2 || seen->stream_since > seen->latest) {
+    } else if (seen->stream_since > seen->latest) {
         seen->lag = 0;
     } else if (!is_overdue || seen->was_overdue) {
         nanos pace = nanos_max(m->scenario->client.page.every,
-                               (seen->last - seen->first) / (seen->count - 1));
+                               (seen->last - seen->first) / nanos_max(seen->count - 1, 1));
         seen->lag = measure_lag_after(seen->lag, wait, pace);
         m->ret->streams.lag = nanos_max(m->ret->streams.lag, seen->lag);
     }

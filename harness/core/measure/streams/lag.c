@@ -79,10 +79,12 @@ void measure_stream_lag_find(struct measure_state *m, uint32_t index)
     nanos batch_until = INT64_MIN;
     nanos resumed = NANOS_NEVER; /* after the last long silence */
 
-    if (before < 2) {
+    if (all->count == 0) {
         return;
     }
-    nanos pace = usual_pace(m, index, before);
+    nanos pace = before < 2 ? m->scenario->traffic.streams[m->callers[index].entry].interval
+                            : usual_pace(m, index, before);
+    before += before == 0; /* The first event has no silence before it. */
     uint64_t highest = all->events[before - 1]->stream.number; /* on this connection */
     for (size_t i = before; i < all->count; i++) {
         const struct event *event = all->events[i];

@@ -187,9 +187,13 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
     const struct disturbance *disturbance = &measurement->disturbances[index];
     const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
 
-    if (bound == nullptr || !disturbance->was_active ||
-        verdict_is_bounded(review, METRIC_PAGE_WAIT, index) ||
-        verdict_is_bounded(review, METRIC_WORST_LATENCY, index)) {
+    /* `worst_latency` says nothing of the fault of a spare, for which people may wait too. */
+    const struct expectation *worst = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
+    bool is_of_spare = !disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT;
+    bound = is_of_spare && worst != nullptr ? worst : bound;
+    if (bound == nullptr || verdict_is_bounded(review, METRIC_PAGE_WAIT, index) ||
+        (!is_of_spare &&
+         (!disturbance->was_active || verdict_is_bounded(review, METRIC_WORST_LATENCY, index)))) {
         return nullptr;
     }
     for (size_t i = 0; i < measurement->request_count; i++) {
@@ -199,7 +203,9 @@ static const char *later_wait_text(const struct review *review, uint32_t index)
             !record->disturbed && repetition->stands_out &&
             repetition->wait - repetition->starved > bound->limit) {
             return verdict_wait_text(
-                review, "'switchover' leaves out later waits below 'slow', but people waited",
+                review,
+                is_of_spare ? "no time is judged of a fault that hit a spare, but people waited"
+                            : "'switchover' leaves out later waits below 'slow', but people waited",
                 repetition->wait, METRIC_PAGE_WAIT);
         }
     }

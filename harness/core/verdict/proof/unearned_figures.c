@@ -276,12 +276,18 @@ static const char *refilled_floor_text(const struct review *review)
     return nullptr;
 }
 
+/* Callers may wait for a spare too, as for a replica, and nobody is disturbed by that either. */
 static const char *short_switchover_text(const struct review *review, uint32_t index)
 {
-    if (!is_judged(review, METRIC_SWITCHOVER, index)) {
-        return verdict_is_swallowed(review->measurement, index)
-                   ? unresolved_switchover_text(review, index)
-                   : nullptr;
+    const struct disturbance *disturbance = &review->measurement->disturbances[index];
+
+    if (verdict_is_swallowed(review->measurement, index) &&
+        !is_judged(review, METRIC_SWITCHOVER, index)) {
+        return unresolved_switchover_text(review, index);
+    }
+    if (!is_judged(review, METRIC_SWITCHOVER, index) &&
+        (disturbance->was_active || disturbance->kind != DISTURBANCE_FAULT)) {
+        return nullptr;
     }
     const char *text = unresolved_switchover_text(review, index);
     return text != nullptr ? text : late_event_text(review, index);

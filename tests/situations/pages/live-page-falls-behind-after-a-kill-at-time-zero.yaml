@@ -1,0 +1,17 @@
+# The figure changes only every 1.5 s in place of 0.2 s since the kill at 0 s.
+# Right: inconclusive.
+name: live-page-falls-behind-after-a-kill-at-time-zero
+duration: 8s
+nodes: 2
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - "const open = n => Object.assign(new WebSocket(`ws://127.0.0.1:808${n}/ws?interval=${n ? 1500 : 200}ms`),"
+      - "{onmessage: m => show(m.data), onclose: () => open(1)}); open(0);"
+client: {page: {changes: '#out', every: 200ms, not: role=alert}}
+warmup: 0s
+faults: [{at: 0s, kill: primary}]
+expect: {page_well: 100%, page_wait: < 2s}
