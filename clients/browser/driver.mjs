@@ -13,6 +13,7 @@
 //   watched-page.mjs   is the open page that may break late
 //   batches.mjs        misses one of several calls with new ids
 //   never-answered.mjs misses a call that has only ever failed
+//   lost-turns.mjs     misses a frequent call that fails every other time
 //   detours.mjs        follows the parts of a page through redirects
 //   eyes.mjs           sees whether the task is done
 //   own-calls.mjs      tells the task's calls from polls and a status bar

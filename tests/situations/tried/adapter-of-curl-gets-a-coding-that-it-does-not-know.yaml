@@ -1,0 +1,24 @@
+# The standby answers in a coding that nobody asked for.
+# Right: fail.
+name: adapter-of-curl-gets-a-coding-that-it-does-not-know
+duration: 4s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "r.serve()"
+      - "import gzip; r.adds = 'Content-Encoding: gzip\\r\\n'"
+      - "r.out = gzip.compress(r.out.encode('latin-1')).decode('latin-1')"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "r.serve(); import bz2; r.adds = 'Content-Encoding: bzip2\\r\\n'"
+      - "r.out = bz2.compress(r.out.encode()).decode('latin-1')"
+client: {exec: [../../../clients/curl/adapter]}
+traffic: {rate: 10/s, slow: 1s, requests: [{path: /items, headers: {Accept-Encoding: gzip}}]}
+faults: [{at: 1s, kill: primary}]
+expect: {failed_requests: 0}

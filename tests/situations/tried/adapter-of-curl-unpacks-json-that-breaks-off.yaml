@@ -1,0 +1,25 @@
+# The standby compresses JSON that breaks off.
+# Right: fail.
+name: adapter-of-curl-unpacks-json-that-breaks-off
+duration: 4s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "r.serve()"
+      - "import gzip; r.adds = 'Content-Encoding: gzip\\r\\n'"
+      - "r.out = gzip.compress(r.out.encode('latin-1')).decode('latin-1')"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "r.serve(); r.out = r.out[:30]"
+      - "import gzip; r.adds = 'Content-Encoding: gzip\\r\\n'"
+      - "r.out = gzip.compress(r.out.encode('latin-1')).decode('latin-1')"
+client: {exec: [../../../clients/curl/adapter]}
+traffic: {rate: 10/s, slow: 1s, requests: [{path: /items, headers: {Accept-Encoding: gzip}}]}
+faults: [{at: 1s, kill: primary}]
+expect: {failed_requests: 0}

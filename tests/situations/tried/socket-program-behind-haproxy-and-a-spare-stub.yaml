@@ -1,0 +1,14 @@
+# The socket lies on one stub behind HAProxy, and the kill of the other meets nobody.
+# Right: inconclusive.
+name: socket-program-behind-haproxy-and-a-spare-stub
+duration: 5s
+nodes: [{name: a}, {name: b}]
+services:
+  - name: front
+    port: 8090
+    command: [../haproxy, $(dir), $(port), "$(address.a):$(port.a)", "$(address.b):$(port.b)", balance first,
+              option httpchk GET /api/health, default-server check inter 200ms]
+client: {exec: [../socketeer, "nodes = [{name: 'a', url: 'http://127.0.0.1:8090'}]"]}
+traffic: {rate: 0/s, streams: [{kind: websocket, path: /ws, interval: 50ms}]}
+faults: [{at: 1s, kill: b}]
+expect: {switchover: < 1s}

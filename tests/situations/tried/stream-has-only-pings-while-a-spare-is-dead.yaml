@@ -1,0 +1,23 @@
+# The stream has only pings while the first node misses its replica.
+# Right: fail.
+name: stream-has-only-pings-while-a-spare-is-dead
+duration: 7s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "import socket; gone = lambda: socket.socket().connect_ex(('127.0.0.1', 8082))"
+      - "r.stream(lambda n: {'type': 'ping'} if gone() else {'event': n})"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "r.stream(lambda n: {'event': n})"
+  - {name: replica, command: [../scripted, $(address), $(port)]}
+client: {health_check: {path: /health}}
+traffic: {rate: 0/s, streams: [{kind: sse, path: /events, interval: 50ms}]}
+faults: [{at: 500ms, kill: replica}, {at: 4s, kill: primary}]
+expect: {switchover: < 1s}
