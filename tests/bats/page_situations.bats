@@ -20,7 +20,7 @@ setup() {
     lacks=$(timeout 200 "$root/tests/browser/install" "$root/tests/browser" "$BUILD/browser" --omit=dev 2>&1) ||
         skip "${lacks:-npm took too long}"
     # bascule looks for playwright-core in the folders above a scenario.
-    cp -r "$situations"/{nginx,odd,pages,scripted,server,site,tasks} .
+    cp -r "$situations"/{drainer,nginx,odd,pages,scripted,server,site,tasks} .
     ln -s "$BUILD/browser/node_modules" .
     run bascule run -j 3 --seed 1 -o reports pages
     [ "$status" -ne 2 ]

@@ -1,0 +1,17 @@
+# The figure behind the task stands still since the kill.
+# Right: fail.
+name: live-page-of-a-task-whose-socket-stays-dead
+duration: 8s
+nodes: 2
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - "const open = n => Object.assign(new WebSocket(`ws://127.0.0.1:808${n}/ws?interval=200ms`),"
+      - "{onmessage: m => side(m.data)});"
+      - "go = async () => { await at(0, '/api/providers'); show('Done'); open(0); };"
+client: {page: {task: ../tasks/plain.mjs, changes: '#side', every: 200ms, not: role=alert}}
+faults: [{at: 2s, kill: primary}]
+expect: {page_well: 100%, page_wait: < 2s}

@@ -1,0 +1,16 @@
+# Newcomers get an error since the kill, as the settings come from one node and are kept in the history.
+# Right: fail.
+name: page-keeps-its-settings-in-its-history
+duration: 7s
+nodes: 2
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - "go = async () => { history.state ?? history.replaceState(await at(0, '/api/raft/status'), '');"
+      - "await ask('/api/providers'); show('Done'); };"
+client: {page: {click: Go, see: Done, not: role=alert, every: 300ms}}
+faults: [{at: 2s, kill: primary}]
+expect: {page_well: 100%, page_wait: < 2s}

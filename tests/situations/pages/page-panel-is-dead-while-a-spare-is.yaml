@@ -1,0 +1,31 @@
+# A panel gets 500 while the first node misses its replica.
+# Right: inconclusive.
+name: page-panel-is-dead-while-a-spare-is
+duration: 9s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - r.adds = 'Access-Control-Allow-Origin:*\r\n'
+      - "import socket; gone = lambda: socket.socket().connect_ex(('127.0.0.1', 8082))"
+      - "if r.path == '/panel' and gone(): r.status = 500"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - r.adds = 'Access-Control-Allow-Origin:*\r\n'
+      - "pass"
+  - {name: replica, command: [../scripted, $(address), $(port)]}
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - "go = async () => { await at(current, '/panel').catch(() => 0); await ask('/items'); show('Done'); };"
+client: {page: {click: Go, see: Done, not: role=alert, every: 300ms}}
+faults: [{at: 500ms, kill: replica}, {at: 5s, kill: primary}]
+expect: {page_well: 100%, page_wait: < 2s}

@@ -1,0 +1,18 @@
+# A page that lay open shows an error for good since the kill, as its poll keeps to the dead node.
+# Right: fail.
+name: session-beside-an-open-page-whose-poll-is-lost
+duration: 8s
+nodes: 2
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - "const pick = at(0, '/api/health').then(() => 0, () => 1);"
+      - "const poll = () => setInterval(async () => at(await pick, '/api/raft/status').catch(fail), 2000);"
+      - "go = async () => { await ask('/api/providers'); show('Done'); };"
+      - "if (localStorage.token) poll();"
+client: {page: {click: Go, see: Done, not: role=alert, every: 300ms, session: ../tasks/session.json}}
+faults: [{at: 2s, kill: primary}]
+expect: {page_well: 100%, page_wait: < 2s}

@@ -1,0 +1,30 @@
+# The standby has only an empty list for the panel since the kill at 0 s.
+# Right: inconclusive.
+name: task-panel-is-hollow-after-a-kill-at-time-zero
+duration: 5s
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - r.adds = 'Access-Control-Allow-Origin:*\r\n'
+      - "pass"
+  - name: backup
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - r.adds = 'Access-Control-Allow-Origin:*\r\n'
+      - "if r.path == '/panel': r.status, r.out = 200, '[]'"
+services:
+  - name: web
+    port: 5173
+    command:
+      - ../site
+      - $(port)
+      - "go = async () => { await ask('/panel').catch(() => 0); await ask('/items'); show('Done'); };"
+client: {page: {task: ../tasks/plain.mjs, not: role=alert, every: 300ms}}
+warmup: 0s
+faults: [{at: 0s, kill: primary}]
+expect: {page_well: 100%, page_wait: < 2s}
