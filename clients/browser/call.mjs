@@ -12,6 +12,7 @@ const VALUE = /(?<![\w.-])[\w.-]*\d[\w.-]*/g; // of a query or body, likewise
 const ATTEMPT = /(?<=[?&])(attempts?|retry|retries|try|tries)([-_]?(count|number|no))?=\d+(&|$)/gi;
 const WRAPPING_MAX = 40; // bytes that an empty body may take in chunks, and compressed
 const VALUES_KEPT = 50;
+export const PAUSED_FROM = 100; // calls that follow each other sooner belong together, and show no pace
 
 /**
  * @typedef {{ url: string, method: string, postData?: string, headers?: Record<string, string> }} Request

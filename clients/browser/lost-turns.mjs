@@ -3,11 +3,10 @@
 //
 //     lost turns    ·   ·   ·   x   ·   x   x   ·   x   ·
 //     retries       ·   ·   ·   x·  x·  x·  x·  x·  x·  x·
-import { hasBroken } from './call.mjs';
+import { PAUSED_FROM, hasBroken } from './call.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const TIMES_FROM = 3; // so many answers in a row, each after a lost turn
-const PAUSED_FROM = 100; // calls that follow each other sooner belong together, and show no pace
 const RETRIED_WITHIN = 0.75; // of the pause
 const LATE_FROM = 1.5; // pauses between two answers
 

@@ -1,13 +1,12 @@
 // Keeps account of what a page has had before and now has to do without: an answer, a picture, an open stream.
 // A page that looks well meanwhile is not.
-import { questionNumber } from './call.mjs';
+import { PAUSED_FROM, questionNumber } from './call.mjs';
 import { now, oneLine } from './tell.mjs';
 
 const LEFT_WITHIN = 200; // a page that gives a call up so soon has moved on ...
 const LEFT_IN_A_ROW = 2; // ... unless it does so more often than that, without any answer in between
 const HANDED_OVER_WITHIN = 2000; // a page that closes a stream so soon after it opened another has changed over
 const REFUSED_FROM = 3; // so many 4xx in a row are no chance
-const PAUSED_FROM = 100; // calls that follow each other sooner belong together, and show no pace
 const POLLED_FROM = 3; // so many answers in quick succession
 
 /**

@@ -45,6 +45,58 @@ TEST(a_quick_first_try_does_not_vouch_for_later_ones)
     assert_verdict(METRIC_SWITCHOVER, 1600 * MS, VERDICT_PASS, REASONS);
 }
 
+/* A click on a page that has lain open. */
+static void visit(nanos from, uint16_t node)
+{
+    tell(from, NODE_NONE, (struct page_facts){.sign = PAGE_BEGAN, .is_early = true});
+    tell(from + 100 * MS, node, (struct page_facts){.sign = PAGE_DONE, .is_early = true});
+}
+
+TEST(an_open_page_at_another_node_does_not_take_the_tab_away_from_the_fault)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    visit(1500 * MS, BACKUP_1);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_does_it_bring_the_tab_to_a_spare)
+{
+    begin();
+    builder_fault(FAULT_KILL, 1U << BACKUP_1, 2 * S, NANOS_NEVER);
+    repetition(1 * S, 1100 * MS, PRIMARY);
+    visit(1500 * MS, BACKUP_1);
+    repetition(2100 * MS, 2200 * MS, PRIMARY);
+    assert_true(builder_measure()->met_nobody);
+}
+
+static void starve(nanos until, nanos length)
+{
+    tell(until, NODE_NONE,
+         (struct page_facts){.sign = PAGE_STARVED, .span = length, .length = length});
+}
+
+TEST(starving_makes_no_pass_of_a_later_wait)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    repetition(3 * S, 4500 * MS, BACKUP_1);
+    starve(4 * S, 700 * MS);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+    assert_verdict(METRIC_SWITCHOVER, 1600 * MS, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_does_it_by_making_a_long_wait_usual)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(100 * MS, 950 * MS, PRIMARY);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    repetition(3 * S, 4500 * MS, BACKUP_1);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_PASS, REASONS);
+    starve(900 * MS, 700 * MS);
+    assert_verdict(METRIC_SWITCHOVER, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+}
+
 TEST(answers_that_get_ever_slower_prove_no_bound)
 {
     begin_with_a_kill(NANOS_NEVER);

@@ -77,7 +77,7 @@ static nanos sat_out_for(const struct measure_state *m, const struct fault_recor
             record->node == NODE_NONE
                 ? record->ended - THAW_REACHES_A_PROXY_NS < fault->cleared
                 : measure_is_among(fault->targets, fault->target_count, record->node);
-        if (ret->page.repetitions[i].is_early && ret->page.repetitions[i].stands_out &&
+        if (ret->page.repetitions[i].is_early && ret->page.repetitions[i].may_stand_out &&
             record->success && record->due >= fault->onset && record->due < fault->cleared &&
             record->ended >= fault->cleared && is_by_target) {
             longest = nanos_max(longest, measure_page_light_time(

@@ -50,15 +50,19 @@ static void mark_long_waits(const struct measurement *ret)
 {
     struct repetition *repetitions = ret->page.repetitions;
     nanos usual = 0;
+    nanos usual_unstarved = 0;
 
     for (size_t i = 0; i < ret->request_count; i++) {
         if (ret->requests[i].ended <= ret->first_fault) {
             usual = nanos_max(usual, repetitions[i].wait);
+            usual_unstarved =
+                nanos_max(usual_unstarved, repetitions[i].wait - repetitions[i].starved);
         }
     }
     for (size_t i = 0; i < ret->request_count; i++) {
         repetitions[i].stands_out =
             page_wait_stands_out(repetitions[i].wait - repetitions[i].starved, usual);
+        repetitions[i].may_stand_out = page_wait_stands_out(repetitions[i].wait, usual_unstarved);
     }
 }
 
@@ -86,7 +90,7 @@ static void add_tab(const struct measure_state *m, const struct disturbance *dis
                    !m->ret->page.repetitions[i].is_early) {
             nanos first = is_shown ? 0 : nanos_min(since_onset, record->ended - record->due);
             all->switchover = nanos_max(all->switchover, first);
-            if (!is_shown && !is_stuck && m->ret->page.repetitions[i].stands_out) {
+            if (!is_shown && !is_stuck && m->ret->page.repetitions[i].may_stand_out) {
                 all->held_for = nanos_max(all->held_for, since_onset);
             }
             is_stuck = false;

@@ -17,8 +17,9 @@ struct repetition {
     nanos unwell_from;     /* NANOS_NEVER: it showed no error, and was done in time */
     const char *flaw_text; /* of the flaw that held for longest; nullptr: none was told */
     enum reason flaw;
-    bool is_early;   /* its page was loaded before a fault, so it vouches for no later load */
-    bool stands_out; /* without starving it took much longer than any before the first fault */
+    bool is_early;      /* its page was loaded before a fault, so it vouches for no later load */
+    bool stands_out;    /* without starving it took much longer than any before the first fault */
+    bool may_stand_out; /* ... or with its own starving, and without that of those */
     bool is_error_excused; /* there was none, or the first came in dark time or soon after */
 };
 

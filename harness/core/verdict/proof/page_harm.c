@@ -179,39 +179,6 @@ static const char *late_try_text(const struct review *review, uint32_t index)
     return nullptr;
 }
 
-/* Of the waits that are not overdue only the first of each tab is in `switchover`, and that may
-   have been a lucky one. */
-static const char *later_wait_text(const struct review *review, uint32_t index)
-{
-    const struct measurement *measurement = review->measurement;
-    const struct disturbance *disturbance = &measurement->disturbances[index];
-    const struct expectation *bound = verdict_tightest_bound(review, METRIC_SWITCHOVER, index);
-
-    /* `worst_latency` says nothing of the fault of a spare, for which people may wait too. */
-    const struct expectation *worst = verdict_tightest_bound(review, METRIC_WORST_LATENCY, index);
-    bool is_of_spare = !disturbance->was_active && disturbance->kind == DISTURBANCE_FAULT;
-    bound = is_of_spare && worst != nullptr ? worst : bound;
-    if (bound == nullptr || verdict_is_bounded(review, METRIC_PAGE_WAIT, index) ||
-        (!is_of_spare &&
-         (!disturbance->was_active || verdict_is_bounded(review, METRIC_WORST_LATENCY, index)))) {
-        return nullptr;
-    }
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        const struct request_record *record = &measurement->requests[i];
-        const struct repetition *repetition = &measurement->page.repetitions[i];
-        if (record->due >= disturbance->onset && record->due < disturbance->end &&
-            !record->disturbed && repetition->stands_out &&
-            repetition->wait - repetition->starved > bound->limit) {
-            return verdict_wait_text(
-                review,
-                is_of_spare ? "no time is judged of a fault that hit a spare, but people waited"
-                            : "'switchover' leaves out later waits below 'slow', but people waited",
-                repetition->wait, METRIC_PAGE_WAIT);
-        }
-    }
-    return nullptr;
-}
-
 /* Would a wait have been too long with the dark time that was none? */
 static const char *false_dark_text(const struct review *review)
 {
@@ -371,8 +338,8 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     }
     for (uint32_t i = 0; !has_failed && i < measurement->disturbance_count; i++) {
         verdict_page_add_once(review, REASON_NOT_MEASURED, late_try_text(review, i));
-        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, verdict_page_aftermath(review, i));
-        verdict_page_add_once(review, REASON_UNBOUNDED_HARM, later_wait_text(review, i));
+        verdict_page_add_once(review, REASON_UNBOUNDED_HARM,
+                              verdict_page_later_harm(review, i, STARVING_EXCUSES));
     }
     if (!has_failed && review->scenario->expectation_count > 0) {
         verdict_page_add_once(review, REASON_UNBOUNDED_HARM, false_dark_text(review));
@@ -388,6 +355,15 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     verdict_page_add_once(review, REASON_NOT_MEASURED, has_failed ? nullptr : sat_out_text(review));
     if (!has_failed && review->reasons->count == before) {
         verdict_page_doubt_spared(review);
+    }
+    for (uint32_t i = 0;
+         !has_failed && review->reasons->count == before && i < measurement->disturbance_count;
+         i++) {
+        if (verdict_page_later_harm(review, i, STARVING_COUNTS) != nullptr) {
+            verdict_page_add_once(review, REASON_BROWSER_STARVED,
+                                  "people waited for longer than a bound allows while the browser "
+                                  "could hardly run, so nobody knows whether the page keeps it");
+        }
     }
     verdict_page_doubt_unclicked(review, has_failed || review->reasons->count > before);
     return review->reasons->count > before;

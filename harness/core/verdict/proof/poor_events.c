@@ -11,7 +11,7 @@ const char *verdict_lag(const struct review *review)
         return nullptr;
     }
     return arena_printf(review->arena,
-                        "%s fell at least %s behind its pace before the fault, which no bound "
+                        "%s fell at least %s behind its pace, which no bound "
                         "on silence or waiting shows; if it may be so slow, %s",
                         review->scenario->client.page.given ? "the figure" : "a stream",
                         verdict_nanos_text(review->arena, measurement->streams.lag),
