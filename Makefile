@@ -271,7 +271,7 @@ fmt-check: deps
 TIDY_FILES ?= $(filter %.c,$(C_FILES))
 tidy: $(BUILD)/version.h
 	$(Q)printf '%s\n' $(TIDY_FILES) | xargs -P$(JOBS) -n1 tools/tidy \
-	    $(LANGUAGE) -Itests $(PACKAGE_CFLAGS) $(CMOCKA_CFLAGS)
+	    $(LANGUAGE) $(WARNINGS) -Itests $(PACKAGE_CFLAGS) $(CMOCKA_CFLAGS)
 
 shellcheck: deps
 	$(Q)shellcheck -x $(SHELL_SCRIPTS)

@@ -112,10 +112,10 @@ static void add_hand(struct hands_sum *sum, const struct hand *node, const struc
    Source: Hoeffding, On the distribution of the number of successes in independent trials, 1956. */
 static bool is_odd_in_sum(const struct hands_sum *sum, double level)
 {
-    enum { ENDLESS = 1000 };
+    const size_t endless = 1000;
 
     return (double)sum->own.count > sum->expected + 1 + LEAST_DIFFERENCE * sum->weight &&
-           stats_draw_chance(sum->unusual * ENDLESS, (size_t)(sum->expected * ENDLESS) + 1,
+           stats_draw_chance(sum->unusual * endless, (size_t)(sum->expected * (double)endless) + 1,
                              sum->unusual, sum->own.count) <= level;
 }
 

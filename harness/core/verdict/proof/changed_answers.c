@@ -176,8 +176,8 @@ static const char *const astray_texts[ASTRAY_WAYS] = {
 };
 
 static const char *const lax_texts[] = {
-    [LAX_JSON] = "hold what JSON does not allow, such as NaN, a warning, a byte-order mark, a "
-                 "second value or none, or gain or lose a guard like while(1)",
+    [LAX_JSON] = ("hold what JSON does not allow, such as NaN, a warning, a byte-order mark, a "
+                  "second value or none, or gain or lose a guard like while(1)"),
     [LAX_BINARY] = "are binary although their type is text, as when Content-Encoding is lost",
     [LAX_COMPRESSED] = "come compressed in a way that the request has not asked for",
 };
