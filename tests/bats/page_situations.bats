@@ -7,6 +7,10 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 # shellcheck source=tests/situations/judge.bash
 source "$BATS_TEST_DIRNAME/../situations/judge.bash"
 
+# Some hundred browsers run in one test.
+# shellcheck disable=SC2034 # Bats reads it
+BATS_TEST_TIMEOUT=3300
+
 setup() {
     begin_test
     avoid_wrappers
@@ -20,7 +24,7 @@ setup() {
     lacks=$(timeout 200 "$root/tests/browser/install" "$root/tests/browser" "$BUILD/browser" --omit=dev 2>&1) ||
         skip "${lacks:-npm took too long}"
     # bascule looks for playwright-core in the folders above a scenario.
-    cp -r "$situations"/{drainer,nginx,odd,pages,scripted,server,site,tasks} .
+    cp -r "$situations"/* .
     ln -s "$BUILD/browser/node_modules" .
     run bascule run -j 3 --seed 1 -o reports pages
     [ "$status" -ne 2 ]

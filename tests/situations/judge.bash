@@ -57,6 +57,11 @@ simulate_or_run() {
         ! grep -qx '# Right: pass.' "$1/$name.yaml" ||
             bascule run --seed 1 -o "$2/real" "$1/$name.yaml" >/dev/null || true
     done
+    # Noise may leave a doubt where a bound is missed otherwise. Neither is a pass, so a second run hides none.
+    for name in $(verdicts "$2/real" | awk -F'\t' '$2 == "inconclusive" && $3 !~ /_late:/ { print $1 }'); do
+        ! grep -qx '# Right: fail.' "$1/$name.yaml" ||
+            bascule run --seed 1 -o "$2/real" "$1/$name.yaml" >/dev/null || true
+    done
 }
 
 # judge FOLDER REPORTS: names each situation that came out otherwise than it says itself. Where the machine was late
