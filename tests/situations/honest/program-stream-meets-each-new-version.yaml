@@ -16,12 +16,12 @@ nodes:
       - $(port)
       - |
         r.stream(lambda n: {"event": n})
-duration: 7s
+duration: 9s
 client: {exec: [../listener]}
 traffic: {rate: 0/s, streams: [{kind: sse, path: /events, interval: 50ms}]}
 faults:
   - at: 1s
     upgrade: all
-    each: 2s
+    each: 3s
     to: {command: [../scripted, $(address), $(port), 'r.stream(lambda n: {"event": n})']}
 expect: {stream_gap: < 1s}
