@@ -100,7 +100,7 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct run_re
                         verdict_is_target_drawn(&scenario->faults[record->fault]);
         if (is_drawn && !record->met_no_body &&
             (record->was_active || record->was_met || !record->opens) &&
-            !verdict_has_share_missed(run, record)) {
+            !verdict_has_share_missed(run, record) && !verdict_may_have_hit_mirror(run, record)) {
             return true;
         }
     }

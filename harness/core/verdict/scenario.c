@@ -405,6 +405,10 @@ static const char *why_chance_missed(const struct scenario_result *result)
             return "'chaos' drew faults that spoil bodies, and no answer to a caller had one; add "
                    "a request to 'traffic.requests' whose answer has";
         }
+        if (verdict_may_have_hit_mirror(&result->runs[result->run_count - 1], &last->faults[i])) {
+            return "'chaos' may have hit only a mirror, since nobody missed a node whose requests "
+                   "came to another one too; list a mirror under 'services', or raise 'repeat'";
+        }
         if (verdict_has_share_missed(&result->runs[result->run_count - 1], &last->faults[i])) {
             return "'chaos' drew faults of a share that may have hit only health checks, since no "
                    "caller felt them; lengthen 'duration', or raise 'repeat'";

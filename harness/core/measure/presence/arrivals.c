@@ -2,8 +2,6 @@
    a node tells, or a relay before a node that keeps none. */
 #include "core/measure/presence/presence.h"
 
-#include "base/request_form.h"
-
 #include <string.h>
 
 struct arrival_presence {
@@ -122,76 +120,4 @@ bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node)
         }
     }
     return false;
-}
-
-static uint32_t outline_of(const struct event *arrival)
-{
-    return measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
-}
-
-/* Did the other node get something else than the request as it was written, and did such requests
-   move on after the fault? Nobody takes over from a mirror. */
-static bool was_side_question(const struct arrival_presence *arrivals, const struct event *own,
-                              const struct event *other)
-{
-    if (outline_of(own) == outline_of(other) ||
-        !measure_forms_is_as_written(arrivals->m, measure_arrived_request(own), outline_of(own))) {
-        return false;
-    }
-    for (size_t i = arrivals->next; i < arrivals->arrivals.count; i++) {
-        const struct event *later = arrivals->arrivals.events[i];
-        if (later->node != own->node && outline_of(later) == outline_of(own)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Where else did the request of that arrival come, shortly before or after it? */
-static uint16_t other_place(const struct arrival_presence *arrivals, size_t index, size_t window)
-{
-    const struct event *const *events = arrivals->arrivals.events;
-
-    for (size_t i = index > window ? index - window : 0;
-         i < arrivals->arrivals.count && i <= index + window; i++) {
-        if (measure_arrived_request(events[i]) == measure_arrived_request(events[index]) &&
-            !measure_presence_is_ever_hit(arrivals->m, events[i]->node) &&
-            !was_side_question(arrivals, events[index], events[i])) {
-            return events[i]->node;
-        }
-    }
-    return NODE_NONE;
-}
-
-const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
-                                           const struct fault_record *fault)
-{
-    const struct measure_state *m = arrivals->m;
-    size_t window = WINDOW_PER_NODE * m->scenario->node_count;
-    uint16_t twin = NODE_NONE;
-    size_t count = 0;
-
-    /* What is under way when the fault strikes may well be sent on to another node. So the window
-       reaches back until it holds enough that had been answered. */
-    size_t first = arrivals->next;
-    for (size_t answered = 0; first > 0 && answered < window;) {
-        answered += m->replies[measure_arrived_request(arrivals->arrivals.events[--first])].ended <
-                    fault->applied;
-    }
-    for (size_t i = first; i < arrivals->next; i++) {
-        const struct event *event = arrivals->arrivals.events[i];
-        uint32_t record = m->record_of[measure_arrived_request(event)];
-        if (!measure_presence_targets(fault, event->node)) {
-            continue;
-        }
-        uint16_t other = other_place(arrivals, i, window + arrivals->next - first);
-        if ((record != RECORD_NONE && m->ret->requests[record].node == event->node) ||
-            (other == NODE_NONE &&
-             m->replies[measure_arrived_request(event)].ended < fault->applied)) {
-            return nullptr;
-        }
-        twin = other == NODE_NONE ? twin : other;
-        count += other != NODE_NONE;
-    }
-    return count > 1 ? m->scenario->nodes[twin].name : nullptr;
 }

@@ -34,6 +34,7 @@ struct survey {
     struct client_presence *client;    /* one of the built-in ones ... */
     struct arrival_presence *arrivals; /* ... or any other */
     const bool *watched;               /* by node */
+    const bool *reached;               /* by request; nullptr: nobody can tell */
     nanos first_end;                   /* of any request */
 };
 
@@ -246,7 +247,7 @@ static void answer_query(struct survey *survey, const struct query *query)
     fault->was_active |= was_serving || fault->met_stream;
     if (query->strikes && survey->arrivals != nullptr &&
         m->scenario->faults[fault->fault].target != TARGET_LEADER) {
-        fault->twin = measure_presence_arrivals_twin(survey->arrivals, fault);
+        fault->twin = measure_presence_find_twin(m, survey->reached, fault, query->moment);
     }
 }
 
@@ -261,6 +262,7 @@ void measure_presence_of_faults(struct measure_state *m)
     } else {
         survey.arrivals = measure_presence_arrivals_new(m);
         survey.watched = measure_presence_find_watched(m);
+        survey.reached = measure_presence_find_reached(m, false);
     }
     collect_queries(&survey);
     for (size_t i = 0; i < survey.count; i++) {

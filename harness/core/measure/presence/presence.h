@@ -74,10 +74,10 @@ struct presence *measure_presence_arrivals_at(struct arrival_presence *arrivals,
    the first node counts, unless callers may be elsewhere. */
 bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
                                     const struct fault_record *fault, bool may_be_elsewhere);
-/* Names a node that no fault hits, if all of the latest requests at the targets came there too and
-   no target is known to have answered one. Else nullptr. */
-const char *measure_presence_arrivals_twin(const struct arrival_presence *arrivals,
-                                           const struct fault_record *fault);
+/* mirrors.c: names a node that no fault hits, if the latest requests at the targets came there too
+   and no target is known to have answered one. Else nullptr. */
+const char *measure_presence_find_twin(const struct measure_state *m, const bool *reached,
+                                       const struct fault_record *fault, struct moment now);
 
 /* Which nodes feed a program that has nothing but streams? Events that name their node are left to
    measure_streams_met. */

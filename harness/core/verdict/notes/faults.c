@@ -191,6 +191,10 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         return "was over, but no caller came back to its node; to try that, lengthen 'duration', "
                "or stop the other nodes afterwards";
     }
+    if (verdict_may_have_hit_mirror(run, record)) {
+        return "may have hit a mirror: nobody missed its node, whose requests came to another one "
+               "too";
+    }
     if (may_be_idle_service(run, record)) {
         return "hit a service that no request missed; it counts as used since it had got bytes, so "
                "see in its log that these were more than health checks";

@@ -162,12 +162,23 @@ static bool has_borrowed_times(const struct review *review, const struct fault_r
            !has_any_met_requests(review->measurement);
 }
 
-/* Without requests only the events of a program tell which node `current` is. */
-static bool has_lost_its_aim(const struct review *review, const struct fault_record *record)
+/* Behind a client that nobody can look into, `current` is a guess: by the latest arrival, which may
+   be a copy, and without requests by the events of a program. */
+static const char *why_aim_was_lost(const struct review *review, const struct fault_record *record)
 {
-    return review->scenario->faults[record->fault].target == TARGET_CURRENT && record->opens &&
-           !record->was_active && review->scenario->client.profile == PROFILE_EXEC &&
-           review->measurement->request_count == 0;
+    if (review->scenario->faults[record->fault].target != TARGET_CURRENT || !record->opens ||
+        record->was_active || scenario_client_is_seen(&review->scenario->client)) {
+        return nullptr;
+    }
+    if (review->measurement->request_count > 0) {
+        return "'current' was a node that served nobody, perhaps one that gets copies; name the "
+               "one that does";
+    }
+    return review->measurement->are_feeders_known
+               ? "no event had come from its node just then; let it come later, or give the "
+                 "streams a 'warmup'"
+               : "nobody knows whether a stream was at its node; have the client tell the "
+                 "'node' of each event";
 }
 
 static const char *why_streams_show_nothing(const struct review *review,
@@ -176,13 +187,6 @@ static const char *why_streams_show_nothing(const struct review *review,
     if (have_streams_missed_it(review, record)) {
         return "no event was due while it held, and no request came; hold it for longer than the "
                "streams' 'interval'";
-    }
-    if (has_lost_its_aim(review, record)) {
-        return review->measurement->are_feeders_known
-                   ? "no event had come from its node just then; let it come later, or give the "
-                     "streams a 'warmup'"
-                   : "nobody knows whether a stream was at its node; have the client tell the "
-                     "'node' of each event";
     }
     if (has_cut_no_stream(review, record)) {
         return "no stream was cut while it held; lower 'after_bytes', or hold it longer";
@@ -230,7 +234,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "no request came while it held; hold it longer, let it come sooner, or raise the "
                "rate";
     }
-    why = why_streams_show_nothing(review, record);
+    why = why_aim_was_lost(review, record);
+    why = why != nullptr ? why : why_streams_show_nothing(review, record);
     if (why != nullptr) {
         return why;
     }
@@ -251,17 +256,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
         return "no request went to its node while it held; hold it longer, raise the rate, or hit "
                "a node that the client asks";
     }
-    if (record->twin != nullptr &&
-        (review->scenario->faults[record->fault].kind == FAULT_UPGRADE ||
-         verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) &&
-        !verdict_met_by(review, record).disturbed) {
-        return arena_printf(review->arena,
-                            "nobody missed its node, and the requests there also came to '%s', "
-                            "which may be the one that answers; hit that too, or list a mirror "
-                            "under 'services'",
-                            record->twin);
-    }
-    return verdict_unable_standby(review, record);
+    why = verdict_why_mirror_is_untried(review, record);
+    return why != nullptr ? why : verdict_unable_standby(review, record);
 }
 
 const char *verdict_unfelt_fault(const struct review *review)
