@@ -33,6 +33,7 @@ export class Person {
     #stoppedAt = Infinity;
     #hasToldLoop = false;
     #isEarly = false; // this repetition is on a page that has lain open since before a fault
+    #asideFor = 0; // since the last pause, with the pages that lie open
     #eyes;
     /** @type {(began: number) => Promise<void>} What happens after each repetition, before its pause. */
     afterTask = async () => {};
@@ -323,7 +324,9 @@ export class Person {
         }
         const chosen = isReused ? undefined : noteChoice(this.tab.network);
         if (!this.isStopped) {
+            const doneAt = now();
             await this.afterTask(began);
+            this.#asideFor += now() - doneAt;
         }
         return chosen;
     }
@@ -360,7 +363,9 @@ export class Person {
                 this.#repetition = this.isStopped ? this.#repetition : this.#actOnOpenPage();
                 await this.#repetition;
             }
-            await sleep(every);
+            // The clicks on open pages must not leave this tab fewer tries.
+            await sleep(Math.max(every - this.#asideFor, 0));
+            this.#asideFor = 0;
             await this.#linger();
         }
     }

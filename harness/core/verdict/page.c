@@ -77,6 +77,42 @@ void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass)
     }
 }
 
+/* Many rules ask for a sign twice or three times, and a browser that starves makes fewer tries. */
+static bool has_starving_cost_tries(const struct review *review)
+{
+    enum { TRIES_MIN = 3, STARVED_PART = 3 };
+    const struct measurement *measurement = review->measurement;
+    size_t tries = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        tries += measurement->requests[i].due >= measurement->first_fault &&
+                 !measurement->page.repetitions[i].is_early;
+    }
+    return tries < TRIES_MIN && measurement->page.starved_since_fault >= starved_min_ns &&
+           STARVED_PART * measurement->page.starved_since_fault >=
+               measurement->traffic_end - measurement->first_fault;
+}
+
+void verdict_page_doubt_starved_pass(const struct review *review)
+{
+    for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
+        if (verdict_page_later_harm(review, i, STARVING_COUNTS) != nullptr) {
+            verdict_page_add_once(review, REASON_BROWSER_STARVED,
+                                  "people waited for longer than a bound allows while the browser "
+                                  "could hardly run, so nobody knows whether the page keeps it");
+        }
+    }
+    if (review->scenario->expectation_count > 0 && has_starving_cost_tries(review)) {
+        verdict_page_add_once(
+            review, REASON_BROWSER_STARVED,
+            arena_printf(
+                review->arena,
+                "the browser could not run for %s since the fault, and got to try the page only "
+                "once or twice",
+                verdict_nanos_text(review->arena, review->measurement->page.starved_since_fault)));
+    }
+}
+
 static bool add_if_unbounded(const struct review *review, enum metric metric, enum reason reason)
 {
     const char *text = review->measurement->page.first_told[reason];

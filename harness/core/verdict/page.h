@@ -28,6 +28,8 @@ void verdict_page_explain(const struct review *review);
 void verdict_page_add_once(const struct review *review, enum reason reason, const char *text);
 /* Returns a bound on `page_well` that the run would keep if its share were less by so much. */
 const char *verdict_page_well_floor(const struct review *review, int64_t less);
+/* For a run that would pass: may it do so only because the browser starved? */
+void verdict_page_doubt_starved_pass(const struct review *review);
 /* Is the time in which the browser starved taken off a wait? The truth lies between the two. */
 enum starving { STARVING_EXCUSES, STARVING_COUNTS };
 /* Says which bound on that disturbance was missed by what its figures leave out, or returns

@@ -1,7 +1,7 @@
 # The write is sent as the page is left, and is refused by the dead primary each time.
 # Right: inconclusive.
 name: page-write-that-outlives-its-page-is-refused
-duration: 8s
+duration: 12s
 nodes:
   - name: primary
     command:

@@ -97,6 +97,18 @@ TEST(nor_does_it_by_making_a_long_wait_usual)
     assert_verdict(METRIC_SWITCHOVER, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
 }
 
+TEST(nor_by_leaving_time_for_only_two_tries)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    repetition(2100 * MS, 2200 * MS, BACKUP_1);
+    repetition(8 * S, 8100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    starve(7 * S, 4 * S);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+    repetition(9 * S, 9100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
 TEST(answers_that_get_ever_slower_prove_no_bound)
 {
     begin_with_a_kill(NANOS_NEVER);

@@ -70,8 +70,9 @@ struct page_measurement {
     uint16_t spared_node;
     bool has_only_polled_targets; /* no call that depended on them got an answer since */
     struct page_shares since_settled;
-    nanos starved_max;  /* of a repetition: the error of all waits */
-    nanos open_wait;    /* the longest that the end of the run cut before it was overdue */
+    nanos starved_max;         /* of a repetition: the error of all waits */
+    nanos starved_since_fault; /* from the first to the end */
+    nanos open_wait;           /* the longest that the end of the run cut before it was overdue */
     nanos unended_wait; /* the same, less starving, of those that were not done even after it */
     nanos wait_in_false_dark; /* the longest, with the dark time in which a node gave data; or 0 */
     uint16_t early_node;      /* that node */

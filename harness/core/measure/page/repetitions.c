@@ -237,4 +237,8 @@ void measure_page_repetitions(struct measure_state *m)
             ret->page.starved_unclicked = starved_time(m, 0, since_fault);
         }
     }
+    if (ret->first_fault < ret->traffic_end) {
+        ret->page.starved_since_fault =
+            starved_time(m, 0, (struct interval){ret->first_fault, ret->traffic_end});
+    }
 }

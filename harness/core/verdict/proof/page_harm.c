@@ -356,14 +356,8 @@ bool verdict_page_find_hollow(const struct review *review, bool has_failed)
     if (!has_failed && review->reasons->count == before) {
         verdict_page_doubt_spared(review);
     }
-    for (uint32_t i = 0;
-         !has_failed && review->reasons->count == before && i < measurement->disturbance_count;
-         i++) {
-        if (verdict_page_later_harm(review, i, STARVING_COUNTS) != nullptr) {
-            verdict_page_add_once(review, REASON_BROWSER_STARVED,
-                                  "people waited for longer than a bound allows while the browser "
-                                  "could hardly run, so nobody knows whether the page keeps it");
-        }
+    if (!has_failed && review->reasons->count == before) {
+        verdict_page_doubt_starved_pass(review);
     }
     verdict_page_doubt_unclicked(review, has_failed || review->reasons->count > before);
     return review->reasons->count > before;
