@@ -98,7 +98,9 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct run_re
         const struct fault_record *record = &measurement->faults[i];
         bool is_drawn = record->fault >= scenario->fault_count ||
                         verdict_is_target_drawn(&scenario->faults[record->fault]);
-        if (is_drawn && !record->met_no_body &&
+        bool has_bitten =
+            record->hits > 0 || !fault_kind_needs_hits(run->scenario->faults[record->fault].kind);
+        if (is_drawn && has_bitten && !record->met_no_body &&
             (record->was_active || record->was_met || !record->opens) &&
             !verdict_has_share_missed(run, record) && !verdict_may_have_hit_mirror(run, record)) {
             return true;

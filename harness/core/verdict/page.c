@@ -77,7 +77,8 @@ void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass)
     }
 }
 
-/* Many rules ask for a sign twice or three times, and a browser that starves makes fewer tries. */
+/* Many rules ask for a sign twice or three times, and a browser that starves makes fewer tries.
+   Those of the first tab set the pace for the pages that lie open. */
 static bool has_starving_cost_tries(const struct review *review)
 {
     enum { TRIES_MIN = 3, STARVED_PART = 3 };
@@ -85,7 +86,8 @@ static bool has_starving_cost_tries(const struct review *review)
     size_t tries = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
-        tries += measurement->requests[i].due >= measurement->first_fault &&
+        tries += measurement->requests[i].client == 0 &&
+                 measurement->requests[i].due >= measurement->first_fault &&
                  !measurement->page.repetitions[i].is_early;
     }
     return tries < TRIES_MIN && measurement->page.starved_since_fault >= starved_min_ns &&

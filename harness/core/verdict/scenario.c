@@ -414,8 +414,9 @@ static const char *why_chance_missed(const struct scenario_result *result)
                    "caller felt them; lengthen 'duration', or raise 'repeat'";
         }
     }
-    return "no fault of 'chaos' met a caller; it spares a node while a written fault holds that, "
-           "so end those sooner, or raise 'repeat'";
+    return "no fault of 'chaos' met a caller; 'wrong_role' meets only writes, and 'chaos' spares a "
+           "node "
+           "while a written fault holds that, so end those sooner, or raise 'repeat'";
 }
 
 /* One run may ask whether a spare is missed. Who repeats it, or writes `chaos`, wants chance to
