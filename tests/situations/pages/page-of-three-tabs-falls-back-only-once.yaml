@@ -1,7 +1,7 @@
 # After the kill the first click on a page works, and every later one shows an error.
 # Right: fail.
 name: page-of-three-tabs-falls-back-only-once
-duration: 7s
+duration: 11s
 nodes: 2
 services:
   - name: web
