@@ -7,6 +7,7 @@
 #include "base/figure.h"
 #include "base/nanos.h"
 #include "core/journal/journal.h"
+#include "core/measure/lag.h"
 #include "core/measure/page/page.h"
 #include "core/measure/register/register.h"
 #include "core/measure/unrecovered.h"
@@ -343,8 +344,7 @@ struct padding {
 
 /* How the worst stream went wrong, although none was silent for long. */
 struct stream_oddities {
-    nanos lag;            /* so far it fell behind ... */
-    nanos lag_at_end;     /* ... and so far it was behind in the end */
+    struct lag lag;
     nanos flapped;        /* for so long it was overdue in all phases of one flap */
     nanos flapped_dark;   /* likewise in those that dark time excuses */
     uint64_t unproven;    /* events that came while `corrupt` changed the bytes of their node */

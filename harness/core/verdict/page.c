@@ -95,6 +95,22 @@ static bool has_starving_cost_tries(const struct review *review)
                measurement->traffic_end - measurement->first_fault;
 }
 
+/* Names what would keep the page from passing if starving excused nothing, or returns nullptr. */
+static const char *excused_by_starving(const struct review *review)
+{
+    const struct page_measurement *page = &review->measurement->page;
+
+    if (page->unexcused.unanswered != nullptr) {
+        return arena_printf(review->arena,
+                            "%s has failed or hung since the fault, and before it only",
+                            page->unexcused.unanswered);
+    }
+    if (verdict_is_lag_long(page->unexcused.lag)) {
+        return "the figure fell behind its pace";
+    }
+    return page->unexcused.is_queued ? "the page got ever slower" : nullptr;
+}
+
 void verdict_page_doubt_starved_pass(const struct review *review)
 {
     for (uint32_t i = 0; i < review->measurement->disturbance_count; i++) {
@@ -104,7 +120,18 @@ void verdict_page_doubt_starved_pass(const struct review *review)
                                   "could hardly run, so nobody knows whether the page keeps it");
         }
     }
-    if (review->scenario->expectation_count > 0 && has_starving_cost_tries(review)) {
+    if (review->scenario->expectation_count == 0) {
+        return;
+    }
+    const char *excused = excused_by_starving(review);
+    if (excused != nullptr) {
+        verdict_page_add_once(review, REASON_BROWSER_STARVED,
+                              arena_printf(review->arena,
+                                           "%s while the browser could hardly run, so nobody knows "
+                                           "whether the page is to blame",
+                                           excused));
+    }
+    if (has_starving_cost_tries(review)) {
         verdict_page_add_once(
             review, REASON_BROWSER_STARVED,
             arena_printf(

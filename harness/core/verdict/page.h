@@ -30,8 +30,6 @@ void verdict_page_add_once(const struct review *review, enum reason reason, cons
 const char *verdict_page_well_floor(const struct review *review, int64_t less);
 /* For a run that would pass: may it do so only because the browser starved? */
 void verdict_page_doubt_starved_pass(const struct review *review);
-/* Is the time in which the browser starved taken off a wait? The truth lies between the two. */
-enum starving { STARVING_EXCUSES, STARVING_COUNTS };
 /* Says which bound on that disturbance was missed by what its figures leave out, or returns
    nullptr. */
 const char *verdict_page_later_harm(const struct review *review, uint32_t index,

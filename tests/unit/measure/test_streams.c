@@ -343,7 +343,7 @@ static nanos lag_of_stalls(uint64_t (*number_of)(uint64_t))
              (struct event){.stream = {.number = 60 + number_of((uint64_t)n)}});
     }
     builder_traffic();
-    return builder_measure()->streams.lag;
+    return builder_measure()->streams.lag.most;
 }
 
 static uint64_t in_order(uint64_t n)

@@ -32,6 +32,12 @@ void answer(nanos from, nanos to, uint16_t node, const char *call, int32_t bytes
                              .bytes = bytes});
 }
 
+void starve(nanos until, nanos length)
+{
+    tell(until, NODE_NONE,
+         (struct page_facts){.sign = PAGE_STARVED, .span = length, .length = length});
+}
+
 void repetition(nanos from, nanos to, uint16_t node)
 {
     sign(from, PAGE_BEGAN);

@@ -10,6 +10,8 @@ void tell(nanos at, uint16_t node, struct page_facts facts);
 void sign(nanos at, enum page_sign what);
 void answer(nanos from, nanos to, uint16_t node, const char *call, int32_t bytes);
 void repetition(nanos from, nanos to, uint16_t node);
+/* The browser does not run at all for so long. */
+void starve(nanos until, nanos length);
 /* The primary freezes at 2 s, and somebody waits from 3 s to 5 s. */
 void begin_with_a_wait(void);
 void assert_verdict(enum metric metric, int64_t at_most, enum verdict verdict, enum reason reason);

@@ -70,6 +70,18 @@ TEST(a_call_that_the_page_does_without_since_the_fault_is_no_pass)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
 }
 
+TEST(an_absence_that_starving_may_have_caused_excuses_no_later_ones)
+{
+    begin_with_a_short_fault(2 * S, NANOS_NEVER);
+    leave_unanswered(1500 * MS, "GET /seats");
+    leave_unanswered(4 * S, "GET /seats");
+    leave_unanswered(6 * S, "GET /seats");
+    starve(900 * MS, 400 * MS);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    starve(1400 * MS, 200 * MS);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+}
+
 TEST(a_hiccup_before_the_fault_excuses_only_hiccups)
 {
     begin_with_a_short_fault(2 * S, NANOS_NEVER);
@@ -200,6 +212,16 @@ TEST(a_stream_that_falls_ever_further_behind_is_no_pass)
     check_live_figure(500 * MS, false, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
     check_live_figure(120 * MS, false, VERDICT_PASS, REASONS);
     check_live_figure(500 * MS, true, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_is_it_if_starving_may_explain_that)
+{
+    check_live_figure(250 * MS, false, VERDICT_INCONCLUSIVE, REASON_UNBOUNDED_HARM);
+    starve(9 * S, 3 * S);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+    check_live_figure(120 * MS, false, VERDICT_PASS, REASONS);
+    starve(9 * S, 3 * S);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
 }
 
 /* The page asks twice a second, and since the fault each answer takes so much longer. */

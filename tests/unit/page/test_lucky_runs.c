@@ -70,12 +70,6 @@ TEST(nor_does_it_bring_the_tab_to_a_spare)
     assert_true(builder_measure()->met_nobody);
 }
 
-static void starve(nanos until, nanos length)
-{
-    tell(until, NODE_NONE,
-         (struct page_facts){.sign = PAGE_STARVED, .span = length, .length = length});
-}
-
 TEST(starving_makes_no_pass_of_a_later_wait)
 {
     begin_with_a_kill(NANOS_NEVER);
@@ -106,6 +100,18 @@ TEST(nor_by_leaving_time_for_only_two_tries)
     starve(7 * S, 4 * S);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
     repetition(9 * S, 9100 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
+TEST(nor_by_growing_with_the_waits)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    for (nanos i = 1; i <= 4; i++) {
+        repetition((2 + i) * S, (2 + i) * S + i * 200 * MS, BACKUP_1);
+        starve((2 + i) * S + i * 200 * MS, i * 190 * MS);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+    repetition(8 * S, 8100 * MS, BACKUP_1);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
 }
 

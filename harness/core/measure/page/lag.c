@@ -18,7 +18,7 @@ struct figure_changes {
     bool was_overdue; /* Once, that is an outage. */
 };
 
-static void see_change(struct measure_state *m, struct figure_changes *seen, nanos at)
+static void see_change(const struct measure_state *m, struct figure_changes *seen, nanos at)
 {
     nanos wait = at - seen->latest;
     bool is_overdue = wait > measure_page_allowed_wait(m);
@@ -32,7 +32,6 @@ static void see_change(struct measure_state *m, struct figure_changes *seen, nan
         nanos pace = nanos_max(m->scenario->client.page.every,
                                (seen->last - seen->first) / nanos_max(seen->count - 1, 1));
         seen->lag = measure_lag_after(seen->lag, wait, pace);
-        m->ret->streams.lag = nanos_max(m->ret->streams.lag, seen->lag);
     }
     seen->latest = at;
     seen->was_overdue = is_overdue;
@@ -70,12 +69,12 @@ static nanos growth_of_polls(const struct measure_state *m, uint32_t tab)
     return row >= GROWN_FROM ? last->program.page.span - later->program.page.span : 0;
 }
 
-void measure_page_find_lag(struct measure_state *m)
+static struct lag find_lag(const struct measure_state *m, enum starving starving)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
-    const struct page_settings *page = &m->scenario->client.page;
+    struct lag worst = {};
 
-    for (uint32_t tab = 0; page->changes != nullptr && tab < page->tabs; tab++) {
+    for (uint32_t tab = 0; tab < m->scenario->client.page.tabs; tab++) {
         struct figure_changes seen = {.stream_since = NANOS_NEVER};
         for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
             const struct event *event = list->events[i];
@@ -84,13 +83,22 @@ void measure_page_find_lag(struct measure_state *m)
                 seen.stream_since = told->bytes < 0 ? event->at - told->span : NANOS_NEVER;
             } else if (event->program.client == tab && told->sign == PAGE_DONE) {
                 see_change(m, &seen, event->at);
-            } else if (told->sign == PAGE_STARVED) {
-                seen.lag =
-                    nanos_max(0, seen.lag - told->length); /* It draws fewer, and new ones. */
+                worst.most = nanos_max(worst.most, seen.lag);
+            } else if (told->sign == PAGE_STARVED && starving == STARVING_EXCUSES) {
+                /* A browser that starves draws fewer figures, and those are new. */
+                seen.lag = nanos_max(0, seen.lag - told->length);
             }
         }
-        seen.lag = nanos_max(seen.lag, growth_of_polls(m, tab));
-        m->ret->streams.lag = nanos_max(m->ret->streams.lag, seen.lag);
-        m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, seen.lag);
+        worst.at_end = nanos_max(worst.at_end, nanos_max(seen.lag, growth_of_polls(m, tab)));
+    }
+    worst.most = nanos_max(worst.most, worst.at_end);
+    return worst;
+}
+
+void measure_page_find_lag(struct measure_state *m)
+{
+    if (m->scenario->client.page.changes != nullptr) {
+        m->ret->streams.lag = find_lag(m, STARVING_EXCUSES);
+        m->ret->page.unexcused.lag = find_lag(m, STARVING_COUNTS);
     }
 }

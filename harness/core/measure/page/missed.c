@@ -6,7 +6,9 @@
 enum { UNANSWERED_FROM = 2 /* once, the page may only wait for its next turn to ask */ };
 enum { HABIT_FROM = 3 /* answers between the warm-up and the first fault */ };
 
-#define THAWING (100 * NANOS_PER_MS)
+#define THAWING     (100 * NANOS_PER_MS)
+/* Every browser waits for a processor now and then, and misses no answer for that. */
+#define STARVED_MIN (250 * NANOS_PER_MS)
 
 struct call_account {
     size_t made_before, made_since; /* after the warm-up, whatever they brought */
@@ -92,13 +94,22 @@ static bool are_new(const struct measure_state *m, const struct call_account *ca
     return absences->since >= (has_ended || has_lasted ? 1 : UNANSWERED_FROM);
 }
 
-void measure_page_find_missed(struct measure_state *m)
+/* An absence before the fault excuses those after it, but it may have been the browser's own. */
+static bool is_excuse_by_starving(const struct measure_state *m, const struct event *absence)
+{
+    const struct interval time = {absence->at - absence->program.page.span, absence->at};
+
+    return absence->at < m->ret->first_fault &&
+           measure_page_starved_time(m, time) >= nanos_max(STARVED_MIN, (time.to - time.from) / 2);
+}
+
+/* Fills in the account of each call that has a name, and returns them. */
+static const struct call_account *keep_accounts(const struct measure_state *m,
+                                                enum starving starving, nanos noticed,
+                                                struct call_names *names)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     struct call_account *calls = ARENA_ARRAY(m->scratch, struct call_account, PAGE_CALLS_MAX);
-    struct page_measurement *page = &m->ret->page;
-    struct call_names names = {.count = 0};
-    nanos noticed = nanos_add(m->ret->first_fault, QUIET_NS); /* by then the page knows of it */
 
     for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->traffic_end; i++) {
         const struct page_facts *told = &list->events[i]->program.page;
@@ -106,12 +117,12 @@ void measure_page_find_missed(struct measure_state *m)
             (told->sign != PAGE_DATA || told->bytes < 0)) {
             continue;
         }
-        size_t k = measure_page_find_call(&names, told->text);
+        size_t k = measure_page_find_call(names, told->text);
         if (k == PAGE_CALLS_MAX) {
             continue;
         }
-        names.count += k == names.count;
-        names.items[k] = told->text;
+        names->count += k == names->count;
+        names->items[k] = told->text;
         if (told->sign == PAGE_ACCEPTED) {
             add_head(m, &calls[k], list->events[i]);
             continue;
@@ -119,7 +130,8 @@ void measure_page_find_missed(struct measure_state *m)
         nanos begun = list->events[i]->at - told->span;
         calls[k].made_before += begun >= 0 && begun < m->ret->first_fault;
         calls[k].made_since += begun >= noticed;
-        if (told->sign == PAGE_UNANSWERED) {
+        if (told->sign == PAGE_UNANSWERED &&
+            (starving == STARVING_EXCUSES || !is_excuse_by_starving(m, list->events[i]))) {
             calls[k].has_no_heads |= told->question != 0;
             add_absence(m, &calls[k].unanswered, list->events[i]);
             if (told->bytes == 0) {
@@ -127,15 +139,35 @@ void measure_page_find_missed(struct measure_state *m)
             }
         }
     }
+    return calls;
+}
+
+static const char *first_unanswered(const struct measure_state *m, const struct call_account *calls,
+                                    const struct call_names *names)
+{
+    for (size_t k = 0; k < names->count; k++) {
+        if (are_new(m, &calls[k], &calls[k].unanswered) ||
+            are_new(m, &calls[k], &calls[k].failed)) {
+            return arena_copy(m->arena, names->items[k], strlen(names->items[k]));
+        }
+    }
+    return nullptr;
+}
+
+void measure_page_find_missed(struct measure_state *m)
+{
+    struct page_measurement *page = &m->ret->page;
+    struct call_names names = {.count = 0};
+    nanos noticed = nanos_add(m->ret->first_fault, QUIET_NS); /* by then the page knows of it */
+    const struct call_account *calls = keep_accounts(m, STARVING_EXCUSES, noticed, &names);
+
     for (size_t k = 0; k < names.count; k++) {
-        const struct call_account *call = &calls[k];
-        if (call->made_before >= HABIT_FROM && call->made_since == 0 &&
+        if (calls[k].made_before >= HABIT_FROM && calls[k].made_since == 0 &&
             noticed < m->ret->traffic_end - QUIET_NS) {
             page->abandoned = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
         }
-        if (page->unanswered == nullptr &&
-            (are_new(m, call, &call->unanswered) || are_new(m, call, &call->failed))) {
-            page->unanswered = arena_copy(m->arena, names.items[k], strlen(names.items[k]));
-        }
     }
+    page->unanswered = first_unanswered(m, calls, &names);
+    calls = keep_accounts(m, STARVING_COUNTS, noticed, &names);
+    page->unexcused.unanswered = first_unanswered(m, calls, &names);
 }

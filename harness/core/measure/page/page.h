@@ -3,9 +3,14 @@
 #define BASCULE_CORE_MEASURE_PAGE_PAGE_H
 
 #include "core/journal/journal.h"
+#include "core/measure/lag.h"
 
 #define PAGE_NOTES_MAX 500
 #define PAGE_PICTURES  (PAGE_AFTER - PAGE_BEFORE + 1)
+
+/* Is the time in which the browser starved held against the page? The truth lies between the two.
+ */
+enum starving { STARVING_EXCUSES, STARVING_COUNTS };
 
 /* What is known of a repetition beyond its record among the requests. */
 struct repetition {
@@ -70,6 +75,11 @@ struct page_measurement {
     uint16_t spared_node;
     bool has_only_polled_targets; /* no call that depended on them got an answer since */
     struct page_shares since_settled;
+    struct {
+        struct lag lag;
+        const char *unanswered;
+        bool is_queued;
+    } unexcused;               /* what there is to find if starving excuses nothing */
     nanos starved_max;         /* of a repetition: the error of all waits */
     nanos starved_since_fault; /* from the first to the end */
     nanos open_wait;           /* the longest that the end of the run cut before it was overdue */

@@ -18,6 +18,8 @@ void measure_page_figures(struct measure_state *m);
 
 /* Returns how much of that time was not dark. */
 nanos measure_page_light_time(const struct measure_state *m, struct interval time);
+/* Returns for how much of it the browser may not have run. */
+nanos measure_page_starved_time(const struct measure_state *m, struct interval time);
 
 static inline nanos measure_page_allowed_wait(const struct measure_state *m)
 {

@@ -48,7 +48,7 @@ static size_t collect_times(const struct measure_state *m, const char *call,
 }
 
 /* Gives the last waits of a tab since the first fault. */
-static size_t collect_waits(const struct measurement *ret, uint32_t tab, bool with_starving,
+static size_t collect_waits(const struct measurement *ret, uint32_t tab, enum starving starving,
                             struct trend_point *points)
 {
     size_t count = 0;
@@ -62,7 +62,7 @@ static size_t collect_waits(const struct measurement *ret, uint32_t tab, bool wi
         if (count == TREND_POINTS_MAX) {
             memmove(points, points + 1, --count * sizeof *points);
         }
-        nanos excused = with_starving ? 0 : ret->page.repetitions[i].starved;
+        nanos excused = starving == STARVING_COUNTS ? 0 : ret->page.repetitions[i].starved;
         points[count++] = (struct trend_point){.at = record->ended,
                                                .value = ret->page.repetitions[i].wait - excused};
     }
@@ -117,8 +117,11 @@ void measure_page_find_queue(struct measure_state *m)
     }
     for (uint32_t tab = 0; tab < m->scenario->client.page.tabs; tab++) {
         /* With starving taken off, steady waits seem to grow while the browser recovers. */
-        if (is_growing(points, collect_waits(m->ret, tab, false, points)) &&
-            is_growing(points, collect_waits(m->ret, tab, true, points))) {
+        if (!is_growing(points, collect_waits(m->ret, tab, STARVING_COUNTS, points))) {
+            continue;
+        }
+        m->ret->page.unexcused.is_queued = true;
+        if (is_growing(points, collect_waits(m->ret, tab, STARVING_EXCUSES, points))) {
             m->ret->page.queued = "the page";
         }
     }

@@ -28,12 +28,13 @@ nanos measure_page_light_time(const struct measure_state *m, struct interval tim
 }
 
 /* Nobody knows when within a span the browser starved, so as much as fits counts. */
-static nanos starved_time(const struct measure_state *m, size_t began, struct interval time)
+nanos measure_page_starved_time(const struct measure_state *m, struct interval time)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
     nanos starved = 0;
 
-    for (size_t i = began; i < list->count; i++) {
+    for (size_t i = measure_events_before(list, (struct moment){.at = time.from}); i < list->count;
+         i++) {
         const struct event *event = list->events[i];
         const struct page_facts *told = &event->program.page;
         if (told->sign != PAGE_STARVED) {
@@ -183,7 +184,7 @@ static void add_repetition(struct measure_state *m, size_t began)
         if (!is_ever_done(m, began)) {
             ret->page.unended_wait =
                 nanos_max(ret->page.unended_wait,
-                          measure_page_light_time(m, time) - starved_time(m, began, time));
+                          measure_page_light_time(m, time) - measure_page_starved_time(m, time));
         }
         return; /* it was over in the warm-up, or had hardly begun at the end */
     }
@@ -192,10 +193,10 @@ static void add_repetition(struct measure_state *m, size_t began)
     record->success = !record->failed;
     record->outcome = is_done && record->failed ? OUTCOME_CLIENT_ERROR : record->outcome;
     repetition->wait = measure_page_light_time(m, (struct interval){due, record->ended});
-    repetition->starved = starved_time(m, began, (struct interval){due, record->ended});
+    repetition->starved = measure_page_starved_time(m, (struct interval){due, record->ended});
     if (repetition->error_at != NANOS_NEVER) {
         repetition->starved_before_error =
-            starved_time(m, began, (struct interval){due, repetition->error_at});
+            measure_page_starved_time(m, (struct interval){due, repetition->error_at});
     }
     repetition->is_error_excused =
         repetition->error_at == NANOS_NEVER ||
@@ -234,11 +235,11 @@ void measure_page_repetitions(struct measure_state *m)
         } else if (event->program.page.sign == PAGE_UNCLICKED) {
             const struct interval since_fault = {event->at - event->program.page.span, event->at};
             ret->page.has_unclicked = true;
-            ret->page.starved_unclicked = starved_time(m, 0, since_fault);
+            ret->page.starved_unclicked = measure_page_starved_time(m, since_fault);
         }
     }
     if (ret->first_fault < ret->traffic_end) {
         ret->page.starved_since_fault =
-            starved_time(m, 0, (struct interval){ret->first_fault, ret->traffic_end});
+            measure_page_starved_time(m, (struct interval){ret->first_fault, ret->traffic_end});
     }
 }

@@ -104,8 +104,8 @@ void measure_stream_lag_find(struct measure_state *m, uint32_t index)
             resumed = event->at;
             batch_until = event->at + nanos_min(silence, QUIET_NS) / 4;
         }
-        m->ret->streams.lag = nanos_max(m->ret->streams.lag, lag);
+        m->ret->streams.lag.most = nanos_max(m->ret->streams.lag.most, lag);
         highest = is_reopened || event->stream.number > highest ? event->stream.number : highest;
     }
-    m->ret->streams.lag_at_end = nanos_max(m->ret->streams.lag_at_end, lag);
+    m->ret->streams.lag.at_end = nanos_max(m->ret->streams.lag.at_end, lag);
 }

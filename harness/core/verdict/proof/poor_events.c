@@ -2,19 +2,23 @@
    such? docs/metrics.md, "Streams". */
 #include "core/verdict/proof/proof.h"
 
+bool verdict_is_lag_long(struct lag lag)
+{
+    return lag.most > VERDICT_PATIENCE_NS || lag.at_end > 2 * NANOS_PER_S;
+}
+
 const char *verdict_lag(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
 
-    if (measurement->streams.lag <= VERDICT_PATIENCE_NS &&
-        measurement->streams.lag_at_end <= 2 * NANOS_PER_S) {
+    if (!verdict_is_lag_long(measurement->streams.lag)) {
         return nullptr;
     }
     return arena_printf(review->arena,
                         "%s fell at least %s behind its pace, which no bound "
                         "on silence or waiting shows; if it may be so slow, %s",
                         review->scenario->client.page.given ? "the figure" : "a stream",
-                        verdict_nanos_text(review->arena, measurement->streams.lag),
+                        verdict_nanos_text(review->arena, measurement->streams.lag.most),
                         review->scenario->client.page.given
                             ? "lengthen 'every'"
                             : "give it that 'interval', and 'messages: any'");

@@ -147,6 +147,7 @@ const char *verdict_hidden_wait(const struct review *review);
 const char *verdict_slow_stretch(const struct review *review);
 /* The same of streams that went on with something else than their events. */
 const char *verdict_poor_events(const struct review *review);
+bool verdict_is_lag_long(struct lag lag);
 /* Tells how far a stream fell behind, a caller's or a page's; nullptr if none did much. */
 const char *verdict_lag(const struct review *review);
 /* Names a bound that was kept only because its figure leaves some callers out. */
