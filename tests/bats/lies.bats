@@ -916,3 +916,10 @@ YAML
         witnessed "${file#*/}"
     done
 }
+
+@test "lies: who asks only whether a node is missed is told that it may have been a mirror" {
+    local isolate=auto name=shadow-of-nginx-is-killed-under-a-bound-on-outage
+    start mirror --seed 1 --set 'expect={failed_requests: 0}' "$situations/lying/$name.yaml"
+    finish mirror 0
+    has_note "mirror.reports/$name.json" "may have hit a mirror"
+}

@@ -164,7 +164,7 @@ struct fault_record {
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     bool was_returned_to; /* Callers had left one of its targets, and came back. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
-    const char *twin; /* a node that no fault hit got the same requests as its targets; nullptr */
+    const char *co_receiver;      /* an unhit node that got the requests of its targets; nullptr */
     const char *survivor; /* a target that served on, though it was dead or frozen; nullptr */
     const char *failure;  /* why it failed; nullptr: it did not */
     const struct operation_record *operation; /* nullptr: it is none */

@@ -102,7 +102,8 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct run_re
             record->hits > 0 || !fault_kind_needs_hits(run->scenario->faults[record->fault].kind);
         if (is_drawn && has_bitten && !record->met_no_body &&
             (record->was_active || record->was_met || !record->opens) &&
-            !verdict_has_share_missed(run, record) && !verdict_may_have_hit_mirror(run, record)) {
+            !verdict_has_share_missed(run, record) &&
+            !verdict_may_have_hit_mirror(run->scenario, measurement, record)) {
             return true;
         }
     }

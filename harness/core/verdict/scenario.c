@@ -394,7 +394,8 @@ bool verdict_lacks_only_luck(const struct scenario_result *result)
 
 static const char *why_chance_missed(const struct scenario_result *result)
 {
-    const struct measurement *last = &result->runs[result->run_count - 1].measurement;
+    const struct run_result *run = &result->runs[result->run_count - 1];
+    const struct measurement *last = &run->measurement;
 
     if (!result->scenario->chaos.enabled) {
         return "in each run chance hit nodes that were serving nobody; raise 'repeat', or aim at "
@@ -405,18 +406,22 @@ static const char *why_chance_missed(const struct scenario_result *result)
             return "'chaos' drew faults that spoil bodies, and no answer to a caller had one; add "
                    "a request to 'traffic.requests' whose answer has";
         }
-        if (verdict_may_have_hit_mirror(&result->runs[result->run_count - 1], &last->faults[i])) {
+        if (verdict_may_have_hit_mirror(run->scenario, last, &last->faults[i])) {
             return "'chaos' may have hit only a mirror, since nobody missed a node whose requests "
                    "came to another one too; list a mirror under 'services', or raise 'repeat'";
         }
-        if (verdict_has_share_missed(&result->runs[result->run_count - 1], &last->faults[i])) {
+        if (verdict_has_share_missed(run, &last->faults[i])) {
             return "'chaos' drew faults of a share that may have hit only health checks, since no "
                    "caller felt them; lengthen 'duration', or raise 'repeat'";
         }
+        if (run->scenario->faults[last->faults[i].fault].kind == FAULT_WRONG_ROLE &&
+            last->faults[i].hits == 0) {
+            return "'chaos' drew 'wrong_role', which meets only writes, and none came; let callers "
+                   "write, or raise 'repeat'";
+        }
     }
-    return "no fault of 'chaos' met a caller; 'wrong_role' meets only writes, and 'chaos' spares a "
-           "node "
-           "while a written fault holds that, so end those sooner, or raise 'repeat'";
+    return "no fault of 'chaos' met a caller; it spares a node while a written fault holds that, "
+           "so end those sooner, or raise 'repeat'";
 }
 
 /* One run may ask whether a spare is missed. Who repeats it, or writes `chaos`, wants chance to

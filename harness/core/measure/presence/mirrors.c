@@ -76,13 +76,13 @@ static size_t begin_of_window(const struct measure_state *m, const struct fault_
     return next;
 }
 
-const char *measure_presence_find_twin(const struct measure_state *m, const bool *reached,
-                                       const struct fault_record *fault, struct moment now)
+const char *measure_presence_find_co_receiver(const struct measure_state *m, const bool *reached,
+                                              const struct fault_record *fault, struct moment now)
 {
     const size_t next = measure_events_before(&m->arrivals, now);
     const bool has_cache = is_served_without_nodes(m, reached, fault);
     size_t window = WINDOW_PER_NODE * m->scenario->node_count * (has_cache ? CACHED_WINDOWS : 1);
-    uint16_t twin = NODE_NONE;
+    uint16_t co_receiver = NODE_NONE;
     size_t count = 0;
 
     for (size_t i = begin_of_window(m, fault, next, window); i < next; i++) {
@@ -99,9 +99,9 @@ const char *measure_presence_find_twin(const struct measure_state *m, const bool
         }
         /* Only what was answered before the fault cannot have been sent on because of it. */
         if (other != NODE_NONE && (!has_cache || m->replies[request].ended < fault->applied)) {
-            twin = other;
+            co_receiver = other;
             count++;
         }
     }
-    return count > 1 ? m->scenario->nodes[twin].name : nullptr;
+    return count > 1 ? m->scenario->nodes[co_receiver].name : nullptr;
 }

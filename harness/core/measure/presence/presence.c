@@ -247,7 +247,8 @@ static void answer_query(struct survey *survey, const struct query *query)
     fault->was_active |= was_serving || fault->met_stream;
     if (query->strikes && survey->arrivals != nullptr &&
         m->scenario->faults[fault->fault].target != TARGET_LEADER) {
-        fault->twin = measure_presence_find_twin(m, survey->reached, fault, query->moment);
+        fault->co_receiver =
+            measure_presence_find_co_receiver(m, survey->reached, fault, query->moment);
     }
 }
 

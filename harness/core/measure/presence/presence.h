@@ -76,8 +76,8 @@ bool measure_presence_arrivals_hold(const struct arrival_presence *arrivals,
                                     const struct fault_record *fault, bool may_be_elsewhere);
 /* mirrors.c: names a node that no fault hits, if the latest requests at the targets came there too
    and no target is known to have answered one. Else nullptr. */
-const char *measure_presence_find_twin(const struct measure_state *m, const bool *reached,
-                                       const struct fault_record *fault, struct moment now);
+const char *measure_presence_find_co_receiver(const struct measure_state *m, const bool *reached,
+                                              const struct fault_record *fault, struct moment now);
 
 /* Which nodes feed a program that has nothing but streams? Events that name their node are left to
    measure_streams_met. */

@@ -191,7 +191,7 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         return "was over, but no caller came back to its node; to try that, lengthen 'duration', "
                "or stop the other nodes afterwards";
     }
-    if (verdict_may_have_hit_mirror(run, record)) {
+    if (verdict_may_have_hit_mirror(run->scenario, &run->measurement, record)) {
         return "may have hit a mirror: nobody missed its node, whose requests came to another one "
                "too";
     }

@@ -86,8 +86,10 @@ bool verdict_shows_nothing(const struct scenario *scenario, const struct run_res
 bool verdict_has_chance_met(const struct scenario *scenario, const struct run_result *run);
 /* May that fault of a share have hit health checks alone? */
 bool verdict_has_share_missed(const struct run_result *run, const struct fault_record *record);
-/* mirrors.c: did nobody miss a node whose requests all came to another one too? */
-bool verdict_may_have_hit_mirror(const struct run_result *run, const struct fault_record *record);
+/* Did nobody miss a node whose requests all came to another one too? */
+bool verdict_may_have_hit_mirror(const struct scenario *scenario,
+                                 const struct measurement *measurement,
+                                 const struct fault_record *record);
 const char *verdict_why_mirror_is_untried(const struct review *review,
                                           const struct fault_record *record);
 /* Returns whether a fault of one path had hits, and no caller asks for that path. */

@@ -2,11 +2,12 @@
    served. Only callers who miss it tell it from the one that does. */
 #include "core/verdict/proof/proof.h"
 
-bool verdict_may_have_hit_mirror(const struct run_result *run, const struct fault_record *record)
+bool verdict_may_have_hit_mirror(const struct scenario *scenario,
+                                 const struct measurement *measurement,
+                                 const struct fault_record *record)
 {
-    const struct review review = {.scenario = run->scenario, .measurement = &run->measurement};
-
-    return record->twin != nullptr && !verdict_met_by(&review, record).disturbed;
+    return record->co_receiver != nullptr &&
+           !verdict_requests_met(scenario, measurement, record->applied, record->cleared).disturbed;
 }
 
 /* Does the scenario take it for granted that the fault meets callers? */
@@ -25,7 +26,7 @@ static bool must_meet_callers(const struct review *review, const struct fault_re
 const char *verdict_why_mirror_is_untried(const struct review *review,
                                           const struct fault_record *record)
 {
-    if (record->twin == nullptr || verdict_met_by(review, record).disturbed ||
+    if (!verdict_may_have_hit_mirror(review->scenario, review->measurement, record) ||
         !must_meet_callers(review, record)) {
         return nullptr;
     }
@@ -33,5 +34,5 @@ const char *verdict_why_mirror_is_untried(const struct review *review,
                         "nobody missed its node, and the requests there also came to '%s', "
                         "which may be the one that answers; hit that too, or list a mirror "
                         "under 'services'",
-                        record->twin);
+                        record->co_receiver);
 }
