@@ -59,6 +59,10 @@ is_doubted() { # is_doubted NAME WORDS
     report "$name.reports/$name.json" 'is_busy or (.reasons | tostring | contains("in the try with relays"))'
 }
 
+@test "relays: nor are a few writes that the nodes refused" {
+    is_doubted writes-refused-thrice-beside-a-server-that-ends "nothing but errors"
+}
+
 @test "relays: nor are requests that they saw to arrive in another form" {
     is_doubted writes-sent-to-another-path-after-a-server-ends "otherwise than before"
 }

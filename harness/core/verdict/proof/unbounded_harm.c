@@ -399,18 +399,19 @@ const char *verdict_hidden_damage(const struct review *review)
 }
 
 /* The few callers whom a relay has reset may have been given an excuse for that, or sent on in
-   another form. */
+   another form. No reset explains the success of a write that the nodes have refused. */
 const char *verdict_seen_by_relays(const struct review *review)
 {
     const char *text = sent_twice_text(review);
+    bool has_refused_write = false;
     size_t misled = review->measurement->crossed_answers + review->measurement->spliced_answers;
 
     for (size_t i = 0; i < review->measurement->request_count; i++) {
         const struct request_record *record = &review->measurement->requests[i];
-        misled += record->made_up || record->altered || record->write_fate == WRITE_REFUSED ||
-                  record->write_fate == WRITE_ONLY_READ;
+        misled += record->made_up || record->altered || record->write_fate == WRITE_ONLY_READ;
+        has_refused_write |= record->write_fate == WRITE_REFUSED;
     }
-    if (text != nullptr || misled < QUIET_REQUESTS) {
+    if (text != nullptr || (misled < QUIET_REQUESTS && !has_refused_write)) {
         return text;
     }
     text = verdict_made_up_answers(review);
