@@ -78,20 +78,35 @@ static struct slowness find_slowness(const struct measurement *measurement, uint
     return all;
 }
 
-static uint32_t series_of(const struct review *review, uint32_t disturbance)
+/* For how long callers waited, in the down phases of a flap and other faults that add up. */
+struct sums {
+    nanos *by_series;
+    nanos of_chaos;
+};
+
+/* Adds that time to what the disturbance adds up with, and returns the sum. Any long run of `chaos`
+   sums up to much, so its faults add up only if that is most of the run. */
+static nanos add_up(const struct review *review, struct sums *sums, uint32_t disturbance,
+                    nanos time)
 {
     const struct measurement *measurement = review->measurement;
-    const uint32_t first = measurement->disturbances[disturbance].faults[0];
+    const struct fault_record *first =
+        &measurement->faults[measurement->disturbances[disturbance].faults[0]];
+    nanos *sum = &sums->by_series[measure_series_of(review->scenario, measurement, first)];
 
-    return measure_series_of(review->scenario, measurement, &measurement->faults[first]);
+    *sum += time;
+    if (!review->scenario->faults[first->fault].by_chance) {
+        return *sum;
+    }
+    sums->of_chaos += time;
+    return sums->of_chaos > measurement->traffic_end / 2 ? sums->of_chaos : *sum;
 }
 
 static const char *slowness_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-
-    /* The down phases of a flap add up. */
-    nanos *by_fault = ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1);
+    struct sums sums = {.by_series =
+                            ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1)};
 
     /* Those whom more load or an order to the client made wait belong to no disturbance. */
     for (uint32_t k = 0; k <= measurement->disturbance_count; k++) {
@@ -101,9 +116,7 @@ static const char *slowness_text(const struct review *review)
             continue;
         }
         if (i != DISTURBANCE_NONE && measurement->disturbances[i].fault_count > 0) {
-            uint32_t fault = series_of(review, i);
-            by_fault[fault] += found.time;
-            found.time = by_fault[fault];
+            found.time = add_up(review, &sums, i, found.time);
         }
         if (found.time > VERDICT_PATIENCE_NS) {
             const char *who =
@@ -119,7 +132,8 @@ static const char *slowness_text(const struct review *review)
 static const char *dark_slowness_text(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
-    nanos *by_fault = ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1);
+    struct sums sums = {.by_series =
+                            ARENA_ARRAY(review->arena, nanos, review->scenario->fault_count + 1)};
     nanos counted_until = 0;
     nanos most = 0;
     nanos slowest = 0;
@@ -136,10 +150,9 @@ static const char *dark_slowness_text(const struct review *review)
             verdict_is_bounded(review, METRIC_OUTAGE, record->disturbance)) {
             continue;
         }
-        uint32_t fault = series_of(review, record->disturbance);
-        by_fault[fault] += record->ended - nanos_max(record->due, counted_until);
+        nanos time = record->ended - nanos_max(record->due, counted_until);
+        most = nanos_max(most, add_up(review, &sums, record->disturbance, time));
         counted_until = record->ended;
-        most = nanos_max(most, by_fault[fault]);
         slowest = nanos_max(slowest, record->ended - record->due);
     }
     if (most <= VERDICT_PATIENCE_NS) {
