@@ -6,6 +6,8 @@
    odd. Chance does that less than once in 10,000 times, whatever the share of odd answers is. */
 enum { ODD_ROW = 3, SOUND_CALLERS = 15 };
 
+enum { STATUS_ACCEPTED = 202 };
+
 void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *answer,
                       uint16_t status, bool is_since_fault)
 {
@@ -21,6 +23,9 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
     } else if (is_told && (usual->shortest == 0 || answer->length < usual->shortest)) {
         usual->shortest = answer->length > 0 ? answer->length : 1;
     }
+    if (status == STATUS_ACCEPTED) {
+        usual->last[ODDITY_PUT_OFF] = usual->count;
+    }
     if (answer->length > 0 && json_is_claimed(status, answer->media_type)) {
         usual->saw_json = true;
     } else if (answer->length > 0) {
@@ -31,6 +36,15 @@ void usual_bodies_add(struct usual_bodies *usual, const struct answer_facts *ans
             usual->last[flaw] = usual->count;
         }
     }
+}
+
+/* A 202 says that the data will come later, unless `right` vouches for it. */
+static bool is_put_off(const struct node_question *question)
+{
+    const struct right_answer *right = question->what.judged_by;
+
+    return question->status == STATUS_ACCEPTED && question->body == BODY_UNJUDGED &&
+           right != nullptr && !scenario_right_names_status(right, STATUS_ACCEPTED);
 }
 
 unsigned usual_bodies_oddities(const struct usual_bodies *usual,
@@ -45,6 +59,7 @@ unsigned usual_bodies_oddities(const struct usual_bodies *usual,
 
     return (is_hollow ? 1U << ODDITY_HOLLOW : 0) |
            (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
+           (is_put_off(question) ? 1U << ODDITY_PUT_OFF : 0) |
            (usual->saw_json ? question->flaws : 0);
 }
 

@@ -6,7 +6,7 @@
 #include "world/http/node_question.h"
 
 /* Each json_flaw is an oddity too. */
-enum { ODDITY_HOLLOW = JSON_FLAWS, ODDITY_NO_JSON, ODDITIES };
+enum { ODDITY_HOLLOW = JSON_FLAWS, ODDITY_NO_JSON, ODDITY_PUT_OFF, ODDITIES };
 
 /* All is zero before the first answer. */
 struct usual_bodies {
