@@ -29,13 +29,41 @@ static const char *below_slow_text(const struct review *review, const struct exp
             uncounted_add(&callers, wait);
         }
     }
-    return callers.count < QUIET_REQUESTS
+    return callers.count < VERDICT_CALLERS_MIN
                ? nullptr
                : arena_printf(review->arena,
                               "'%s' leaves out %lld callers who waited for up to %s while no "
                               "fault held a node that served, as that is below 'traffic.slow'; "
                               "'latency.max' in its place counts them",
                               bound->name, (long long)callers.count,
+                              verdict_nanos_text(review->arena, callers.longest));
+}
+
+/* Who waits through dark time, but not for long or well beyond it, is not unavoidable. Yet the
+   disturbance that has such a wait is not judged. */
+static const char *swallowed_callers_text(const struct review *review,
+                                          const struct expectation *bound)
+{
+    const struct measurement *measurement = review->measurement;
+    struct uncounted callers = {.count = 0};
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        const struct request_record *record = &measurement->requests[i];
+        nanos wait = record->ended - record->due;
+        if (wait > bound->limit && !record->unavoidable &&
+            record->disturbance != DISTURBANCE_NONE &&
+            verdict_is_swallowed(measurement, record->disturbance) &&
+            verdict_is_upper_bound_on(review, bound, record->disturbance)) {
+            uncounted_add(&callers, wait);
+        }
+    }
+    return callers.count == 0
+               ? nullptr
+               : arena_printf(review->arena,
+                              "'%s' leaves out %lld caller%s who met dark time and waited for up "
+                              "to %s, and so does 'unavoidable'; "
+                              "'latency.max' in its place counts every wait",
+                              bound->name, (long long)callers.count, callers.count == 1 ? "" : "s",
                               verdict_nanos_text(review->arena, callers.longest));
 }
 
@@ -233,7 +261,8 @@ const char *verdict_left_out(const struct review *review)
         const struct expectation *bound = &review->scenario->expectations[i];
         if (bound->metric == METRIC_WORST_LATENCY && verdict_is_upper_bound(bound) &&
             bound->pooled != POOLED_MIN && bound->pooled != POOLED_P50) {
-            text = below_slow_text(review, bound);
+            text = swallowed_callers_text(review, bound);
+            text = text != nullptr ? text : below_slow_text(review, bound);
         }
     }
     for (uint32_t i = 0; text == nullptr && i < review->measurement->disturbance_count; i++) {
