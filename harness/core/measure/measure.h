@@ -152,6 +152,7 @@ struct fault_record {
     bool is_way_back;     /* a turn of an upgrade to the old version */
     bool left_a_name;     /* of a move: callers stayed at the old node, where another name leads */
     bool left_an_entry;   /* of a move: the last request of an entry went to the old node */
+    bool is_unvisited;    /* of a move: nobody was seen at the old node, nor at the new one */
     bool was_cut_short;   /* of a move: callers still came to the old node when it was over */
     bool is_unfinished;   /* and that was at the end of the run */
     bool was_shunned; /* no caller came to the new version or process; some did not follow the name

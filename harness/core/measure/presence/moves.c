@@ -230,6 +230,14 @@ static bool has_entry_stayed(const struct measure_state *m, const struct fault_r
     return false;
 }
 
+/* Did nothing come to the node in that time? That is seen only at programs. */
+static bool is_never_called(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    return time.from < time.to && node < m->scenario->node_count &&
+           m->scenario->nodes[node].kind == NODE_COMMAND &&
+           !measure_presence_was_called(m, node, time);
+}
+
 /* Was an old node still called in the last second, and the name's new home never? After a way back,
    or a fault of that home, this is asked only if 1.5 s beyond the time to live were left. */
 static bool is_home_uncalled(const struct measure_state *m, const struct host *host, nanos moved,
@@ -239,9 +247,7 @@ static bool is_home_uncalled(const struct measure_state *m, const struct host *h
     const struct interval lately = {nanos_max(moved, time.to - QUIET_NS), time.to};
     uint16_t home = home_of(m, host, moved);
 
-    if (time.from >= time.to || home >= m->scenario->node_count ||
-        m->scenario->nodes[home].kind != NODE_COMMAND ||
-        measure_presence_was_called(m, home, time)) {
+    if (!is_never_called(m, home, time)) {
         return false;
     }
     nanos able = confounded_until(m, home, time);
@@ -255,6 +261,18 @@ static bool is_home_uncalled(const struct measure_state *m, const struct host *h
         }
     }
     return false;
+}
+
+/* Programs may use another port than the one that is watched, and stay at the old node unseen. Once
+   that is gone they have had to follow. */
+bool measure_presence_is_unvisited(const struct measure_state *m, const struct fault_record *move)
+{
+    const struct fault_parameters *how = &m->scenario->faults[move->fault].parameters;
+    const struct interval time = {move->applied, next_move(m, how->host, move->applied)};
+
+    return move->target_count > 0 && is_never_called(m, how->to, time) &&
+           is_never_called(m, move->targets[0], time) &&
+           confounded_until(m, move->targets[0], time) == time.from;
 }
 
 /* Where callers are seen at the target, measure_presence_follow_move() asks more of them. */

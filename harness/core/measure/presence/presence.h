@@ -45,6 +45,8 @@ const bool *measure_presence_find_well_served(const struct measure_state *m);
 /* Did any bytes come to the node in that time, be it from another node? */
 bool measure_presence_was_called(const struct measure_state *m, uint16_t node,
                                  struct interval time);
+/* Did nobody call the node that the name left, nor the one that it led to? */
+bool measure_presence_is_unvisited(const struct measure_state *m, const struct fault_record *move);
 /* Did programs go on calling the node that the name left, and never the one that it led to? */
 bool measure_presence_have_programs_stayed(const struct measure_state *m,
                                            const struct fault_record *move);

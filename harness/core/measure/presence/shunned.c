@@ -335,6 +335,8 @@ void measure_presence_find_shunned(struct measure_state *m)
         const struct fault *fault = &m->scenario->faults[record->fault];
         record->hit_only_spares = record->target_count > 1 && record->hits > 0 &&
                                   !fault->by_chance && has_hit_only_spares(m, record);
+        record->is_unvisited =
+            fault->kind == FAULT_NAME && measure_presence_is_unvisited(m, record);
         record->was_shunned_by_programs = fault->kind == FAULT_NAME
                                               ? measure_presence_have_programs_stayed(m, record)
                                               : have_programs_left(m, record);

@@ -154,7 +154,7 @@ static const char *what_pass_leaves_open(const struct run_result *run,
     }
     if (record->left_a_name) {
         return "left another name on the old node, so nobody knows whether all callers followed; "
-               "move that one too";
+               "move that one too, or, if it has just come there, stop the old node";
     }
     if (record->was_cut_short) {
         return "was over, or the run was, while callers still came to the old node, so nobody "
@@ -170,6 +170,12 @@ static const char *what_pass_leaves_open(const struct run_result *run,
         verdict_were_stakes_elsewhere(run, record)) {
         return "hit a node to which no caller wrote; it was tried only if others pass writes on to "
                "it";
+    }
+    if (fault->kind == FAULT_NAME && fault->parameters.to == NODE_NONE &&
+        !verdict_requests_met(scenario, &run->measurement, record->applied, record->cleared)
+             .disturbed) {
+        return "made a name unknown, and no caller felt it; any program's look-up confirms that, "
+               "so see that one which serves callers needs the name";
     }
     if (fault->kind == FAULT_NAME && scenario->traffic.stream_count > 0 &&
         scenario_has_node(scenario, NODE_COMMAND)) {

@@ -166,6 +166,31 @@ static bool has_missed_the_serving(const struct review *review, const struct fau
            !verdict_met_by(review, record).disturbed;
 }
 
+/* Anybody's look-up is a hit, so only callers who follow a name show that they need it. */
+static bool can_callers_follow(const struct scenario *scenario, const struct fault *name)
+{
+    return !scenario_client_is_seen(&scenario->client) && name->parameters.to != NODE_NONE;
+}
+
+/* Does a bound on `switchover` rest on nothing but callers who were at the node that a name left?
+ */
+static bool has_name_passed_callers_by(const struct review *review,
+                                       const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+
+    for (size_t i = 0; i < measurement->fault_count; i++) {
+        const struct fault *fault = &review->scenario->faults[measurement->faults[i].fault];
+        if (measurement->faults[i].was_active &&
+            (fault->kind != FAULT_NAME || can_callers_follow(review->scenario, fault))) {
+            return false;
+        }
+    }
+    return record->was_active &&
+           verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) &&
+           !verdict_met_by(review, record).disturbed;
+}
+
 static const char *why_name_is_unfelt(const struct review *review,
                                       const struct fault_record *record)
 {
@@ -183,7 +208,20 @@ static const char *why_name_is_unfelt(const struct review *review,
                "came to the new one; if the old one lives, stop it too, to see whether they can "
                "follow";
     }
-    return nullptr;
+    if (record->is_unvisited) {
+        return "the name was looked up, but nobody was seen at the old node or the new one; let "
+               "their 'port' be the one that your programs use, or stop the old one too";
+    }
+    if (!has_name_passed_callers_by(review, record)) {
+        return nullptr;
+    }
+    if (scenario_client_is_seen(&review->scenario->client)) {
+        return "built-in clients look no name up, and no caller felt it; give 'client' a program "
+               "that does, or, if only nodes use the name, bound 'failed_requests' instead of "
+               "'switchover'";
+    }
+    return "no caller felt it, and nobody sees who asked for the name; to show that an old address "
+           "is kept, bound 'failed_requests' instead of 'switchover'";
 }
 
 const char *verdict_why_kind_is_unfelt(const struct review *review,
