@@ -26,6 +26,37 @@ void verdict_page_add_once(const struct review *review, enum reason reason, cons
     }
 }
 
+/* Many rules ask for a sign twice or three times, and a browser that starves makes fewer tries.
+   Those of the first tab set the pace for the pages that lie open. */
+static bool has_starving_cost_tries(const struct review *review)
+{
+    enum { TRIES_MIN = 3, STARVED_PART = 3 };
+    const struct measurement *measurement = review->measurement;
+    size_t tries = 0;
+
+    for (size_t i = 0; i < measurement->request_count; i++) {
+        tries += measurement->requests[i].client == 0 &&
+                 measurement->requests[i].due >= measurement->first_fault &&
+                 !measurement->page.repetitions[i].is_early;
+    }
+    return tries < TRIES_MIN && measurement->page.starved_since_fault >= starved_min_ns &&
+           STARVED_PART * measurement->page.starved_since_fault >=
+               measurement->traffic_end - measurement->first_fault;
+}
+
+static void doubt_few_tries(const struct review *review)
+{
+    if (has_starving_cost_tries(review)) {
+        verdict_page_add_once(
+            review, REASON_BROWSER_STARVED,
+            arena_printf(
+                review->arena,
+                "the browser could not run for %s since the fault, and got to try the page twice "
+                "at most",
+                verdict_nanos_text(review->arena, review->measurement->page.starved_since_fault)));
+    }
+}
+
 void verdict_page_doubt(const struct review *review)
 {
     const struct measurement *measurement = review->measurement;
@@ -53,6 +84,9 @@ void verdict_page_doubt(const struct review *review)
                                                               : "it was slow"));
         }
     }
+    if (reason_list_has(review->reasons, REASON_FAULT_UNCONFIRMED)) {
+        doubt_few_tries(review); /* Then the fault may have been long enough. */
+    }
 }
 
 void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass)
@@ -75,24 +109,6 @@ void verdict_page_doubt_unclicked(const struct review *review, bool is_no_pass)
                               "the last fault, and had perhaps chosen its node by then; lengthen "
                               "'duration', or shorten 'every'");
     }
-}
-
-/* Many rules ask for a sign twice or three times, and a browser that starves makes fewer tries.
-   Those of the first tab set the pace for the pages that lie open. */
-static bool has_starving_cost_tries(const struct review *review)
-{
-    enum { TRIES_MIN = 3, STARVED_PART = 3 };
-    const struct measurement *measurement = review->measurement;
-    size_t tries = 0;
-
-    for (size_t i = 0; i < measurement->request_count; i++) {
-        tries += measurement->requests[i].client == 0 &&
-                 measurement->requests[i].due >= measurement->first_fault &&
-                 !measurement->page.repetitions[i].is_early;
-    }
-    return tries < TRIES_MIN && measurement->page.starved_since_fault >= starved_min_ns &&
-           STARVED_PART * measurement->page.starved_since_fault >=
-               measurement->traffic_end - measurement->first_fault;
 }
 
 /* Names what would keep the page from passing if starving excused nothing, or returns nullptr. */
@@ -131,15 +147,7 @@ void verdict_page_doubt_starved_pass(const struct review *review)
                                            "whether the page is to blame",
                                            excused));
     }
-    if (has_starving_cost_tries(review)) {
-        verdict_page_add_once(
-            review, REASON_BROWSER_STARVED,
-            arena_printf(
-                review->arena,
-                "the browser could not run for %s since the fault, and got to try the page only "
-                "once or twice",
-                verdict_nanos_text(review->arena, review->measurement->page.starved_since_fault)));
-    }
+    doubt_few_tries(review);
 }
 
 static bool add_if_unbounded(const struct review *review, enum metric metric, enum reason reason)

@@ -305,3 +305,22 @@ TEST(nor_does_it_end_a_row_of_ever_slower_tasks)
     click_on_early_page(4500 * MS);
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_NOT_MEASURED);
 }
+
+static bool is_browser_blamed(void)
+{
+    struct run_result run = {.measurement = *builder_measure()};
+
+    verdict_run(&builder.arena, &builder.scenario, &builder.journal, &run);
+    assert_true(reason_list_has(&run.reasons, REASON_FAULT_UNCONFIRMED));
+    return reason_list_has(&run.reasons, REASON_BROWSER_STARVED);
+}
+
+TEST(starving_is_named_where_the_page_never_got_to_try_the_fault)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    builder.scenario.traffic.slow = 9 * S;
+    sign(4 * S, PAGE_BEGAN);
+    assert_false(is_browser_blamed());
+    starve(9 * S, 4 * S);
+    assert_true(is_browser_blamed());
+}
