@@ -47,6 +47,7 @@ setup() {
 
 teardown() {
     [ -z "${relay:-}" ] || kill "$relay"
+    [ -z "${made_by_hand:-}" ] || engine rm -f "${made_by_hand[@]}"
     end_test
 }
 
@@ -152,6 +153,27 @@ YAML
         .metrics.successes >= 20) and any(.reasons[]; .code == "operation_failed" and (.text | test("7")))'
     grep 'told to end with 7' made.logs/run-2.log
     is_as_before
+}
+
+@test "containers: a partition also parts those that ask each other at published ports" {
+    local direction
+    made_by_hand=(store front)
+    engine run -d --name store --network shop -p 9005:80 localhost/api:1
+    engine run -d --name front --network shop -p 9004:80 -e PEER=10.99.0.1 -e PEER_PORT=9005 localhost/api:1
+    for direction in both in out; do
+        scenario "$direction" <<YAML
+warmup: 200ms
+duration: 2500ms
+nodes: [{name: front, container: front, ready: {http: /api/health}}, {name: store, container: store}]
+client: {profile: none}
+traffic: {rate: 20/s}
+faults: [{at: 500ms, for: 1s, partition: store, direction: $direction}]
+expect: {failed_requests: above 9}
+YAML
+        goes "$direction" 0
+        report "$direction.json" '.runs[-1] | .faults[0].hits > 0 and .metrics.failed_requests >= 10 and
+            .metrics.successes >= 15'
+    done
 }
 
 hit_all() {

@@ -1,9 +1,9 @@
 /* All that is in the image of the tests: a web server on port 80, to be linked statically.
 
    It answers /health and what is below /api/ with its VERSION, a variable. If the variable PEER
-   names a host, /api/ fails unless that host takes a connection. With an argument it only says so,
-   and ends with that status. With the variable IDLE it serves nobody. With SAVES it needs 0.9 s to
-   end. With TELLS it says when it has served 20 callers. */
+   names a host, /api/ fails unless that host takes a connection (at PEER_PORT, or 80). With an
+   argument it only says so, and ends with that status. With the variable IDLE it serves nobody.
+   With SAVES it needs 0.9 s to end. With TELLS it says when it has served 20 callers. */
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/ip.h>
@@ -21,8 +21,10 @@
 static bool reaches(const char *host)
 {
     const struct timeval patience = {.tv_usec = 200000};
+    const char *port = getenv("PEER_PORT");
     struct addrinfo *found = nullptr;
-    if (getaddrinfo(host, "80", &(struct addrinfo){.ai_family = AF_INET}, &found) != 0) {
+    if (getaddrinfo(host, port != nullptr ? port : "80", &(struct addrinfo){.ai_family = AF_INET},
+                    &found) != 0) {
         return false;
     }
     int fd = socket(AF_INET, SOCK_STREAM, 0);

@@ -5,6 +5,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
+#include <netdb.h>
 #include <sched.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -72,6 +74,36 @@ static void add_rule(FILE *out, uint32_t number, bool is_in, const char *match,
     (void)fprintf(out, " counter name n%u %s\n", number, is_in ? "drop" : "accept");
 }
 
+/* What goes by a port that a peer has published bears an address of this machine, not the peer's.
+ */
+static void add_published(FILE *out, uint32_t number, bool is_in, const struct rules_way *way,
+                          const struct fault_parameters *parameters)
+{
+    const char side = is_in ? 's' : 'd';
+    char match[80];
+
+    for (size_t i = 0; i < way->peer_count; i++) {
+        for (size_t k = 0; k < way->peers[i]->port_count; k++) {
+            (void)snprintf(match, sizeof match, "ip %caddr @host tcp %cport %u", side, side,
+                           way->peers[i]->ports[k].outer);
+            add_rule(out, number, is_in, match, parameters);
+        }
+    }
+}
+
+static void add_host_addresses(FILE *out, const struct ifaddrs *first)
+{
+    (void)fputs("add set inet bascule host { type ipv4_addr; }\n", out);
+    for (const struct ifaddrs *one = first; one != nullptr; one = one->ifa_next) {
+        char text[NI_MAXHOST];
+        if (one->ifa_addr != nullptr && one->ifa_addr->sa_family == AF_INET &&
+            getnameinfo(one->ifa_addr, sizeof(struct sockaddr_in), text, sizeof text, nullptr, 0,
+                        NI_NUMERICHOST) == 0) {
+            (void)fprintf(out, "add element inet bascule host { %s }\n", text);
+        }
+    }
+}
+
 static void add_direction(FILE *out, uint32_t number, bool is_in, const struct rules_way *way,
                           const struct fault_parameters *parameters)
 {
@@ -98,6 +130,7 @@ static void add_direction(FILE *out, uint32_t number, bool is_in, const struct r
             }
         }
     }
+    add_published(out, number, is_in, way, parameters);
 }
 
 int rules_drop(struct packet_filter *filter, uint32_t number, const struct rules_way *way,
@@ -105,9 +138,15 @@ int rules_drop(struct packet_filter *filter, uint32_t number, const struct rules
 {
     char *commands = nullptr;
     size_t length = 0;
-    FILE *out = open_memstream(&commands, &length);
+    struct ifaddrs *addresses = nullptr;
 
+    if (getifaddrs(&addresses) < 0) {
+        return error_os(reterr, errno, "cannot list the addresses of this machine");
+    }
+    FILE *out = open_memstream(&commands, &length);
     CHECK_MEMORY(out != nullptr);
+    add_host_addresses(out, addresses);
+    freeifaddrs(addresses);
     (void)fprintf(out,
                   "add counter inet bascule n%u\n"
                   "add chain inet bascule c%u { type filter hook input priority 0; }\n"

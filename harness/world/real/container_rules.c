@@ -35,8 +35,16 @@ static int hold(struct contained *contained, uint32_t number, const struct rules
     return rule->holds ? 0 : -1;
 }
 
-/* Returns the way to the nodes of other groups; without groups, to all other nodes. */
-static struct rules_way way_to_others(const struct real *real, uint16_t node, const uint8_t *groups)
+/* A partition in one direction lies only between group 0 and the others. */
+static bool are_parted(uint8_t one, uint8_t other, enum direction direction)
+{
+    return other != GROUP_NONE && other != one &&
+           (direction == DIRECTION_BOTH || one == 0 || other == 0);
+}
+
+/* Returns the way to the nodes from which it is parted; without groups, to all other nodes. */
+static struct rules_way way_to_others(const struct real *real, uint16_t node, const uint8_t *groups,
+                                      enum direction direction)
 {
     size_t count = real->settings.scenario->node_count;
     struct rules_way way = {.peers =
@@ -44,7 +52,7 @@ static struct rules_way way_to_others(const struct real *real, uint16_t node, co
 
     for (size_t other = 0; other < count; other++) {
         if (groups == nullptr ? other != node
-                              : groups[other] != GROUP_NONE && groups[other] != groups[node]) {
+                              : are_parted(groups[node], groups[other], direction)) {
             way.peers[way.peer_count++] = &real->containers->all[other].container;
         }
     }
@@ -56,26 +64,34 @@ int real_rules_drop(const struct real *real, uint32_t rule, uint16_t node,
 {
     struct contained *contained = &real->containers->all[node];
     const struct rules_way way = parameters->between == BETWEEN_NODES
-                                     ? way_to_others(real, node, nullptr)
+                                     ? way_to_others(real, node, nullptr, DIRECTION_BOTH)
                                      : (struct rules_way){.port = contained->port.inner};
 
     return hold(contained, rule, &way, parameters, reterr);
 }
 
-/* Each drops what comes from those whom it shall not hear. */
+/* The direction of a partition is that of group 0. */
+static enum direction direction_in_group(enum direction direction, uint8_t group)
+{
+    if (direction == DIRECTION_BOTH || group == 0) {
+        return direction;
+    }
+    return direction == DIRECTION_IN ? DIRECTION_OUT : DIRECTION_IN;
+}
+
+/* Both ends drop, since only the one that calls a published port knows who is behind it. */
 int real_rules_part(const struct real *real, uint32_t rule, const uint8_t *groups,
                     enum direction direction, struct error *reterr)
 {
-    static const struct fault_parameters all_that_comes = {
-        .direction = DIRECTION_IN, .of_ppm = RATIO_ONE, .ratio_ppm = RATIO_ONE};
-
     for (uint16_t node = 0; node < real->settings.scenario->node_count; node++) {
         struct contained *contained = &real->containers->all[node];
-        const struct rules_way way = way_to_others(real, node, groups);
-        bool hears = groups[node] == GROUP_NONE ||
-                     direction == (groups[node] == 0 ? DIRECTION_OUT : DIRECTION_IN);
-        if (!hears && way.peer_count > 0 && contained->container.runs &&
-            hold(contained, rule, &way, &all_that_comes, reterr) < 0) {
+        const struct rules_way way = way_to_others(real, node, groups, direction);
+        const struct fault_parameters all = {.direction =
+                                                 direction_in_group(direction, groups[node]),
+                                             .of_ppm = RATIO_ONE,
+                                             .ratio_ppm = RATIO_ONE};
+        if (groups[node] != GROUP_NONE && way.peer_count > 0 && contained->container.runs &&
+            hold(contained, rule, &way, &all, reterr) < 0) {
             (void)real_rules_pass(real, rule, &(uint64_t){}, reterr);
             return -1;
         }
