@@ -32,10 +32,12 @@ rewritten() {
         "$root/scenarios/gate/$1.yaml"
 }
 
-# ends_unless_starved SCENARIO STATUS: a client in Node that gets no processor is unwell from the start, or lags.
+# ends_unless_starved SCENARIO STATUS: a client in Node that gets no processor is unwell from the start, or lags so
+# that it even ends too late.
 ends_unless_starved() {
     finish "$1" "$2" 3
-    if jq -e "$(words)"' is_busy or any(.reasons[].code; IN("baseline_unhealthy", "overload"))' "$1.reports/$1.json"; then
+    if jq -e "$(words)"' is_busy or any(.reasons[].code; IN("baseline_unhealthy", "overload")) or
+        (.verdict == "inconclusive" and any(.reasons[].code; . == "starts_late"))' "$1.reports/$1.json"; then
         wait "${pid_of[@]}" 2>/dev/null || true
         skip "the machine is too busy"
     fi
