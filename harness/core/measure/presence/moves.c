@@ -238,13 +238,12 @@ static bool is_never_called(const struct measure_state *m, uint16_t node, struct
            !measure_presence_was_called(m, node, time);
 }
 
-/* Was an old node still called in the last second, and the name's new home never? After a way back,
+/* Was an old node ever called, and the name's new home never? After a way back,
    or a fault of that home, this is asked only if 1.5 s beyond the time to live were left. */
 static bool is_home_uncalled(const struct measure_state *m, const struct host *host, nanos moved,
                              bool is_way_back)
 {
     const struct interval time = {moved, next_move(m, host, moved)};
-    const struct interval lately = {nanos_max(moved, time.to - QUIET_NS), time.to};
     uint16_t home = home_of(m, host, moved);
 
     if (!is_never_called(m, home, time)) {
@@ -256,7 +255,7 @@ static bool is_home_uncalled(const struct measure_state *m, const struct host *h
     }
     for (uint16_t node = 0; node < m->scenario->node_count; node++) {
         if (led_there_until(m, host, node, moved) != LONG_AGO &&
-            measure_presence_was_called(m, node, lately)) {
+            measure_presence_was_called(m, node, (struct interval){LONG_AGO, time.to})) {
             return true;
         }
     }
@@ -275,16 +274,46 @@ bool measure_presence_is_unvisited(const struct measure_state *m, const struct f
            confounded_until(m, move->targets[0], time) == time.from;
 }
 
+/* Is it the name of what only other programs ask, such as a database? */
+static bool is_inner(const struct fault_record *move)
+{
+    return !move->was_active && !move->was_met;
+}
+
+/* Programs may call seldom, so what counts is their last call at the old node before the first at
+ * the new one. */
+nanos measure_presence_stay_of_programs(const struct measure_state *m,
+                                        const struct fault_record *move)
+{
+    const struct fault_parameters *how = &m->scenario->faults[move->fault].parameters;
+    const struct event_list *calls = &m->events[EVENT_CALLED];
+    const nanos until = next_move(m, how->host, move->applied);
+    nanos stay = 0;
+
+    if (!is_inner(move) || how->to >= m->scenario->node_count) {
+        return 0;
+    }
+    for (size_t i = measure_events_before(calls, (struct moment){.at = move->applied});
+         i < calls->count && calls->events[i]->at < until; i++) {
+        if (calls->events[i]->node == how->to) {
+            return stay;
+        }
+        if (measure_is_among(move->targets, move->target_count, calls->events[i]->node)) {
+            stay = calls->events[i]->at - move->applied;
+        }
+    }
+    return 0;
+}
+
 /* Where callers are seen at the target, measure_presence_follow_move() asks more of them. */
 bool measure_presence_have_programs_stayed(const struct measure_state *m,
                                            const struct fault_record *move)
 {
     const struct host *host = m->scenario->faults[move->fault].parameters.host;
-    bool is_inner = !move->was_active && !move->was_met;
     bool are_unnumbered = !scenario_client_is_seen(&m->scenario->client) && m->arrivals.count == 0;
 
-    return (is_inner && is_home_uncalled(m, host, move->applied, false)) ||
-           ((is_inner || are_unnumbered) && move->hold != NANOS_NEVER &&
+    return (is_inner(move) && is_home_uncalled(m, host, move->applied, false)) ||
+           ((is_inner(move) || are_unnumbered) && move->hold != NANOS_NEVER &&
             is_home_uncalled(m, host, move->cleared, true));
 }
 

@@ -47,7 +47,10 @@ bool measure_presence_was_called(const struct measure_state *m, uint16_t node,
                                  struct interval time);
 /* Did nobody call the node that the name left, nor the one that it led to? */
 bool measure_presence_is_unvisited(const struct measure_state *m, const struct fault_record *move);
-/* Did programs go on calling the node that the name left, and never the one that it led to? */
+/* For how long did programs stay with the node that the name left, where no caller comes? */
+nanos measure_presence_stay_of_programs(const struct measure_state *m,
+                                        const struct fault_record *move);
+/* Had programs called the node that the name left, and never the one that it led to? */
 bool measure_presence_have_programs_stayed(const struct measure_state *m,
                                            const struct fault_record *move);
 /* Fills was_shunned, followed_after, streams_stayed and left_a_name. */

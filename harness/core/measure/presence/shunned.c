@@ -347,8 +347,12 @@ void measure_presence_find_shunned(struct measure_state *m)
                     ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
                      record->hold != NANOS_NEVER))) {
             record->was_shunned = is_return_shunned(m, record);
-        } else if (fault->kind == FAULT_NAME && !scenario_client_is_seen(&m->scenario->client)) {
-            measure_presence_follow_move(m, record);
+        } else if (fault->kind == FAULT_NAME) {
+            if (!scenario_client_is_seen(&m->scenario->client)) {
+                measure_presence_follow_move(m, record);
+            }
+            record->followed_after =
+                nanos_max(record->followed_after, measure_presence_stay_of_programs(m, record));
         } else if (fault->kind == FAULT_SWITCH_TO && record == measure_last_fault(m->ret) &&
                    record->refusal == nullptr &&
                    scenario_client_is_external(&m->scenario->client)) {

@@ -200,7 +200,7 @@ static const char *why_name_is_unfelt(const struct review *review,
     }
     if (record->was_shunned_by_programs) {
         return "the name was looked up, but your programs stayed with the old node, and none came "
-               "to the new one; stop the old one too, to see whether they can follow";
+               "to the new one; if the old one lives, stop it too, to see whether they can follow";
     }
     if (record->was_shunned &&
         (record->was_met || (record->was_active && !verdict_met_by(review, record).disturbed))) {

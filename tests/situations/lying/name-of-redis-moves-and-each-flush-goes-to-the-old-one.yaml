@@ -1,0 +1,24 @@
+# The name of a Redis moves, and a pool that flushes every 2 s stays with the old one for good.
+# Right: inconclusive.
+name: name-of-redis-moves-and-each-flush-goes-to-the-old-one
+duration: 7500ms
+nodes:
+  - name: app
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - >-
+        import socket; socket.gethostbyname("db.local")
+      - >-
+        if r.n == 1: memory["c"] = socket.create_connection(("db.local", 6379))
+      - >-
+        if r.n % 40 == 20:
+          memory["c"].send(b"INCR x\r\n"); print(r.n, memory["c"].getpeername(), memory["c"].recv(99), flush=True)
+  - {name: a, port: 6379, command: &redis [redis-server, --protected-mode, "no", --save, ""]}
+  - {name: b, port: 6379, command: *redis}
+names: {db.local: a}
+client: {profile: none}
+traffic: {rate: 20/s, requests: [{path: /}]}
+faults: [{at: 1s, name: db.local, to: b}]
+expect: {failed_requests: 0}
