@@ -122,8 +122,8 @@ static const char *stay_text(const struct review *review, uint32_t index)
         return nullptr;
     }
     return arena_printf(review->arena,
-                        "callers followed the name only after %s, which '%s' leaves out, "
-                        "as the old node served them; if that is allowed, %s '%s: < %s'",
+                        "the name was followed only after %s, which '%s' leaves out, "
+                        "as the old node served meanwhile; if that is allowed, %s '%s: < %s'",
                         verdict_nanos_text(review->arena, stay), bound->name,
                         is_figure && own == nullptr ? "add to expect:" : "make it",
                         is_figure ? "first_success" : "switchover",
@@ -200,6 +200,7 @@ static const char *missed_spare_text(const struct review *review, uint32_t index
     for (size_t i = 0; hurt->count > 0 && i < review->scenario->expectation_count; i++) {
         const struct expectation *bound = &review->scenario->expectations[i];
         bool is_missed = (bound->metric == METRIC_SWITCHOVER && time > bound->limit) ||
+                         (bound->metric == METRIC_WORST_LATENCY && hurt->longest > bound->limit) ||
                          (bound->metric == METRIC_SLOW_REQUESTS && are_several &&
                           disturbance->figures[METRIC_SLOW_REQUESTS].value > bound->limit);
         if (is_missed && verdict_is_upper_bound_on(review, bound, index)) {
