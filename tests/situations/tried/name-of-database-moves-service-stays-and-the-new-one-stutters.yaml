@@ -1,0 +1,13 @@
+# The pool of a service stays at the old database, and the new one stutters.
+# Right: inconclusive.
+name: name-of-database-moves-service-stays-and-the-new-one-stutters
+duration: 6s
+nodes:
+  - {name: a, port: 5432, command: [../twoport, $(address), "8008", $(port)]}
+  - {name: b, port: 5432, command: [../twoport, $(address), "8008", $(port)]}
+services: [{name: app, port: 8090, command: [../application, $(address), $(port), "db.local:5432", pools]}]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /, right: {has: question}}]}
+names: {db.local: a}
+faults: [{at: 1s, name: db.local, to: b}, {at: 3s, for: 100ms, pause: b}]
+expect: {failed_requests: 0}
