@@ -189,7 +189,8 @@ struct interval measure_presence_time_of_version(const struct measure_state *m,
     return time;
 }
 
-/* Who came to the version of that turn? A request may have, if nobody knows where it went. */
+/* Who came to the version of that turn? A request may have, if nobody knows where it went. One that
+ * was due before may have the answer of the old version, however late it ended. */
 static void find_callers_of_version(struct measure_state *m, struct fault_record *turn)
 {
     struct interval time = measure_presence_time_of_version(m, turn);
@@ -206,7 +207,7 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (!record->failed && is_well[record->request] && record->ended > time.from &&
+        if (!record->failed && is_well[record->request] && record->due >= time.from &&
             record->due < time.to && record->mix < m->scenario->traffic.request_count &&
             (is_service || record->place == node || record->place == NODE_NONE)) {
             m->ret->met_new_version[record->mix] |= !turn->is_way_back;
