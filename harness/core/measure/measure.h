@@ -150,6 +150,7 @@ struct fault_record {
     bool is_postscript;   /* it came too late to be what ends the harm of earlier ones */
     bool is_bystander;    /* it struck where nobody was, and is not what callers suffered from */
     bool is_way_back;     /* a turn of an upgrade to the old version */
+    bool failed_an_entry; /* of a turn: its version gave one entry of the mix only 5xx */
     bool left_a_name;     /* of a move: callers stayed at the old node, where another name leads */
     bool left_an_entry;   /* of a move: the last request of an entry went to the old node */
     bool is_unvisited;    /* of a move: nobody was seen at the old node, nor at the new one */

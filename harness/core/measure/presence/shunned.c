@@ -189,6 +189,36 @@ struct interval measure_presence_time_of_version(const struct measure_state *m,
     return time;
 }
 
+/* A built-in client takes a 5xx to another node, so that no caller fails. Did the node give nothing
+   else to some entry of the mix in that time, although it had served that before? */
+static bool has_failed_an_entry(const struct measure_state *m, uint16_t node, struct interval time)
+{
+    struct tries {
+        bool was_served_before, was_served, has_failed;
+    } *by_entry = ARENA_ARRAY(m->scratch, struct tries, m->scenario->traffic.request_count + 1);
+
+    for (size_t i = 0; i < m->attempt_count; i++) {
+        const struct attempt *attempt = &m->attempts[i];
+        if (!attempt->known || attempt->record == RECORD_NONE || attempt->node != node ||
+            attempt->outcome != OUTCOME_ANSWER || attempt->start >= time.to) {
+            continue;
+        }
+        struct tries *tries = &by_entry[m->ret->requests[attempt->record].mix];
+        if (attempt->start < time.from) {
+            tries->was_served_before |= attempt->status < 500;
+        } else {
+            tries->was_served |= attempt->status < 500;
+            tries->has_failed |= attempt->status >= 500;
+        }
+    }
+    for (size_t i = 0; i < m->scenario->traffic.request_count; i++) {
+        if (by_entry[i].was_served_before && by_entry[i].has_failed && !by_entry[i].was_served) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Who came to the version of that turn? A request may have, if nobody knows where it went. One that
  * was due before may have the answer of the old version, however late it ended. */
 static void find_callers_of_version(struct measure_state *m, struct fault_record *turn)
@@ -214,6 +244,8 @@ static void find_callers_of_version(struct measure_state *m, struct fault_record
             has_kept_one = true;
         }
     }
+    turn->failed_an_entry =
+        scenario_client_is_seen(&m->scenario->client) && has_failed_an_entry(m, node, time);
     /* Callers may all come, and all go on to another node. */
     turn->was_shunned = !has_kept_one || has_starved_streams(m, node, time) ||
                         measure_presence_came_nobody(m, node, time.from, time.to);

@@ -87,6 +87,11 @@ const char *verdict_why_upgrade_is_unfelt(const struct review *review,
                "'each' and "
                "'duration', or spread the load ('order: round-robin')";
     }
+    if (record->failed_an_entry) {
+        return "since its turn a node has given an entry of the mix nothing but 5xx, which the "
+               "client took to another node; see its log, or, if that was chance, lengthen "
+               "'duration'";
+    }
     if (record->target_count > 0 && kept_versions_apart(review, record)) {
         return "the versions never served side by side, as a node takes as long to start as "
                "'each'; raise that";
