@@ -189,12 +189,12 @@ struct interval measure_presence_time_of_version(const struct measure_state *m,
     return time;
 }
 
-/* A built-in client takes a 5xx to another node, so that no caller fails. Did the node give nothing
-   else to some entry of the mix in that time, although it had served that before? */
+/* A built-in client may take a 5xx to another node, so that no figure shows it. Did the node give
+   nothing else to some entry of the mix in that time, although it had served that before? */
 static bool has_failed_an_entry(const struct measure_state *m, uint16_t node, struct interval time)
 {
     struct tries {
-        bool was_served_before, was_served, has_failed;
+        bool was_served_before, was_served, has_failed_unseen;
     } *by_entry = ARENA_ARRAY(m->scratch, struct tries, m->scenario->traffic.request_count + 1);
 
     for (size_t i = 0; i < m->attempt_count; i++) {
@@ -203,16 +203,18 @@ static bool has_failed_an_entry(const struct measure_state *m, uint16_t node, st
             attempt->outcome != OUTCOME_ANSWER || attempt->start >= time.to) {
             continue;
         }
-        struct tries *tries = &by_entry[m->ret->requests[attempt->record].mix];
+        const struct request_record *record = &m->ret->requests[attempt->record];
+        struct tries *tries = &by_entry[record->mix];
         if (attempt->start < time.from) {
             tries->was_served_before |= attempt->status < 500;
         } else {
             tries->was_served |= attempt->status < 500;
-            tries->has_failed |= attempt->status >= 500;
+            tries->has_failed_unseen |= attempt->status >= 500 && record->success;
         }
     }
     for (size_t i = 0; i < m->scenario->traffic.request_count; i++) {
-        if (by_entry[i].was_served_before && by_entry[i].has_failed && !by_entry[i].was_served) {
+        if (by_entry[i].was_served_before && by_entry[i].has_failed_unseen &&
+            !by_entry[i].was_served) {
             return true;
         }
     }
