@@ -480,6 +480,22 @@ YAML
         (.verdict != "inconclusive" and .runs[-1].faults[0].hits > 0)'
 }
 
+@test "survey: a wide budget does not excuse callers who fail for as long as a name is gone" {
+    unshare -rn true || skip 'no namespaces'
+    local server="$python, $root/tests/situations/scripted, \$(address), \$(port)"
+    scenario needy <<YAML
+nodes: [{name: a, command: [$server]}, {name: b, command: [$server]}]
+names: {db.local: a}
+services: [{name: gateway, port: 8090, command: [$server, 'r.ask("db.local:8080")']}]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /}]}
+expect: {switchover: < 500ms, failed_requests: at most 1000}
+YAML
+    run ! bascule survey --quick --only name -o out needy.yaml
+    report out/survey-name-1-gone.json 'is_busy or got_busier or
+        any(.expectations[]; .metric == "switchover" and .verdict == "fail")'
+}
+
 @test "survey: with verify a row lasts until callers are back at the node that missed their writes" {
     local server="$root/tests/situations/server, 127.0.0.1, '\$(port)'"
     scenario behind <<YAML

@@ -178,10 +178,10 @@ void survey_add_usual_bounds(struct survey_command *survey, nanos target)
 
 /* ---- Of one row ---- */
 
-/* Nobody has to leave a spare node, nor one whose harm comes and goes, or whose name is gone. */
+/* Nobody has to leave a spare node, nor one whose harm comes and goes. */
 static bool is_left(const struct survey_way *way)
 {
-    return !way->is_spare && !survey_comes_and_goes(way->kind) && way->kind != FAULT_NAME;
+    return !way->is_spare && !survey_comes_and_goes(way->kind);
 }
 
 static bool is_judged(const struct survey_way *way, enum metric metric)

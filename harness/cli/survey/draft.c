@@ -128,8 +128,8 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
                              terms, room);
     }
     survey->table.terms = arena_printf(arena,
-                                       "%s On a spare, and under flap, loss and name, the longest "
-                                       "wait is judged instead of the switchover.",
+                                       "%s On a spare, and under flap and loss, the longest wait "
+                                       "is judged instead of the switchover.",
                                        terms);
 }
 

@@ -94,7 +94,8 @@ static size_t find_roles(const struct survey_command *survey, struct role *roles
 static bool is_tried(const struct survey_command *survey, enum fault_kind kind,
                      const struct role *role)
 {
-    bool is_minor = role->is_minor || (role->is_spare && survey->quick && !survey->can_simulate);
+    bool is_minor = role->is_minor || (role->is_spare && kind != FAULT_NAME && survey->quick &&
+                                       !survey->can_simulate);
 
     return !survey->left_out[kind] && !role->is_pending &&
            (!is_minor || kind == FAULT_KILL || kind == FAULT_PAUSE);
@@ -163,7 +164,8 @@ static void add_variant(struct survey_command *survey, const struct variant *var
     }
 }
 
-/* This fault is aimed at names, not at nodes. */
+/* This fault is aimed at names, not at nodes. A client may keep the old address, so it is judged as
+   that of a spare is: by the switchover only if callers feel it. */
 static void add_names(struct survey_command *survey)
 {
     for (size_t i = 0; i < survey->frame.host_count; i++) {
@@ -171,7 +173,7 @@ static void add_names(struct survey_command *survey)
         const struct variant gone = {FAULT_NAME, "to: nowhere",
                                      arena_printf(survey->arena, "name-%zu", i + 1),
                                      arena_printf(survey->arena, "%s leads nowhere", host)};
-        add_variant(survey, &gone, &(struct role){"gone", .target = host}, 1);
+        add_variant(survey, &gone, &(struct role){"gone", .target = host, .is_spare = true}, 1);
     }
     if (survey->frame.host_count == 0 && !survey->left_out[FAULT_NAME]) {
         note_unfit(survey, FAULT_NAME, "name", "the scenario has no 'names'");

@@ -281,7 +281,7 @@ static bool is_inner(const struct fault_record *move)
 }
 
 /* Programs may call seldom, so what counts is their last call at the old node before the first at
- * the new one. */
+   the new one. */
 nanos measure_presence_stay_of_programs(const struct measure_state *m,
                                         const struct fault_record *move)
 {

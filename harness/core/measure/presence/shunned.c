@@ -222,7 +222,7 @@ static bool has_failed_an_entry(const struct measure_state *m, uint16_t node, st
 }
 
 /* Who came to the version of that turn? A request may have, if nobody knows where it went. One that
- * was due before may have the answer of the old version, however late it ended. */
+   was due before may have the answer of the old version, however late it ended. */
 static void find_callers_of_version(struct measure_state *m, struct fault_record *turn)
 {
     struct interval time = measure_presence_time_of_version(m, turn);

@@ -39,8 +39,8 @@ static const char *below_slow_text(const struct review *review, const struct exp
                               verdict_nanos_text(review->arena, callers.longest));
 }
 
-/* Who waits through dark time, but not for long or well beyond it, is not unavoidable. Yet the
-   disturbance that has such a wait is not judged. */
+/* A wait in dark time is not unavoidable if it is below `slow`, or ends long after the dark. Yet it
+   belongs to the disturbance that the dark has swallowed, which is not judged. */
 static const char *swallowed_callers_text(const struct review *review,
                                           const struct expectation *bound)
 {
