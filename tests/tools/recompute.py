@@ -167,7 +167,7 @@ def compare_logs(report: Event, runs: dict[int, Run]) -> Differences:
     differences = Differences()
     for reported in report["runs"]:
         one = Measured(runs[reported["index"]], reported)
-        within = logs.tolerance(one.run, reported["harness"])
+        within = logs.tolerance(one.scene, reported["harness"])
         for number, disturbance in enumerate(reported["disturbances"]):
             place = f"run {reported['index']}.disturbances[{number}]"
             found = logs.figures(one.scene, one.disturbances[number], one.states, within)

@@ -22,7 +22,7 @@ LEAST_TOLERANCE_NS = 250 * MS  # an answer may wait that long for its caller on 
 
 class Answer:
     def __init__(self, run: Run, event: Event) -> None:
-        self.node, self.status = run.node(event), event["status"]
+        self.request, self.node, self.status = event["request"], run.node(event), event["status"]
         self.start, self.end = event["at"], event["end"]
         self.due = load.due_time(run.scenario, event["request"])
 
@@ -41,11 +41,20 @@ def read_answers(run: Run) -> list[Answer]:
     return sorted(best.values(), key=lambda answer: answer.end)
 
 
-def tolerance(run: Run, harness: Event) -> int:
+def longest_hold(scene: Scene) -> int:
+    """A starved service keeps answers for any time. No log tells of that, so here the client is asked."""
+    if not scene.run.scenario["services"]:
+        return 0
+    ready = {answer.request: answer.end for answer in read_answers(scene.run)}
+    return max([0] + [r.ended - ready[r.number] for r in scene.requests if r.number in ready])
+
+
+def tolerance(scene: Scene, harness: Event) -> int:
     """What the two views may differ by, in nanoseconds."""
     late = sum(harness[name]["max"] for name in
                ("start_lateness_ms", "fault_lateness_ms", "turn_lateness_ms"))
-    return max(LEAST_TOLERANCE_NS, load.resolution(run.scenario)) + round(late * MS)
+    least = max(LEAST_TOLERANCE_NS, load.resolution(scene.run.scenario))
+    return least + round(late * MS) + longest_hold(scene)
 
 
 BETWEEN = {"reset", "delay", "throttle", "corrupt", "slow_close", "cut_off", "blackhole", "loss"}
