@@ -12,7 +12,9 @@
      forms.c     whether they arrive as they were sent
      mixups.c    whether they arrive with the numbers of another
      substitutes.c whether another page is fetched in their place
-     shunned.c   whether they come to a new version, or follow an order
+     shunned.c   whether they come to a node that is back, or follow an order
+     versions.c  whether they come to a new version
+     starved.c   whether its streams get data there
      well_served.c whether they get there what they used to get
      moves.c     whether they follow a name */
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_PRESENCE_H
@@ -40,6 +42,11 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
                                   nanos to);
 bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t node,
                                      struct interval time);
+/* Did streams go without data from a node that had to show some? */
+bool measure_presence_has_starved_streams(const struct measure_state *m, uint16_t node,
+                                          struct interval time);
+/* Fills was_shunned and failed_an_entry of that turn of an upgrade, and who met the new version. */
+void measure_presence_find_callers_of_version(struct measure_state *m, struct fault_record *turn);
 /* By request: did it get what most callers of its entry got before the first fault, or better? */
 const bool *measure_presence_find_well_served(const struct measure_state *m);
 /* Did any bytes come to the node in that time, be it from another node? */

@@ -1,6 +1,5 @@
-/* An upgrade, an order and the move of a name put something new before callers. Did they come? */
+/* A fault may put something new before callers, such as a node that is back. Did they come? */
 #include "core/measure/presence/presence.h"
-#include "core/measure/shutdown.h"
 
 enum { STAYED_REQUESTS = 3 };
 
@@ -52,205 +51,6 @@ bool measure_presence_came_nobody(const struct measure_state *m, uint16_t node, 
         came_elsewhere |= !watched[i];
     }
     return came_elsewhere;
-}
-
-/* A client need not tell whose event it is. Then it is the node's if no other stub has seen a
-   stream. */
-bool measure_presence_has_fed_stream(const struct measure_state *m, uint16_t node,
-                                     struct interval time)
-{
-    const struct event_list *executed = &m->events[EVENT_EXECUTED];
-    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
-    bool is_here = false;
-    bool is_elsewhere = false;
-
-    for (size_t i = 0; i < executed->count && executed->events[i]->at < time.to; i++) {
-        if (executed->events[i]->executed.request == REQUEST_NONE) {
-            is_here |= executed->events[i]->node == node;
-            is_elsewhere |= executed->events[i]->node != node;
-        }
-    }
-    for (size_t i = events->count; i > 0 && events->events[i - 1]->at >= time.from; i--) {
-        const struct event *event = events->events[i - 1];
-        if (event->at < time.to &&
-            (event->node == NODE_NONE ? is_here && !is_elsewhere : event->node == node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Did a stream lose its node in that time, so that it had to look for another one? */
-static bool was_stream_driven_off(const struct measure_state *m, struct interval time)
-{
-    for (size_t i = 0; i < m->ret->fault_count; i++) {
-        const struct fault_record *record = &m->ret->faults[i];
-        enum fault_kind kind = m->scenario->faults[record->fault].kind;
-        if ((kind == FAULT_KILL || measure_may_drain(kind)) && record->applied > time.from &&
-            record->applied < time.to &&
-            measure_streams_met(m, record, record->applied, record->applied)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* An error is no data, nor is a heartbeat where there was ever anything else. */
-static bool has_given_data(const struct measure_state *m, uint16_t node, struct interval time,
-                           struct stream_callers entry)
-{
-    const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
-    bool had_data = false;
-
-    for (size_t i = 0; i < events->count && events->events[i]->at < time.to; i++) {
-        const struct event *event = events->events[i];
-        bool is_data = !event->stream.is_error && !(event->stream.is_heartbeat && had_data);
-        if (is_data && measure_is_among_callers(entry, event) && event->node == node &&
-            event->at >= time.from) {
-            return true;
-        }
-        had_data |= is_data && !event->stream.is_heartbeat;
-    }
-    return false;
-}
-
-static nanos first_opened(const struct measure_state *m, uint16_t node, nanos from,
-                          struct stream_callers entry)
-{
-    const struct event_list *heads = &m->events[EVENT_STREAM_OPENED];
-
-    for (size_t i = 0; i < heads->count; i++) {
-        const struct event *head = heads->events[i];
-        if (head->node == node && head->at > from && measure_is_among_callers(entry, head)) {
-            return head->at;
-        }
-    }
-    return NANOS_NEVER;
-}
-
-/* The end of a stream that the client moved has no status, whether or not it was answered. */
-static bool has_tried_and_left(const struct measure_state *m, uint16_t node, struct interval time,
-                               struct stream_callers entry)
-{
-    const struct event_list *ends = &m->events[EVENT_STREAM_END];
-    nanos opened = first_opened(m, node, time.from, entry);
-
-    for (size_t i = 0; i < ends->count && ends->events[i]->at < time.to; i++) {
-        const struct event *end = ends->events[i];
-        bool was_answered = end->stream.status != 0 || end->at > opened;
-        if (end->node == node && end->at > time.from && was_answered &&
-            end->stream.outcome != OUTCOME_UNFINISHED && measure_is_among_callers(entry, end)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Did streams go without data from a node that had to show some? It has to for each entry that has
-   tried it and moved on. Any entry will do where streams are the only callers, or where those of a
-   client program may have tried it unseen. */
-static bool has_starved_streams(const struct measure_state *m, uint16_t node, struct interval time)
-{
-    const struct traffic *traffic = &m->scenario->traffic;
-    bool has_fed_any = false;
-
-    if (node >= m->scenario->node_count) {
-        return false;
-    }
-    if (!m->ret->are_feeders_known) {
-        return measure_presence_has_opened_none(m, node, time);
-    }
-    for (size_t i = 0; i < traffic->stream_count; i++) {
-        struct stream_callers entry = scenario_callers_of_entry(traffic, i);
-        bool has_fed = has_given_data(m, node, time, entry);
-        if (!has_fed && has_tried_and_left(m, node, time, entry)) {
-            return true;
-        }
-        has_fed_any |= has_fed;
-    }
-    return !has_fed_any &&
-           (m->ret->request_count == 0 ||
-            (!scenario_client_is_seen(&m->scenario->client) && was_stream_driven_off(m, time)));
-}
-
-struct interval measure_presence_time_of_version(const struct measure_state *m,
-                                                 struct fault_record *turn)
-{
-    struct interval time = {turn->cleared, NANOS_NEVER};
-
-    for (size_t i = 0; i < m->ret->fault_count; i++) {
-        const struct fault_record *other = &m->ret->faults[i];
-        if (m->scenario->faults[other->fault].kind == FAULT_UPGRADE &&
-            measure_presence_targets(other, turn->targets[0])) {
-            turn->is_way_back |= other < turn && other->fault == turn->fault;
-            time.to = other > turn ? nanos_min(time.to, other->applied) : time.to;
-        }
-    }
-    return time;
-}
-
-/* A built-in client may take a 5xx to another node, so that no figure shows it. Did the node give
-   nothing else to some entry of the mix in that time, although it had served that before? */
-static bool has_failed_an_entry(const struct measure_state *m, uint16_t node, struct interval time)
-{
-    struct tries {
-        bool was_served_before, was_served, has_failed_unseen;
-    } *by_entry = ARENA_ARRAY(m->scratch, struct tries, m->scenario->traffic.request_count + 1);
-
-    for (size_t i = 0; i < m->attempt_count; i++) {
-        const struct attempt *attempt = &m->attempts[i];
-        if (!attempt->known || attempt->record == RECORD_NONE || attempt->node != node ||
-            attempt->outcome != OUTCOME_ANSWER || attempt->start >= time.to) {
-            continue;
-        }
-        const struct request_record *record = &m->ret->requests[attempt->record];
-        struct tries *tries = &by_entry[record->mix];
-        if (attempt->start < time.from) {
-            tries->was_served_before |= attempt->status < 500;
-        } else {
-            tries->was_served |= attempt->status < 500;
-            tries->has_failed_unseen |= attempt->status >= 500 && record->success;
-        }
-    }
-    for (size_t i = 0; i < m->scenario->traffic.request_count; i++) {
-        if (by_entry[i].was_served_before && by_entry[i].has_failed_unseen &&
-            !by_entry[i].was_served) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Who came to the version of that turn? A request may have, if nobody knows where it went. One that
-   was due before may have the answer of the old version, however late it ended. */
-static void find_callers_of_version(struct measure_state *m, struct fault_record *turn)
-{
-    struct interval time = measure_presence_time_of_version(m, turn);
-    uint16_t node = turn->targets[0];
-    bool is_service = node >= m->scenario->node_count;
-    bool has_fed = is_service || measure_presence_has_fed_stream(m, node, time);
-    const bool *is_well = measure_presence_find_well_served(m);
-    bool has_kept_one = is_service || m->ret->request_count == 0;
-
-    m->ret->new_version_fed_stream |= !turn->is_way_back && has_fed;
-    if (m->ret->met_new_version == nullptr) {
-        m->ret->met_new_version =
-            ARENA_ARRAY(m->arena, bool, m->scenario->traffic.request_count + 1);
-    }
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        if (!record->failed && is_well[record->request] && record->due >= time.from &&
-            record->due < time.to && record->mix < m->scenario->traffic.request_count &&
-            (is_service || record->place == node || record->place == NODE_NONE)) {
-            m->ret->met_new_version[record->mix] |= !turn->is_way_back;
-            has_kept_one = true;
-        }
-    }
-    turn->failed_an_entry =
-        scenario_client_is_seen(&m->scenario->client) && has_failed_an_entry(m, node, time);
-    /* Callers may all come, and all go on to another node. */
-    turn->was_shunned = !has_kept_one || has_starved_streams(m, node, time) ||
-                        measure_presence_came_nobody(m, node, time.from, time.to);
 }
 
 /* The pool for writes, say, may not hear of an order, and a failback may undo it. A node that a
@@ -312,7 +112,7 @@ static bool is_return_shunned(const struct measure_state *m, const struct fault_
     for (size_t i = 0; i < record->target_count; i++) {
         uint16_t node = record->targets[i];
         bool came_nobody = measure_presence_came_nobody(m, node, since.from, since.to) ||
-                           (is_emptied && (has_starved_streams(m, node, since) ||
+                           (is_emptied && (measure_presence_has_starved_streams(m, node, since) ||
                                            has_kept_nobody(m, node, since.from)));
         bool was_used = m->ret->request_count > 0
                             ? !measure_presence_came_nobody(m, node, INT64_MIN, record->applied)
@@ -376,7 +176,7 @@ void measure_presence_find_shunned(struct measure_state *m)
                                               ? measure_presence_have_programs_stayed(m, record)
                                               : have_programs_left(m, record);
         if (fault->kind == FAULT_UPGRADE && record->target_count > 0) {
-            find_callers_of_version(m, record);
+            measure_presence_find_callers_of_version(m, record);
         } else if (!fault->by_chance &&
                    (fault->kind == FAULT_RESTART ||
                     ((fault->kind == FAULT_KILL || fault->kind == FAULT_TERMINATE) &&
