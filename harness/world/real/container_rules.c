@@ -35,16 +35,8 @@ static int hold(struct contained *contained, uint32_t number, const struct rules
     return rule->holds ? 0 : -1;
 }
 
-/* A partition in one direction lies only between group 0 and the others. */
-static bool are_parted(uint8_t one, uint8_t other, enum direction direction)
-{
-    return other != GROUP_NONE && other != one &&
-           (direction == DIRECTION_BOTH || one == 0 || other == 0);
-}
-
-/* Returns the way to the nodes from which it is parted; without groups, to all other nodes. */
-static struct rules_way way_to_others(const struct real *real, uint16_t node, const uint8_t *groups,
-                                      enum direction direction)
+/* Returns the way to the nodes of other groups; without groups, to all other nodes. */
+static struct rules_way way_to_others(const struct real *real, uint16_t node, const uint8_t *groups)
 {
     size_t count = real->settings.scenario->node_count;
     struct rules_way way = {.peers =
@@ -52,7 +44,7 @@ static struct rules_way way_to_others(const struct real *real, uint16_t node, co
 
     for (size_t other = 0; other < count; other++) {
         if (groups == nullptr ? other != node
-                              : are_parted(groups[node], groups[other], direction)) {
+                              : groups[other] != GROUP_NONE && groups[other] != groups[node]) {
             way.peers[way.peer_count++] = &real->containers->all[other].container;
         }
     }
@@ -64,7 +56,7 @@ int real_rules_drop(const struct real *real, uint32_t rule, uint16_t node,
 {
     struct contained *contained = &real->containers->all[node];
     const struct rules_way way = parameters->between == BETWEEN_NODES
-                                     ? way_to_others(real, node, nullptr, DIRECTION_BOTH)
+                                     ? way_to_others(real, node, nullptr)
                                      : (struct rules_way){.port = contained->port.inner};
 
     return hold(contained, rule, &way, parameters, reterr);
@@ -85,7 +77,7 @@ int real_rules_part(const struct real *real, uint32_t rule, const uint8_t *group
 {
     for (uint16_t node = 0; node < real->settings.scenario->node_count; node++) {
         struct contained *contained = &real->containers->all[node];
-        const struct rules_way way = way_to_others(real, node, groups, direction);
+        const struct rules_way way = way_to_others(real, node, groups);
         const struct fault_parameters all = {.direction =
                                                  direction_in_group(direction, groups[node]),
                                              .of_ppm = RATIO_ONE,
