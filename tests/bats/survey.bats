@@ -496,6 +496,26 @@ YAML
         any(.expectations[]; .metric == "switchover" and .verdict == "fail")'
 }
 
+@test "survey: callers who only wait while a name is gone are no pass" {
+    unshare -rn true || skip 'no namespaces'
+    local server="$python, $root/tests/situations/scripted, \$(address), \$(port)"
+    scenario patient <<YAML
+nodes: [{name: a, command: [$server]}, {name: b, command: [$server]}]
+names: {db.local: a}
+services:
+  - name: gateway
+    port: 8090
+    command: [$server, 'import socket', 'try: socket.gethostbyname("db.local")', 'except OSError: time.sleep(1)',
+              'r.ask("\$(address.a):\$(port.a)")']
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: /}]}
+expect: {switchover: < 500ms}
+YAML
+    run ! bascule survey --quick --only name -o out patient.yaml
+    report out/survey-name-1-gone.json 'is_busy or got_busier or
+        (.verdict == "fail" and .runs[-1].metrics.failed_requests == 0)'
+}
+
 @test "survey: with verify a row lasts until callers are back at the node that missed their writes" {
     local server="$root/tests/situations/server, 127.0.0.1, '\$(port)'"
     scenario behind <<YAML

@@ -128,9 +128,9 @@ void survey_frame(struct survey_command *survey, const struct scenario *given)
                              terms, room);
     }
     survey->table.terms = arena_printf(arena,
-                                       "%s On a spare, and under flap and loss, the longest wait "
+                                       "%s On a spare%s, and under flap and loss, the longest wait "
                                        "is judged instead of the switchover.",
-                                       terms);
+                                       terms, frame->host_count > 0 ? " or a name" : "");
 }
 
 struct scenario *survey_draft(struct survey_command *survey, const struct survey_way *way,

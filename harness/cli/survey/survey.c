@@ -317,7 +317,8 @@ static void rerun_felt_spares(struct survey_command *survey, struct survey_row *
         }
     }
     if (count > 0) {
-        (void)printf("running %zu again with all bounds, as callers felt the fault of a spare\n",
+        (void)printf("running %zu again with all bounds, as callers felt the fault of a spare or "
+                     "a name\n",
                      count);
         (void)fflush(stdout);
         command->inputs.count = count;
