@@ -4,11 +4,12 @@
    twice, the busy keys are the latest, and every other read goes to any key.
 
    Each write to a busy key hides the one before. So some make a spare key instead, and half as many
-   write the oldest spare a second and last time: what was made before a fault is changed in it.
-   Chance alone would leave long rows of updates without one whose loss shows. */
+   write the oldest spare: what was made before a fault is changed in it. The very next write goes
+   there too, and is its last, so that a conflict of two nodes stays to be seen. Chance alone would
+   leave long rows of updates without one whose loss shows. */
 #include "engine/register.h"
 
-enum { YOUNG_KEYS = 4, HIDDEN_IN_A_ROW_MAX = 7 };
+enum { YOUNG_KEYS = 4, HIDDEN_IN_A_ROW_MAX = 6 };
 
 static const struct traffic_request *entry_of(const struct engine *engine, uint32_t request)
 {
@@ -65,6 +66,12 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
         return mix;
     }
     run->begun = request + 1;
+    if (role == REGISTER_WRITES && run->owes_last_write) {
+        run->owes_last_write = false;
+        run->key_of[request] = run->spares[run->spares_used - 1];
+        run->covered_from[request] = REQUEST_NONE;
+        return mix;
+    }
     uint64_t eighth = role == REGISTER_WRITES ? prng_below(&run->choice, 8) : 7;
     bool is_spare = eighth < 2;
     bool changes_spare =
@@ -79,6 +86,7 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
     }
     run->key_of[request] =
         changes_spare ? run->spares[run->spares_used++] : choose_key(engine, role);
+    run->owes_last_write |= changes_spare;
     run->hidden_in_a_row = changes_spare ? 0 : run->hidden_in_a_row + (role == REGISTER_WRITES);
     run->covered_from[request] = role == REGISTER_WRITES ? REQUEST_NONE : 0;
     return mix;
