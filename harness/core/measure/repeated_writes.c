@@ -4,6 +4,8 @@
 #include "base/status_line.h"
 #include "core/measure/presence/presence.h"
 
+enum { OUTLINES_MAX = 4 };
+
 static bool is_single(const struct measure_state *m, const struct request_record *record)
 {
     const struct traffic *traffic = &m->scenario->traffic;
@@ -145,14 +147,36 @@ static struct event_list collect_deliveries(const struct measure_state *m, const
     return all;
 }
 
-/* The same by what came to the nodes. A second time to the same node counts unless that was usual
-   before the first fault, as it is where a node asks for a password first. */
+/* A request may come in several forms, as where a proxy first posts the caller's token. */
+struct deliveries {
+    uint16_t outlines[OUTLINES_MAX];
+    uint16_t counts[OUTLINES_MAX];
+};
+
+/* Returns how often the request has come in that form by now, or 0 if nobody knows. */
+static unsigned note_delivery(struct deliveries *so_far, const struct event *delivery)
+{
+    uint16_t outline = measure_arrived_form(delivery) & REQUEST_FORM_OUTLINE;
+
+    for (size_t i = 0; outline != REQUEST_FORM_UNKNOWN && i < OUTLINES_MAX; i++) {
+        if (so_far->counts[i] == 0 || so_far->outlines[i] == outline) {
+            so_far->outlines[i] = outline;
+            return ++so_far->counts[i];
+        }
+    }
+    return 0;
+}
+
+/* The same by what came to the nodes. Another form at the same node counts unless that was usual
+   before the first fault. The same form always does. */
 static uint64_t count_arrived_twice(const struct measure_state *m)
 {
     const bool *is_sequel = measure_presence_find_sequels(m);
     const struct event_list arrived = collect_deliveries(m, is_sequel);
     uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
-    uint8_t *turned_away = count_turned_away(m, is_sequel);
+    struct deliveries *so_far = ARENA_ARRAY(m->scratch, struct deliveries, m->request_ids + 1);
+    const uint8_t *turned_away = count_turned_away(m, is_sequel);
+    uint8_t *excused = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
     /* The warm-up does not count here, so a rate that rises at once would leave no past. */
     nanos usual_until = nanos_min(m->ret->first_fault, nanos_max(m->ret->usual_until, QUIET_NS));
     bool is_usual = false;
@@ -165,14 +189,17 @@ static uint64_t count_arrived_twice(const struct measure_state *m)
             !is_single(m, &m->ret->requests[m->record_of[request]])) {
             continue;
         }
-        if (turned_away[request] > 0) {
-            turned_away[request]--;
+        bool is_copy =
+            note_delivery(&so_far[request], arrived.events[i]) > turned_away[request] + 1U;
+        if (excused[request] < turned_away[request]) {
+            excused[request]++;
             continue;
         }
         is_usual |= places[request] == place && arrived.events[i]->at < usual_until;
         if (places[request] == 0) {
             places[request] = place;
-        } else if (places[request] != UINT16_MAX && (places[request] != place || !is_usual)) {
+        } else if (places[request] != UINT16_MAX &&
+                   (places[request] != place || !is_usual || is_copy)) {
             places[request] = UINT16_MAX; /* counted */
             count++;
         }
