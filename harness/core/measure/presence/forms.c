@@ -64,15 +64,16 @@ static void learn(struct usual_form *usual, const struct event *arrival)
     usual->varying |= parts;
 }
 
-static const struct usual_form *find_usual(const struct measure_state *m, nanos from, nanos until)
+static const struct usual_form *find_usual(const struct measure_state *m,
+                                           const struct event_list *own, nanos from, nanos until)
 {
     size_t count = m->scenario->traffic.request_count;
     struct usual_form *all = ARENA_ARRAY(m->scratch, struct usual_form, count + 1);
 
-    for (size_t i = measure_events_before(&m->arrivals, (struct moment){.at = from});
-         i < m->arrivals.count && m->arrivals.events[i]->at < until; i++) {
-        if (measure_arrived_form(m->arrivals.events[i]) != REQUEST_FORM_UNKNOWN) {
-            learn(&all[mix_of(m, m->arrivals.events[i])], m->arrivals.events[i]);
+    for (size_t i = measure_events_before(own, (struct moment){.at = from});
+         i < own->count && own->events[i]->at < until; i++) {
+        if (measure_arrived_form(own->events[i]) != REQUEST_FORM_UNKNOWN) {
+            learn(&all[mix_of(m, own->events[i])], own->events[i]);
         }
     }
     for (size_t mix = 0; mix < count; mix++) { /* Only an outline that came again is a habit. */
@@ -133,17 +134,18 @@ static bool is_unusual(const struct usual_form *usual, const struct event *arriv
                                 parameters_of(arrival) < usual->fewest_parameters);
 }
 
-/* The last arrival of a request is the one that was answered. If the rate rose before anything was
-   usual, the time up to the fault is the next best witness. A way round a node that was still
-   starting is no habit. */
+/* Side questions apart, the last arrival of a request is the one that was answered. If the rate
+   rose before anything was usual, the time up to the fault is the next best witness. A way round a
+   node that was still starting is no habit. */
 static void mark_altered(struct measure_state *m)
 {
-    const struct usual_form *calm = find_usual(m, INT64_MIN, m->ret->usual_until);
-    const struct usual_form *warm = find_usual(m, 0, m->ret->usual_until);
-    const struct usual_form *whole = find_usual(m, INT64_MIN, m->ret->first_fault);
+    const struct event_list own = measure_presence_without_side_questions(m);
+    const struct usual_form *calm = find_usual(m, &own, INT64_MIN, m->ret->usual_until);
+    const struct usual_form *warm = find_usual(m, &own, 0, m->ret->usual_until);
+    const struct usual_form *whole = find_usual(m, &own, INT64_MIN, m->ret->first_fault);
 
-    for (size_t i = 0; i < m->arrivals.count; i++) {
-        const struct event *arrival = m->arrivals.events[i];
+    for (size_t i = 0; i < own.count; i++) {
+        const struct event *arrival = own.events[i];
         uint32_t record = m->record_of[measure_arrived_request(arrival)];
         if (record != RECORD_NONE && measure_arrived_form(arrival) != REQUEST_FORM_UNKNOWN) {
             uint16_t mix = mix_of(m, arrival);

@@ -85,16 +85,46 @@ const bool *measure_presence_find_early(const struct measure_state *m)
     return early;
 }
 
+/* By entry: did most of its redirects before the fault lead to where nobody looks? One to another
+   node, such as the leader, is followed by the answer of that. */
+static const bool *find_redirects_to_outside(const struct measure_state *m, const bool *is_aside)
+{
+    const struct event_list *list = &m->events[EVENT_REPLIED];
+    size_t mixes = m->scenario->traffic.request_count;
+    bool *is_answered_later = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    bool *is_counted = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    int64_t *surplus = ARENA_ARRAY(m->scratch, int64_t, mixes + 1);
+    bool *lead_outside = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+
+    for (size_t i = list->count; i > 0; i--) {
+        uint32_t request = list->events[i - 1]->arrived.request;
+        uint16_t status = list->events[i - 1]->arrived.status;
+        if (request >= m->request_ids || m->replies[request].mix >= mixes || is_aside[i - 1] ||
+            is_counted[request] || list->events[i - 1]->at >= m->ret->usual_until) {
+            continue;
+        }
+        if (status / 100 != 3 || status == 304) {
+            is_answered_later[request] = true;
+        } else if (m->replies[request].ended < m->ret->usual_until) {
+            is_counted[request] = true;
+            surplus[m->replies[request].mix] += is_answered_later[request] ? -1 : 1;
+        }
+    }
+    for (size_t mix = 0; mix < mixes; mix++) {
+        lead_outside[mix] = surplus[mix] > 0;
+    }
+    return lead_outside;
+}
+
 /* Can the caller have had its answer from what the node was seen to say? A client may well follow
-   the redirects that an entry has always had to where nobody looks, and fill a 304 from its
-   cache. */
+   the redirects that have always led to where nobody looks, and fill a 304 from its cache. */
 static bool may_be_passed_on(const struct measure_state *m, const struct event *replied,
-                             bool are_redirects_usual)
+                             bool do_redirects_lead_outside)
 {
     uint32_t record = m->record_of[replied->arrived.request];
     uint16_t status = replied->arrived.status;
 
-    return status < (are_redirects_usual ? 400 : 300) || status == 304 ||
+    return status < (do_redirects_lead_outside ? 400 : 300) || status == 304 ||
            (record != RECORD_NONE && m->ret->requests[record].status == status);
 }
 
@@ -118,11 +148,11 @@ static void keep_replied(const struct measure_state *m, const struct event_list 
 {
     const struct event_list *list = &m->events[EVENT_REPLIED];
     size_t mixes = m->scenario->traffic.request_count;
-    bool *used_to_redirect = ARENA_ARRAY(m->scratch, bool, mixes + 1);
     const bool *replaced = measure_presence_find_replaced(m);
     const nanos *asked = measure_presence_find_last_questions(m, own, ends);
     const bool *is_aside = measure_presence_find_side_replies(m);
     const bool *is_read_back = measure_presence_find_read_backs(m);
+    const bool *lead_outside = find_redirects_to_outside(m, is_aside);
     bool *was_replied = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     for (size_t i = 0; i < list->count; i++) {
@@ -132,10 +162,9 @@ static void keep_replied(const struct measure_state *m, const struct event_list 
             (is_aside[i] && !is_read_back[i])) {
             continue;
         }
-        bool *is_usual = &used_to_redirect[m->replies[request].mix];
-        *is_usual |= event->at < m->ret->usual_until && event->arrived.status / 100 == 3;
         was_replied[request] |= event->at <= ends[request] && event->at >= asked[request] &&
-                                !replaced[i] && may_be_passed_on(m, event, *is_usual);
+                                !replaced[i] &&
+                                may_be_passed_on(m, event, lead_outside[m->replies[request].mix]);
     }
     for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
         reached[i] &= was_replied[i];

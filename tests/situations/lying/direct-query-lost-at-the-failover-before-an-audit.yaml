@@ -1,0 +1,30 @@
+# A gateway that audits each request drops the query when it turns to the standby, so each search finds other things.
+# Right: inconclusive.
+name: direct-query-lost-at-the-failover-before-an-audit
+duration: 4s
+nodes:
+  - name: a
+    command: &server
+      - ../scripted
+      - $(address)
+      - $(port)
+      - "if r.path == '/items?of=ada': r.status, r.out = 200, ITEMS.replace('api', 'ada')"
+      - "if r.path == '/items': print('gave the list of everybody', flush=True)"
+  - {name: b, command: *server}
+services:
+  - name: gateway
+    port: 8090
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - $(address.a):$(port.a)
+      - $(address.b):$(port.b)
+      - "if not r.ask(nodes[0]): r.path = r.path.partition('?')[0]; r.ask(nodes[1])"
+      - answer = r.status, r.out
+      - r.command, r.path, r.body = "POST", "/audit", "read"; r.serve()
+      - r.command, (r.status, r.out) = "GET", answer
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{path: "/items?of=ada"}]}
+faults: [{at: 1525ms, kill: a}]
+expect: {switchover: < 1s, failed_requests: 0}
