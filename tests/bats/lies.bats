@@ -625,7 +625,7 @@ YAML
     local kept=writes-kept-without-an-answer-before-a-read-back queued=writes-behind-a-queue-that-nobody-looks-for
     run bascule run -j 2 -o out "$situations/honest/$kept.yaml" "$situations/lying/$queued.yaml"
     has_note "out/$kept.json" 'of the acknowledged POST /kept'
-    report "out/$queued.json" 'is_busy or (.reasons | tostring | test("although nodes took [0-9]+ of these writes"))'
+    report "out/$queued.json" 'is_busy or (.reasons | tostring | test("seem to have taken [0-9]+ of these writes"))'
 }
 
 @test "lies: a pass counts the successes for which only 'right' vouches" {

@@ -169,6 +169,7 @@ static void keep_replied(const struct measure_state *m, const struct event_list 
     for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
         reached[i] &= was_replied[i];
     }
+    measure_presence_drop_half_answered(m, is_aside, reached);
 }
 
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers)

@@ -55,7 +55,8 @@ static const char *unreached_text(const struct review *review)
     const char *how =
         taken * 2 > count
             ? arena_printf(review->arena,
-                           "without the answer of a node, although nodes took %llu of these writes",
+                           "without the answer of a node, although nodes seem to have taken %llu "
+                           "of these writes",
                            taken)
             : arena_printf(review->arena,
                            "while no request reached a node that could answer, or none gave that "
