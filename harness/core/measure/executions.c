@@ -56,19 +56,26 @@ static bool has_own_body(const struct measure_state *m, size_t index)
            m->attempts[attempt].known && m->attempts[attempt].has_hash;
 }
 
+/* The answer to HEAD has no body to compare. That of an error is no good one where the status is of
+   another answer. */
 static bool is_corrupted(const struct measure_state *m, const struct event_list *entries,
-                         size_t index)
+                         const struct traffic_request *sent, size_t index)
 {
     const struct request_record *record = &m->ret->requests[index];
     bool has_entry = false;
+    bool has_status = false;
 
     for (size_t i = 0; i < entries->count; i++) {
+        has_status |= entries->events[i]->executed.status == record->status;
+    }
+    for (size_t i = 0; sent->method != METHOD_HEAD && i < entries->count; i++) {
         const struct event *event = entries->events[i];
-        if (event->node != record->node) {
+        if (event->node != record->node || event->executed.method == METHOD_HEAD) {
             continue;
         }
-        /* The answer to HEAD has no body to compare. */
-        if (event->executed.method == METHOD_HEAD ||
+        bool is_superseded =
+            has_status && event->executed.status >= 400 && event->executed.status != record->status;
+        if (!is_superseded &&
             event->executed.answer_hash == m->attempts[m->answer_attempt[index]].body_hash) {
             return false;
         }
@@ -222,7 +229,7 @@ static struct counts count_all(const struct measure_state *m)
             continue;
         }
         counts.comparable += has_body;
-        counts.corrupted += has_body && is_corrupted(m, &entries[i], i);
+        counts.corrupted += has_body && is_corrupted(m, &entries[i], entry, i);
         /* Only a 2xx says that something was done. A node that answers 304 had nothing to
            execute. */
         if (record->status >= 200 && record->status < 300 && !record->maybe_cached) {

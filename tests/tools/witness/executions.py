@@ -107,9 +107,13 @@ def corrupted(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -
         return None
     count = 0
     for request in own:
-        entries = [e for e in logs[request.number] if run.node(e) == request.node]
+        if run.scenario["requests"][request.mix]["method"] == "HEAD":
+            continue
+        has_status = any(e["status"] == request.status for e in logs[request.number])
+        entries = [e for e in logs[request.number] if run.node(e) == request.node and e["method"] != "HEAD"]
         count += bool(entries) and not any(
-            entry["method"] == "HEAD" or entry["answer_hash"] == request.told for entry in entries)
+            e["answer_hash"] == request.told for e in entries
+            if not has_status or e["status"] < 400 or e["status"] == request.status)
     return count
 
 
