@@ -132,10 +132,12 @@ const nanos *measure_presence_find_last_questions(const struct measure_state *m,
                                                   const struct event_list *own, const nanos *ends);
 /* By event `replied`: was it to a side question? */
 const bool *measure_presence_find_side_replies(const struct measure_state *m);
-/* Takes from `reached` the successes of which the form that may be the request got no good answer.
- */
-void measure_presence_drop_half_answered(const struct measure_state *m, const bool *is_aside,
-                                         bool *reached);
+/* By arrival: is it a side question? */
+const bool *measure_presence_find_side_arrivals(const struct measure_state *m);
+/* By request: did it come as it is written, before that time? */
+const bool *measure_presence_find_unchanged(const struct measure_state *m, nanos until);
+/* several_forms.c: takes from `reached` the successes that lack the answer to a form they need. */
+void measure_presence_drop_half_answered(const struct measure_state *m, bool *reached);
 /* By request: did it get more from the nodes than an error, or nothing at all? */
 const bool *measure_presence_find_errorless(const struct measure_state *m, const bool *reached);
 /* Returns `reached`, and with them the successes of the past that reached no node, if each of these

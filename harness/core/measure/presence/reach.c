@@ -169,7 +169,6 @@ static void keep_replied(const struct measure_state *m, const struct event_list 
     for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
         reached[i] &= was_replied[i];
     }
-    measure_presence_drop_half_answered(m, is_aside, reached);
 }
 
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers)
@@ -199,6 +198,7 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
     mark_arrivals(m, &own, EVENT_EXECUTED, ends, minds_answers, reached);
     if (minds_answers) {
         measure_presence_drop_abandoned(m, own, reached);
+        measure_presence_drop_half_answered(m, reached);
     }
     return reached;
 }

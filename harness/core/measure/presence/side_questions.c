@@ -54,8 +54,7 @@ static const nanos *find_first_answers(const struct measure_state *m)
     return firsts;
 }
 
-/* By request: did it come as it is written, before that time? */
-static const bool *find_unchanged(const struct measure_state *m, nanos until)
+const bool *measure_presence_find_unchanged(const struct measure_state *m, nanos until)
 {
     bool *unchanged = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
@@ -75,7 +74,7 @@ static const uint8_t *learn_places(const struct measure_state *m)
     /* What follows an error or a redirect is the same question once more. */
     const bool *turned_away = measure_presence_find_turned_away(m, 300);
     const nanos *answered = find_first_answers(m);
-    const bool *unchanged = find_unchanged(m, m->ret->usual_until);
+    const bool *unchanged = measure_presence_find_unchanged(m, m->ret->usual_until);
     uint32_t *firsts = ARENA_ARRAY(m->scratch, uint32_t, m->request_ids + 1);
     uint16_t *nodes = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     uint8_t *places = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
@@ -138,12 +137,12 @@ struct event_list measure_presence_without_side_questions(const struct measure_s
     if (scenario_client_is_seen(&m->scenario->client)) {
         return m->arrivals;
     }
-    const uint8_t *places = learn_places(m);
+    const bool *is_aside = measure_presence_find_side_arrivals(m);
     struct event_list own = {
         .events = ARENA_ARRAY(m->scratch, const struct event *, m->arrivals.count + 1)};
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
-        if (!is_side_question(m, places, m->arrivals.events[i])) {
+        if (!is_aside[i]) {
             own.events[own.count++] = m->arrivals.events[i];
         }
     }
@@ -172,41 +171,15 @@ const bool *measure_presence_find_side_replies(const struct measure_state *m)
     return is_aside;
 }
 
-/* That the first form is the side question is only a guess where none is as written: it may as well
-   be the request under a new path, and the last one its audit. So both need their answer, if nine
-   in ten had it before the fault. */
-void measure_presence_drop_half_answered(const struct measure_state *m, const bool *is_aside,
-                                         bool *reached)
+const bool *measure_presence_find_side_arrivals(const struct measure_state *m)
 {
-    const struct event_list *replies = &m->events[EVENT_REPLIED];
-    const size_t mixes = m->scenario->traffic.request_count;
-    const bool *unchanged = find_unchanged(m, NANOS_NEVER);
-    bool *has_both = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-    struct habit {
-        size_t reached, with_both;
-    } *habits = ARENA_ARRAY(m->scratch, struct habit, mixes + 1);
+    const uint8_t *places = learn_places(m);
+    bool *is_aside = ARENA_ARRAY(m->scratch, bool, m->arrivals.count + 1);
 
-    for (size_t i = 0; i < replies->count; i++) {
-        if (is_aside[i] && replies->events[i]->arrived.status < 400) {
-            has_both[replies->events[i]->arrived.request] = true;
-        }
+    for (size_t i = 0; i < m->arrivals.count; i++) {
+        is_aside[i] = is_side_question(m, places, m->arrivals.events[i]);
     }
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        if (record->success && reached[record->request] && record->ended < m->ret->usual_until) {
-            habits[record->mix].reached++;
-            habits[record->mix].with_both +=
-                has_both[record->request] && !unchanged[record->request];
-        }
-    }
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        const struct habit *habit = &habits[record->mix];
-        if (record->success && habit->with_both > 0 &&
-            habit->with_both * 10 >= habit->reached * 9) {
-            reached[record->request] &= has_both[record->request] || unchanged[record->request];
-        }
-    }
+    return is_aside;
 }
 
 const nanos *measure_presence_find_last_questions(const struct measure_state *m,
