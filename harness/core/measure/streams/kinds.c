@@ -14,7 +14,7 @@ enum message_likeness {
     BY_TRAITS,
     BY_FAMILY_AND_TRAITS,
     BY_FAMILY_AND_MEMBERS,
-    LIKENESSES,
+    BY_MEMBERS, /* only to see what has stopped */
 };
 
 struct usual_kinds {
@@ -54,6 +54,9 @@ static bool is_of_kind(const struct usual_kinds *usual, size_t index, const stru
 
     if (usual->likeness == BY_TRAITS) {
         return measure_streams_has_traits(example->stream.traits, event->stream.traits);
+    }
+    if (usual->likeness == BY_MEMBERS) {
+        return measure_streams_has_traits(example->stream.members, event->stream.members);
     }
     /* What else a heartbeat holds matters to nobody. */
     return measure_streams_is_like(example, event) &&
@@ -139,14 +142,26 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
     return strange > GREETINGS_MAX;
 }
 
+/* Returns the usual kinds that the event is of, a bit for each. A heartbeat is of none. */
+static uint32_t kinds_of(const struct usual_kinds *usual, const struct event *event)
+{
+    uint32_t kinds = 0;
+
+    for (size_t k = 0; k < usual->count && !event->stream.is_heartbeat; k++) {
+        kinds |= (uint32_t)is_of_kind(usual, k, event) << k;
+    }
+    return kinds;
+}
+
 /* A snapshot comes only at the head of an opening, before any other usual kind. */
-static bool is_snapshot(const struct usual_kinds *usual, size_t kind, const struct event_list *all)
+static bool is_snapshot(const struct usual_kinds *usual, uint32_t kinds,
+                        const struct event_list *all)
 {
     const struct event *other = nullptr;
 
     for (size_t i = 0; i < all->count; i++) {
         const struct event *event = all->events[i];
-        if (!is_of_kind(usual, kind, event)) {
+        if ((kinds_of(usual, event) & kinds) == 0) {
             other = is_usual(usual, event) ? event : other;
         } else if (other != nullptr && other->stream.opening == event->stream.opening) {
             return false;
@@ -155,37 +170,54 @@ static bool is_snapshot(const struct usual_kinds *usual, size_t kind, const stru
     return other != nullptr;
 }
 
-/* What goes on may be only signs of life, which had come between the events before, too. Has a kind
-   that came often stopped for good with a fault? */
+/* Had events of these kinds come often, and did they stop for good with a fault? */
+static bool have_stopped(const struct measure_state *m, uint32_t index,
+                         const struct usual_kinds *usual, size_t past, uint32_t kinds)
+{
+    const struct event_list *all = &m->callers[index].events;
+    size_t before = 0;
+    size_t last = 0;
+    nanos lull = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        if ((kinds_of(usual, all->events[i]) & kinds) != 0) {
+            nanos gap = measure_streams_usual_gap(&m->callers[index], all->events[last]->at,
+                                                  all->events[i]->at);
+            bool follows = i < past && before++ > 0;
+            lull = nanos_max(lull, follows ? gap : 0);
+            last = i;
+        }
+    }
+    nanos at = all->events[last]->at;
+    return before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count &&
+           !(last >= past && is_snapshot(usual, kinds, all)) &&
+           at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
+           measure_streams_is_too_long(m, index, all->events[all->count - 1]->at - at - 3 * lull) &&
+           measure_streams_comes_of_a_fault(m, &m->callers[index], at);
+}
+
+/* What goes on may be only signs of life, which had come between the events before, too. Each kind
+   is asked for by itself. So are all together that are missing late in the run, if they had been
+   most of the feed. */
 static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
                             const struct usual_kinds *usual, size_t past)
 {
     const struct event_list *all = &m->callers[index].events;
+    uint32_t missing = UINT32_MAX;
+    size_t before = 0;
 
     for (size_t k = 0; k < usual->count; k++) {
-        size_t before = 0;
-        size_t last = 0;
-        nanos lull = 0;
-        for (size_t i = 0; i < all->count; i++) {
-            if (is_of_kind(usual, k, all->events[i]) && !all->events[i]->stream.is_heartbeat) {
-                nanos gap = measure_streams_usual_gap(&m->callers[index], all->events[last]->at,
-                                                      all->events[i]->at);
-                bool follows = i < past && before++ > 0;
-                lull = nanos_max(lull, follows ? gap : 0);
-                last = i;
-            }
-        }
-        nanos at = all->events[last]->at;
-        if (before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count &&
-            !(last >= past && is_snapshot(usual, k, all)) &&
-            at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
-            measure_streams_is_too_long(m, index,
-                                        all->events[all->count - 1]->at - at - 3 * lull) &&
-            measure_streams_comes_of_a_fault(m, &m->callers[index], at)) {
+        if (have_stopped(m, index, usual, past, UINT32_C(1) << k)) {
             return true;
         }
     }
-    return false;
+    for (size_t i = past + (all->count - past) / 2; i < all->count; i++) {
+        missing &= ~kinds_of(usual, all->events[i]);
+    }
+    for (size_t i = 0; i < past; i++) {
+        before += (kinds_of(usual, all->events[i]) & missing) != 0;
+    }
+    return 2 * before > past && have_stopped(m, index, usual, past, missing);
 }
 
 /* Late in the run, are half of the messages of a new kind, and the usual ones further
@@ -280,8 +312,11 @@ static int64_t find_strange(struct measure_state *m, uint32_t index, enum messag
         !learn(&past, &usual)) {
         return 0;
     }
-    m->ret->streams.is_mixed_otherwise |= is_mixed_otherwise(&usual, all, past.count);
     m->ret->streams.has_lost_a_kind |= has_lost_a_kind(m, index, &usual, past.count);
+    if (likeness == BY_MEMBERS) {
+        return 0;
+    }
+    m->ret->streams.is_mixed_otherwise |= is_mixed_otherwise(&usual, all, past.count);
     nanos last = all->events[0]->at; /* of a usual kind */
     for (size_t i = 0, row = 0; i < all->count; i++) {
         nanos since = measure_streams_usual_gap(&m->callers[index], last, all->events[i]->at);
@@ -313,7 +348,7 @@ void measure_stream_kinds_fill(struct measure_state *m)
 {
     for (uint32_t i = 0; i < m->caller_count; i++) {
         int64_t taken = 0;
-        for (enum message_likeness likeness = 0; likeness < LIKENESSES; likeness++) {
+        for (enum message_likeness likeness = 0; likeness <= BY_MEMBERS; likeness++) {
             const int64_t found = find_strange(m, i, likeness);
             taken = found > taken ? found : taken;
         }
