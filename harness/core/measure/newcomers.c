@@ -20,7 +20,7 @@ struct door {
     size_t next;
     const struct event *before; /* the last question that began before the request; nullptr */
     bool was_open;              /* some question got through, so they are the right ones */
-    nanos shut_until; /* the last of a row of failed questions that chance does not explain */
+    nanos shut_until; /* the end of a row of failed questions that chance does not explain */
 };
 
 /* Only a caller who fared as a question did explains its failure. */
@@ -116,7 +116,8 @@ static double share_failing_alike(const struct measure_state *m, nanos from,
 }
 
 /* Where some callers fail, some questions do, but not all for long. Returns when the row ends that
-   begins with this question, or 0 if chance explains it. */
+   begins with this question, or 0 if chance explains it. Each stands for the time up to the next.
+ */
 static nanos find_end_of_row(const struct measure_state *m, uint16_t node, size_t next)
 {
     const struct event *first = m->events[EVENT_ASKED].events[next];
@@ -133,7 +134,7 @@ static nanos find_end_of_row(const struct measure_state *m, uint16_t node, size_
     for (double share = share_failing_alike(m, first->at, last); length > 0; length--) {
         chance *= share;
     }
-    return chance < ROW_BY_CHANCE ? last->at : 0;
+    return chance < ROW_BY_CHANCE ? (question != nullptr ? question : last)->at : 0;
 }
 
 static void advance(const struct measure_state *m, uint16_t node, struct door *door, nanos to)
