@@ -10,4 +10,4 @@ services:
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 20/s}
 faults: [{at: 500ms, for: 2s, delay: blue, by: 300ms, of: 5%}]
-expect: {worst_latency: < 200ms, failed_requests: 0}
+expect: {worst_latency: < 100ms, failed_requests: 0}
