@@ -148,13 +148,13 @@ static struct event_list collect_deliveries(const struct measure_state *m, const
 }
 
 /* A request may come in several forms, as where a proxy first posts the caller's token. */
-struct deliveries {
+struct delivered_forms {
     uint16_t outlines[OUTLINES_MAX];
     uint16_t counts[OUTLINES_MAX];
 };
 
 /* Returns how often the request has come in that form by now, or 0 if nobody knows. */
-static unsigned note_delivery(struct deliveries *so_far, const struct event *delivery)
+static unsigned note_delivery(struct delivered_forms *so_far, const struct event *delivery)
 {
     uint16_t outline = measure_arrived_form(delivery) & REQUEST_FORM_OUTLINE;
 
@@ -174,7 +174,8 @@ static uint64_t count_arrived_twice(const struct measure_state *m)
     const bool *is_sequel = measure_presence_find_sequels(m);
     const struct event_list arrived = collect_deliveries(m, is_sequel);
     uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
-    struct deliveries *so_far = ARENA_ARRAY(m->scratch, struct deliveries, m->request_ids + 1);
+    struct delivered_forms *so_far =
+        ARENA_ARRAY(m->scratch, struct delivered_forms, m->request_ids + 1);
     const uint8_t *turned_away = count_turned_away(m, is_sequel);
     uint8_t *excused = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
     /* The warm-up does not count here, so a rate that rises at once would leave no past. */

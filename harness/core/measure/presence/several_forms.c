@@ -14,7 +14,7 @@ enum {
 };
 
 /* The successes of an entry that reached a node before the fault. */
-struct habit {
+struct usual_answers {
     size_t count;
     size_t
         needed_aside; /* never came as they are written, and their first form had a good answer */
@@ -52,7 +52,7 @@ static const uint8_t *follow_answers(const struct measure_state *m)
 
 /* That the first form is the side question is only a guess where none is as written: it may as well
    be the request under a new path. So it needs its answer, if nine in ten had one. */
-static bool keeps_habit(const struct habit *habit, uint8_t facts, bool is_unchanged)
+static bool keeps_habit(const struct usual_answers *habit, uint8_t facts, bool is_unchanged)
 {
     bool needs_aside = habit->needed_aside > 0 && habit->needed_aside * 10 >= habit->count * 9;
 
@@ -64,8 +64,8 @@ void measure_presence_drop_half_answered(const struct measure_state *m, bool *re
 {
     const bool *unchanged = measure_presence_find_unchanged(m, NANOS_NEVER);
     const uint8_t *facts = follow_answers(m);
-    struct habit *habits =
-        ARENA_ARRAY(m->scratch, struct habit, m->scenario->traffic.request_count + 1);
+    struct usual_answers *habits =
+        ARENA_ARRAY(m->scratch, struct usual_answers, m->scenario->traffic.request_count + 1);
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
