@@ -62,11 +62,12 @@ real() { # real SCENARIO ARGUMENT...: the report has to tell how it ended
 
 @test "register: of eight updates in a row one is the last of its key, so that its loss would show" {
     simulated 0 --set 'faults=[]' --set duration=60s
-    # At first no key may be there for that.
+    # At first no key may be there for that. The update before the last goes to the same key.
     jq -rs 'map(select(.event == "register" and .step == "write")) | group_by(.key)
-        | map(length as $writes | .[1:][] | [.request, if $writes == 2 then "L" else "h" end])
+        | map((if length == 3 then ["b", "L"] else [] end) as $marks | .[1:] | to_entries[]
+            | [.value.request, $marks[.key] // "h"])
         | sort | map(.[1])[100:] | join("")' out/stubs.journal.jsonl >updates
-    [[ $(<updates) == *hhhhhhhL* && $(<updates) != *hhhhhhhh* ]]
+    [[ $(<updates) == *hhhhhhbL* && $(<updates) != *hhhhhhh* && $(<updates) != *[hL]L* ]]
 }
 
 @test "register: a copy has 10 s to catch up" {

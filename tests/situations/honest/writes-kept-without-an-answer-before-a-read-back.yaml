@@ -12,5 +12,5 @@ client: {direct: 'http://127.0.0.1:8090'}
 traffic:
   rate: 20/s
   requests: [{method: POST, path: /kept, body: {id: $(request), seat: a}}]
-faults: [{at: 1s, kill: blue}]
+faults: [{at: 1025ms, kill: blue}]
 expect: {switchover: < 1s, failed_requests: 2}

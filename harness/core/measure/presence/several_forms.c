@@ -16,8 +16,7 @@ enum {
 /* The successes of an entry that reached a node before the fault. */
 struct usual_answers {
     size_t count;
-    size_t
-        needed_aside; /* never came as they are written, and their first form had a good answer */
+    size_t needed_aside; /* never came as written, and their first form had a good answer */
     uint8_t got;
 };
 
