@@ -40,15 +40,41 @@ static nanos wait_of_a_hit(const struct fault *fault)
     return silences(fault) ? 2 * VERDICT_BLINK_NS : measure_harm_least_wait(&whole);
 }
 
+/* A delay lets each request through to its node. So a caller whose only attempt was answered sooner
+   than that was held up by something else, such as a busy machine. */
+static bool has_passed_all_unhindered(const struct review *review,
+                                      const struct fault_record *record, nanos long_wait)
+{
+    const struct measurement *measurement = review->measurement;
+    const struct fault *fault = &review->scenario->faults[record->fault];
+    const nanos least = wait_of_a_hit(fault);
+    bool is_known = fault->kind == FAULT_DELAY || fault->kind == FAULT_SLOW;
+
+    for (size_t i = 0; i < record->target_count; i++) {
+        is_known &= record->targets[i] < review->scenario->node_count;
+    }
+    for (size_t i = 0; is_known && i < measurement->request_count; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        const nanos wait = request->ended - request->due;
+        if (request->ended >= record->applied && request->due < record->cleared &&
+            (request->disturbed || wait >= long_wait)) {
+            is_known = request->success && request->attempts == 1 && wait < least;
+        }
+    }
+    return is_known;
+}
+
 /* Nobody sees the attempts of this client. But a caller who is silenced or delayed has to wait
    for some time limit. A reset shows in no wait. */
 static bool has_held_up_no_caller(const struct review *review, const struct fault_record *record)
 {
     const nanos least = wait_of_a_hit(&review->scenario->faults[record->fault]);
     const struct requests_met met = verdict_met_by(review, record);
+    const nanos long_wait = usual_wait(review, met) + VERDICT_BLINK_NS;
 
-    return least >= 2 * VERDICT_BLINK_NS && least != NANOS_NEVER && !met.disturbed &&
-           met.longest < usual_wait(review, met) + VERDICT_BLINK_NS &&
+    return least >= 2 * VERDICT_BLINK_NS && least != NANOS_NEVER &&
+           ((!met.disturbed && met.longest < long_wait) ||
+            has_passed_all_unhindered(review, record, long_wait)) &&
            (!scenario_judges_streams(review->scenario) ||
             record->stream_hold_up < VERDICT_BLINK_NS);
 }
