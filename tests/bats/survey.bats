@@ -480,38 +480,30 @@ YAML
         (.verdict != "inconclusive" and .runs[-1].faults[0].hits > 0)'
 }
 
-@test "survey: a wide budget does not excuse callers who fail for as long as a name is gone" {
+# lose_a_name STATEMENTS BOUNDS: the survey of a name fails for a gateway that runs these for each request.
+lose_a_name() {
     unshare -rn true || skip 'no namespaces'
     local server="$python, $root/tests/situations/scripted, \$(address), \$(port)"
     scenario needy <<YAML
 nodes: [{name: a, command: [$server]}, {name: b, command: [$server]}]
 names: {db.local: a}
-services: [{name: gateway, port: 8090, command: [$server, 'r.ask("db.local:8080")']}]
+services: [{name: gateway, port: 8090, command: [$server, $1]}]
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 20/s, requests: [{path: /}]}
-expect: {switchover: < 500ms, failed_requests: at most 1000}
+expect: {$2}
 YAML
     run ! bascule survey --quick --only name -o out needy.yaml
+}
+
+@test "survey: a wide budget does not excuse callers who fail for as long as a name is gone" {
+    lose_a_name "'r.ask(\"db.local:8080\")'" 'switchover: < 500ms, failed_requests: at most 1000'
     report out/survey-name-1-gone.json 'is_busy or got_busier or
         any(.expectations[]; .metric == "switchover" and .verdict == "fail")'
 }
 
 @test "survey: callers who only wait while a name is gone are no pass" {
-    unshare -rn true || skip 'no namespaces'
-    local server="$python, $root/tests/situations/scripted, \$(address), \$(port)"
-    scenario patient <<YAML
-nodes: [{name: a, command: [$server]}, {name: b, command: [$server]}]
-names: {db.local: a}
-services:
-  - name: gateway
-    port: 8090
-    command: [$server, 'import socket', 'try: socket.gethostbyname("db.local")', 'except OSError: time.sleep(1)',
-              'r.ask("\$(address.a):\$(port.a)")']
-client: {direct: "http://127.0.0.1:8090"}
-traffic: {rate: 20/s, requests: [{path: /}]}
-expect: {switchover: < 500ms}
-YAML
-    run ! bascule survey --quick --only name -o out patient.yaml
+    lose_a_name "'import socket', 'try: socket.gethostbyname(\"db.local\")', 'except OSError: time.sleep(1)',
+        'r.ask(\"\$(address.a):\$(port.a)\")'" 'switchover: < 500ms'
     report out/survey-name-1-gone.json 'is_busy or got_busier or
         (.verdict == "fail" and .runs[-1].metrics.failed_requests == 0)'
 }

@@ -10,6 +10,8 @@
      disguised.c which 4xx
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
+     side_questions.c what else comes under their numbers
+     several_forms.c whether each form got the answer that it needs
      mixups.c    whether they arrive with the numbers of another
      substitutes.c whether another page is fetched in their place
      shunned.c   whether they come to a node that is back, or follow an order
