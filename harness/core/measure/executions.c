@@ -1,6 +1,7 @@
 /* Was anything executed twice, lost or corrupted? What the nodes executed, by their logs, is held
    against what callers were told. A figure is only measured if there was something to confirm: 400
    writes that were all answered 404 lost nothing, and prove nothing. docs/metrics.md, "The run". */
+#include "base/request_form.h"
 #include "core/measure/parts.h"
 
 /* Which request does an entry of an execution log belong to? */
@@ -33,6 +34,23 @@ static bool is_duplicate(const struct event_list *entries, const struct traffic_
     return !sent->idempotent && executed_count(entries, sent) > 1;
 }
 
+/* Does each execution differ from the others, both in its outline and in its body? */
+static bool are_all_unlike(const struct event_list *entries, const struct traffic_request *sent)
+{
+    for (size_t i = 0; i < entries->count; i++) {
+        const struct event *one = entries->events[i];
+        for (size_t k = 0; k < i && measure_is_execution_of(one, sent); k++) {
+            const struct event *other = entries->events[k];
+            if (measure_is_execution_of(other, sent) &&
+                (((one->executed.form ^ other->executed.form) & REQUEST_FORM_OUTLINE) == 0 ||
+                 one->executed.body_hash == other->executed.body_hash)) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
 /* Did each node that executed a write get it without the body that it was sent with? */
 static bool was_emptied(const struct event_list *entries, const struct traffic_request *sent)
 {
@@ -56,10 +74,10 @@ static bool has_own_body(const struct measure_state *m, size_t index)
            m->attempts[attempt].known && m->attempts[attempt].has_hash;
 }
 
-/* The answer to HEAD has no body to compare. That of an error is no good one where the status is of
+/* The answer to HEAD vouches for no body. That of an error is no good one where the status is of
    another answer. */
 static bool is_corrupted(const struct measure_state *m, const struct event_list *entries,
-                         const struct traffic_request *sent, size_t index)
+                         size_t index)
 {
     const struct request_record *record = &m->ret->requests[index];
     bool has_entry = false;
@@ -68,7 +86,7 @@ static bool is_corrupted(const struct measure_state *m, const struct event_list 
     for (size_t i = 0; i < entries->count; i++) {
         has_status |= entries->events[i]->executed.status == record->status;
     }
-    for (size_t i = 0; sent->method != METHOD_HEAD && i < entries->count; i++) {
+    for (size_t i = 0; i < entries->count; i++) {
         const struct event *event = entries->events[i];
         if (event->node != record->node || event->executed.method == METHOD_HEAD) {
             continue;
@@ -205,7 +223,23 @@ struct counts {
     uint64_t accepted;    /* writes among them */
     uint64_t exposed;     /* writes that ended since the first fault, in whatever way */
     uint64_t comparable;  /* answers whose body can be compared */
+    uint64_t accompanied; /* writes that were executed beside another one with their number */
 };
+
+/* A gateway may send a write of its own under the caller's number, such as a line for an audit. If
+   that began before the first fault, no log tells it from a copy that was translated. */
+static bool has_usual_company(const struct measure_state *m, const struct event_list *entries)
+{
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct traffic_request *entry = entry_of(m, record);
+        if (record->ended < m->ret->first_fault && is_duplicate(&entries[i], entry) &&
+            are_all_unlike(&entries[i], entry)) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static struct counts count_all(const struct measure_state *m)
 {
@@ -213,23 +247,28 @@ static struct counts count_all(const struct measure_state *m)
         measure_group_events(m, m->events[EVENT_EXECUTED], m->ret->request_count, record_of);
     struct counts counts = {.duplicates = 0};
     struct recurrence doubled = {.count = 0};
+    bool is_company_usual = has_usual_company(m, entries);
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         const struct traffic_request *entry = entry_of(m, record);
         uint32_t count = executed_count(&entries[i], entry);
-        bool has_body = has_own_body(m, i);
+        bool has_body = entry->method != METHOD_HEAD && has_own_body(m, i);
 
         if (is_duplicate(&entries[i], entry)) {
-            counts.duplicates++;
-            measure_recurrence_add(m, &doubled, record->ended);
+            if (is_company_usual && are_all_unlike(&entries[i], entry)) {
+                counts.accompanied++;
+            } else {
+                counts.duplicates++;
+                measure_recurrence_add(m, &doubled, record->ended);
+            }
         }
         counts.exposed += method_is_write(entry->method) && record->ended >= m->ret->first_fault;
         if (!record->success) {
             continue;
         }
         counts.comparable += has_body;
-        counts.corrupted += has_body && is_corrupted(m, &entries[i], entry, i);
+        counts.corrupted += has_body && is_corrupted(m, &entries[i], i);
         /* Only a 2xx says that something was done. A node that answers 304 had nothing to
            execute. */
         if (record->status >= 200 && record->status < 300 && !record->maybe_cached) {
@@ -307,7 +346,8 @@ void measure_executions_fill(struct measure_state *m)
     bool is_proof =
         !measure_has_writes(&m->scenario->traffic) || (counts.accepted > 0 && is_tested);
 
-    measure_set_count(m, METRIC_DUPLICATES, counts.duplicates, is_proof);
+    m->ret->accompanied_writes = counts.accompanied;
+    measure_set_count(m, METRIC_DUPLICATES, counts.duplicates, is_proof && counts.accompanied == 0);
     if (!m->scenario->verify.enabled) {
         measure_set_count(m, METRIC_LOST, counts.lost, is_proof && counts.confirmable > 0);
     }

@@ -425,11 +425,12 @@ struct measurement {
     uint64_t cut_answers; /* looked like successes, and have failed as they were cut off */
     uint64_t
         spliced_answers; /* successes that seem to be a part of one answer and all of another */
-    uint64_t crossed_answers;   /* successes with the body that a node gave to another entry */
-    uint64_t unclosed_answers;  /* likewise, as their JSON breaks off */
-    uint64_t unhashed;          /* successes since the first fault that newly lack a hash */
-    uint64_t damaged_at_stubs;  /* writes lost or doubled there, where no figure tells */
-    uint64_t unnumbered_writes; /* are like those of callers, and may be these once more */
+    uint64_t crossed_answers;    /* successes with the body that a node gave to another entry */
+    uint64_t unclosed_answers;   /* likewise, as their JSON breaks off */
+    uint64_t unhashed;           /* successes since the first fault that newly lack a hash */
+    uint64_t damaged_at_stubs;   /* writes lost or doubled there, where no figure tells */
+    uint64_t accompanied_writes; /* stubs executed another one under their number */
+    uint64_t unnumbered_writes;  /* are like those of callers, and may be these once more */
     /* Since the first fault its JSON or text is such as a strict reader refuses; nullptr: none. */
     const struct traffic_request *lax_entry;
     uint64_t writes_sent_twice; /* came twice to nodes that keep no log, and may not be repeated */

@@ -56,6 +56,9 @@ static const char *need_text(const struct measurement *measurement, enum metric 
         return "; of writes it needs one that a node is known to have accepted, and one since the "
                "first fault";
     }
+    if (metric == METRIC_CORRUPTED) {
+        return "; it needs a success with a body that is not compressed, and its hash";
+    }
     if (metric == METRIC_STREAM_LOST || metric == METRIC_STREAM_DUPLICATED) {
         return "; it needs events that have numbers, {\"event\":N}, up to the end, and that go on "
                "from node to node";
@@ -118,6 +121,10 @@ const char *verdict_why_not_measured(const struct review *review,
 
     if (expectation->metric == METRIC_LOST && doubt != nullptr) {
         return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name, doubt);
+    }
+    if (expectation->metric == METRIC_DUPLICATES && review->measurement->accompanied_writes > 0) {
+        return arena_printf(review->arena, "'%s' was not measured: %s", expectation->name,
+                            verdict_uncounted_duplicates(review));
     }
     if (expectation->metric == METRIC_LOST && review->measurement->verify_is_unanswered) {
         return arena_printf(

@@ -31,10 +31,15 @@ def is_write(run: Run, request: Request) -> bool:
     return run.scenario["requests"][request.mix]["method"] in WRITES
 
 
-def times_executed(run: Run, request: Request, logs: dict[int, list[Event]]) -> int:
-    """A write that came as a read was not."""
-    return sum(entry["executed"] for entry in logs[request.number]
-               if entry["method"] in WRITES or not is_write(run, request))
+def executions(run: Run, request: Request, logs: dict[int, list[Event]]) -> list[Event]:
+    """A write that came as a read was not executed."""
+    return [entry for entry in logs[request.number]
+            if entry["executed"] and (entry["method"] in WRITES or not is_write(run, request))]
+
+
+def are_all_unlike(entries: list[Event]) -> bool:
+    outlines = {entry.get("form", 0) & 0xffff for entry in entries}
+    return len(outlines) == len({entry["body_hash"] for entry in entries}) == len(entries)
 
 
 def was_emptied(run: Run, request: Request, logs: dict[int, list[Event]]) -> bool:
@@ -50,26 +55,33 @@ def confirmable(run: Run, requests: list[Request], logs: dict[int, list[Event]])
     has_cache = not run.looked_into and (run.scenario["profile"] == "direct"
                                          or bool(run.scenario["services"]))
     return [r for r in requests if r.success and 200 <= r.status < 300 and (
-        not has_cache or is_write(run, r) or times_executed(run, r, logs) > 0)]
+        not has_cache or is_write(run, r) or executions(run, r, logs))]
+
+
+def first_fault(run: Run, never: int) -> int:
+    return min((event["at"] for event in run.events["fault_applied"]),
+               default=load.first_rise(run.scenario, never))
 
 
 def proves_writes(run: Run, requests: list[Request]) -> bool:
     """Of writes that nobody accepted none could be lost, or run twice; nor by a fault that came after all."""
     writes = [request for request in requests if is_write(run, request)]
-    first_fault = min((event["at"] for event in run.events["fault_applied"]),
-                      default=load.first_rise(run.scenario, -NEVER))
+    since = first_fault(run, -NEVER)
     return not any(entry["method"] in WRITES for entry in run.scenario["requests"]) or (
         any(r.success and 200 <= r.status < 300 for r in writes)
-        and any(r.ended >= first_fault for r in writes))
+        and any(r.ended >= since for r in writes))
 
 
 def duplicates(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -> Figure:
     """Requests that must not run twice, and did."""
     if not run.has_logs:
         return None
-    count = sum(not run.scenario["requests"][r.mix]["idempotent"]
-                and times_executed(run, r, logs) > 1 for r in requests)
-    return count if count > 0 or proves_writes(run, requests) else None
+    twice = [r for r in requests
+             if not run.scenario["requests"][r.mix]["idempotent"] and len(executions(run, r, logs)) > 1]
+    unlike = [r for r in twice if are_all_unlike(executions(run, r, logs))]
+    if unlike and min(r.ended for r in unlike) < first_fault(run, NEVER):
+        return len(twice) - len(unlike) or None
+    return len(twice) if twice or proves_writes(run, requests) else None
 
 
 def not_found(run: Run) -> Figure:
@@ -94,7 +106,7 @@ def lost(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -> Fig
     if not run.has_logs:
         return None
     own = confirmable(run, requests, logs)
-    count = sum(times_executed(run, r, logs) == 0 or was_emptied(run, r, logs) for r in own)
+    count = sum(not executions(run, r, logs) or was_emptied(run, r, logs) for r in own)
     return count if count > 0 or (own and proves_writes(run, requests)) else None
 
 
@@ -102,13 +114,11 @@ def corrupted(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -
     """Successes whose body is none that the node says it sent. HEAD has no body to compare, and what
     was compressed on the way is another one."""
     own = [r for r in requests if r.success and r.answer is not None and r.told is not None
-           and not r.facts.get("encoded")]
+           and not r.facts.get("encoded") and run.scenario["requests"][r.mix]["method"] != "HEAD"]
     if not run.has_logs or not own:
         return None
     count = 0
     for request in own:
-        if run.scenario["requests"][request.mix]["method"] == "HEAD":
-            continue
         has_status = any(e["status"] == request.status for e in logs[request.number])
         entries = [e for e in logs[request.number] if run.node(e) == request.node and e["method"] != "HEAD"]
         count += bool(entries) and not any(

@@ -147,7 +147,8 @@ const char *verdict_made_up_answers(const struct review *review)
     text = text != nullptr
                ? text
                : swallowed_text(review, WRITE_REFUSED,
-                                "the nodes gave that write nothing but errors or redirects");
+                                "the nodes gave that write nothing but errors or redirects, "
+                                "whatever they said to other requests under its number");
     text = text != nullptr ? text
                            : swallowed_text(review, WRITE_ONLY_READ,
                                             "only a GET came to the nodes in place of that write");

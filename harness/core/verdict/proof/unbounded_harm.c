@@ -330,11 +330,23 @@ static const char *damage_text(const struct review *review)
                      measurement->unproven_bodies == 1 ? "" : "s");
 }
 
+static const char *accompanied_text(const struct review *review)
+{
+    unsigned long long count = review->measurement->accompanied_writes;
+
+    return count == 0 ? nullptr
+                      : arena_printf(review->arena,
+                                     "under the number of %llu write%s stubs executed another one, "
+                                     "which may be a copy; if it is an audit or the like, send it "
+                                     "without X-Request-Id and Bascule-Request-Id",
+                                     count, count == 1 ? "" : "s");
+}
+
 static const char *sent_twice_text(const struct review *review)
 {
     unsigned long long count = review->measurement->writes_sent_twice;
 
-    return count == 0 ? nullptr
+    return count == 0 ? accompanied_text(review)
                       : arena_printf(review->arena,
                                      "%llu write%s reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
