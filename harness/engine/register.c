@@ -3,13 +3,20 @@
    busy, and most other writes and three reads in four go to these. Where nothing can be written
    twice, the busy keys are the latest, and every other read goes to any key.
 
-   Each write to a busy key hides the one before. So some make a spare key instead, and half as many
-   write the oldest spare: what was made before a fault is changed in it. The very next write goes
-   there too, and is its last, so that a conflict of two nodes stays to be seen. Chance alone would
-   leave long rows of updates without one whose loss shows. */
+   Each write to a busy key hides the one before. So some make a spare key instead, and fewer change
+   a spare for good: mostly the oldest, so that what was made before a fault is changed in it, else
+   a young one, which a slow clock would spurn. Mostly the very next write goes there too, so that a
+   conflict of two nodes stays to be seen; else none does, as it would hide the loss of the first.
+   Chance alone would leave long rows of updates without one whose loss shows. */
 #include "engine/register.h"
 
-enum { YOUNG_KEYS = 4, HIDDEN_IN_A_ROW_MAX = 6 };
+enum { YOUNG_KEYS = 4, YOUNG_SPARES = 8, HIDDEN_IN_A_ROW_MAX = 6 };
+
+/* A write draws one of 16 lots. The rest of them go to busy keys. */
+enum { LOTS_THAT_MAKE = 5, LOTS_THAT_CHANGE = 3, LOTS = 16 };
+
+/* Spares are changed in these ways, in turn. */
+enum { OLD_TWICE, YOUNG_TWICE, OLD_ONCE, WAYS };
 
 static const struct traffic_request *entry_of(const struct engine *engine, uint32_t request)
 {
@@ -57,6 +64,21 @@ static uint32_t choose_key(struct engine *engine, enum register_role role)
     return run->busy[prng_below(&run->choice, run->busy_count)];
 }
 
+static uint32_t take_spare(struct register_run *run, bool is_young)
+{
+    size_t left = run->spare_count - run->spares_used;
+
+    if (!is_young) {
+        return run->spares[run->spares_used++];
+    }
+    size_t back = prng_below(&run->choice, left < YOUNG_SPARES ? left : YOUNG_SPARES);
+    uint32_t *place = &run->spares[--run->spare_count - back];
+    uint32_t key = *place;
+
+    *place = run->spares[run->spare_count];
+    return key;
+}
+
 uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t mix)
 {
     struct register_run *run = engine->registers;
@@ -68,14 +90,15 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
     run->begun = request + 1;
     if (role == REGISTER_WRITES && run->owes_last_write) {
         run->owes_last_write = false;
-        run->key_of[request] = run->spares[run->spares_used - 1];
+        run->key_of[request] = run->changed;
         run->covered_from[request] = REQUEST_NONE;
         return mix;
     }
-    uint64_t eighth = role == REGISTER_WRITES ? prng_below(&run->choice, 8) : 7;
-    bool is_spare = eighth < 2;
+    uint64_t lot = role == REGISTER_WRITES ? prng_below(&run->choice, LOTS) : LOTS;
+    bool is_spare = lot < LOTS_THAT_MAKE;
     bool changes_spare =
-        (eighth == 2 || (role == REGISTER_WRITES && run->hidden_in_a_row >= HIDDEN_IN_A_ROW_MAX)) &&
+        (lot < LOTS_THAT_MAKE + LOTS_THAT_CHANGE ||
+         (role == REGISTER_WRITES && run->hidden_in_a_row >= HIDDEN_IN_A_ROW_MAX)) &&
         run->spares_used < run->spare_count;
     if (role == REGISTER_CREATES || run->busy_count == 0 || is_spare) {
         ARENA_GROW(engine->arena, run->keys, run->key_count, run->key_capacity);
@@ -84,9 +107,12 @@ uint16_t engine_register_begin(struct engine *engine, uint32_t request, uint16_t
         run->key_of[request] = (uint32_t)run->key_count++;
         return run->creating_mix;
     }
-    run->key_of[request] =
-        changes_spare ? run->spares[run->spares_used++] : choose_key(engine, role);
-    run->owes_last_write |= changes_spare;
+    if (changes_spare) {
+        run->changed = take_spare(run, run->way == YOUNG_TWICE);
+        run->owes_last_write = run->way != OLD_ONCE;
+        run->way = (run->way + 1) % WAYS;
+    }
+    run->key_of[request] = changes_spare ? run->changed : choose_key(engine, role);
     run->hidden_in_a_row = changes_spare ? 0 : run->hidden_in_a_row + (role == REGISTER_WRITES);
     run->covered_from[request] = role == REGISTER_WRITES ? REQUEST_NONE : 0;
     return mix;

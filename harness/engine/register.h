@@ -10,7 +10,7 @@ struct register_key {
     uint32_t creator; /* the request that wrote it first */
     uint32_t latest;  /* of its acknowledged writes the one that began last */
     bool is_readable; /* it was acknowledged, with its id if it needs one */
-    bool is_spare;    /* it is made to be written twice more */
+    bool is_spare;    /* it is made to be changed one last time */
 };
 
 struct register_run {
@@ -21,10 +21,12 @@ struct register_run {
     uint32_t begun;         /* all requests of the register so far are below this */
     uint32_t *busy;         /* the keys that are written and read again and again */
     uint32_t busy_count;
-    uint32_t *spares; /* keys that get two more writes, in that order */
+    uint32_t *spares; /* keys that are still to be changed, roughly by age */
     size_t spare_count, spare_capacity, spares_used;
     uint32_t hidden_in_a_row; /* writes to busy keys since a spare was changed */
-    bool owes_last_write;     /* the spare that was changed last has had only the first of them */
+    uint32_t way;             /* in which the next spare is changed */
+    uint32_t changed;         /* the spare that was changed last ... */
+    bool owes_last_write;     /* ... is to be written once more */
     uint16_t creating_mix;
     nanos written_at; /* the last write ended then */
     struct prng choice;

@@ -62,12 +62,20 @@ real() { # real SCENARIO ARGUMENT...: the report has to tell how it ended
 
 @test "register: of eight updates in a row one is the last of its key, so that its loss would show" {
     simulated 0 --set 'faults=[]' --set duration=60s
-    # At first no key may be there for that. The update before the last goes to the same key.
+    # At first no key may be there for that. The last update comes alone (A), or (L) behind another (b).
     jq -rs 'map(select(.event == "register" and .step == "write")) | group_by(.key)
-        | map((if length == 3 then ["b", "L"] else [] end) as $marks | .[1:] | to_entries[]
+        | map(([[], [], ["A"], ["b", "L"]][length] // []) as $marks | .[1:] | to_entries[]
             | [.value.request, $marks[.key] // "h"])
         | sort | map(.[1])[100:] | join("")' out/stubs.journal.jsonl >updates
-    [[ $(<updates) == *hhhhhhbL* && $(<updates) != *hhhhhhh* && $(<updates) != *[hL]L* ]]
+    [[ $(<updates) == *hhhhhhbL* && $(<updates) == *hAh* ]]
+    [[ $(<updates) != *hhhhhhh* && $(<updates) != *[hAL]L* ]]
+}
+
+@test "register: late in a run the last updates go to young keys and to old ones" {
+    simulated 0 --set 'faults=[]' --set duration=60s
+    jq -es 'map(select(.event == "register" and .step == "write")) | group_by(.key)
+        | map(select(length <= 3 and length > 1 and .[1].at > 30e9) | .[1].at - .[0].at)
+        | (map(select(. < 3e9)) | length) >= 10 and (map(select(. > 10e9)) | length) >= 10' out/stubs.journal.jsonl
 }
 
 @test "register: a copy has 10 s to catch up" {
