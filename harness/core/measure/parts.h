@@ -441,6 +441,7 @@ bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller,
 void measure_stream_numbers_fill(struct measure_state *m);
 void measure_stream_order_fill(struct measure_state *m);
 void measure_stream_kinds_fill(struct measure_state *m);
+void measure_stream_variety_fill(struct measure_state *m);
 void measure_stream_siblings_fill(struct measure_state *m);
 void measure_stream_heartbeats_fill(struct measure_state *m);
 void measure_stream_errors_fill(struct measure_state *m);

@@ -73,6 +73,7 @@ void measure_streams_compare_messages(const struct measure_state *m)
         started.callers[i] = measure_streams_after_start_up(m, m->callers[i]);
     }
     measure_stream_kinds_fill(&started);
+    measure_stream_variety_fill(&started);
     measure_stream_siblings_fill(&started);
     measure_stream_heartbeats_fill(&started);
     measure_stream_errors_fill(&started);

@@ -1,0 +1,16 @@
+# Of a feed with 25 types of events only the status message is left at the standby, for good.
+# Right: inconclusive.
+name: feed-of-25-types-leaves-only-its-status
+duration: 11s
+nodes:
+  - name: a
+    port: 8080
+    command: [../bulletin, $(address), $(port), "types=25", "status=15"]
+  - name: b
+    port: 8081
+    command: [../bulletin, $(address), $(port), "types=25", "status=15", "gives=status"]
+traffic:
+  requests: []
+  streams: [{kind: sse, path: /events, interval: 50ms, count: 1}]
+faults: [{at: 4s, kill: a}]
+expect: {stream_switchover: < 1s, stream_gap: < 1s}
