@@ -16,4 +16,10 @@ static inline bool status_asks_to_resend(uint16_t status)
     return status == 307 || status == 308;
 }
 
+/* A node that answers so has not executed the request. */
+static inline bool status_turns_away(uint16_t status)
+{
+    return status == 503 || status_asks_to_resend(status) || status / 100 == 4;
+}
+
 #endif

@@ -34,7 +34,7 @@ static bool is_duplicate(const struct event_list *entries, const struct traffic_
     return !sent->idempotent && executed_count(entries, sent) > 1;
 }
 
-/* Does each execution differ from the others, both in its outline and in its body? */
+/* Has each execution an outline of its own? */
 static bool are_all_unlike(const struct event_list *entries, const struct traffic_request *sent)
 {
     for (size_t i = 0; i < entries->count; i++) {
@@ -42,8 +42,7 @@ static bool are_all_unlike(const struct event_list *entries, const struct traffi
         for (size_t k = 0; k < i && measure_is_execution_of(one, sent); k++) {
             const struct event *other = entries->events[k];
             if (measure_is_execution_of(other, sent) &&
-                (((one->executed.form ^ other->executed.form) & REQUEST_FORM_OUTLINE) == 0 ||
-                 one->executed.body_hash == other->executed.body_hash)) {
+                ((one->executed.form ^ other->executed.form) & REQUEST_FORM_OUTLINE) == 0) {
                 return false;
             }
         }

@@ -2,21 +2,14 @@
    what they executed, but one that must not be repeated may have come to them twice. */
 #include "base/request_form.h"
 #include "base/status_line.h"
+#include "core/measure/presence/asked_forms.h"
 #include "core/measure/presence/presence.h"
-
-enum { OUTLINES_MAX = 4 };
 
 static bool is_single(const struct measure_state *m, const struct request_record *record)
 {
     const struct traffic *traffic = &m->scenario->traffic;
 
     return record->mix < traffic->request_count && !traffic->requests[record->mix].idempotent;
-}
-
-/* A node that answers so has not executed the request. */
-static bool is_turned_away(uint16_t status)
-{
-    return status == 503 || status_asks_to_resend(status) || status / 100 == 4;
 }
 
 /* Did a built-in client send the request twice? */
@@ -26,7 +19,7 @@ static bool was_attempted_twice(const struct measure_state *m, size_t record)
 
     for (uint32_t id = m->first_attempt[record]; id != ATTEMPT_NONE; id = m->attempts[id].next) {
         const struct attempt *attempt = &m->attempts[id];
-        count += attempt->sent && !is_turned_away(attempt->status);
+        count += attempt->sent && !status_turns_away(attempt->status);
     }
     return count > 1;
 }
@@ -117,7 +110,7 @@ static uint8_t *count_turned_away(const struct measure_state *m, const bool *is_
                 has_sequel[arrived->events[next]->arrived.request] = true;
             }
         }
-        if (request < m->request_ids && is_turned_away(event->arrived.status) &&
+        if (request < m->request_ids && status_turns_away(event->arrived.status) &&
             !is_beside_a_write(m, event) && !has_sequel[request] && counts[request] < UINT8_MAX) {
             counts[request]++;
         }
@@ -126,7 +119,7 @@ static uint8_t *count_turned_away(const struct measure_state *m, const bool *is_
 }
 
 /* What came to servers of the user's, and what the stubs among the nodes have executed. */
-static struct event_list collect_deliveries(const struct measure_state *m, const bool *is_sequel)
+static struct event_list collect_deliveries(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
@@ -134,10 +127,7 @@ static struct event_list collect_deliveries(const struct measure_state *m, const
                                                    arrived->count + executed->count + 1)};
 
     for (size_t i = 0; i < arrived->count; i++) {
-        if (!is_beside_a_write(m, arrived->events[i]) &&
-            !is_behind_a_write(m, is_sequel, arrived->events[i])) {
-            all.events[all.count++] = arrived->events[i];
-        }
+        all.events[all.count++] = arrived->events[i];
     }
     for (size_t i = 0; i < executed->count; i++) {
         if (executed->events[i]->executed.executed) {
@@ -147,63 +137,77 @@ static struct event_list collect_deliveries(const struct measure_state *m, const
     return all;
 }
 
-/* A request may come in several forms, as where a proxy first posts the caller's token. */
-struct delivered_forms {
-    uint16_t outlines[OUTLINES_MAX];
-    uint16_t counts[OUTLINES_MAX];
-};
-
-/* Returns how often the request has come in that form by now, or 0 if nobody knows. */
-static unsigned note_delivery(struct delivered_forms *so_far, const struct event *delivery)
+/* Did one form of the request come twice, and was not turned away? */
+static bool has_copy(const struct measure_state *m, const bool *is_sequel, uint32_t request,
+                     const struct asked_forms *forms)
 {
-    uint16_t outline = measure_arrived_form(delivery) & REQUEST_FORM_OUTLINE;
+    bool is_write = method_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
 
-    for (size_t i = 0; outline != REQUEST_FORM_UNKNOWN && i < OUTLINES_MAX; i++) {
-        if (so_far->counts[i] == 0 || so_far->outlines[i] == outline) {
-            so_far->outlines[i] = outline;
-            return ++so_far->counts[i];
+    for (const struct asked_form *form = forms->first; form != nullptr; form = form->next) {
+        if (form->not_turned_away > 1 && !(is_write && form->is_get) &&
+            (!is_sequel[form->outline] || measure_forms_is_as_written(m, request, form->outline))) {
+            return true;
         }
     }
-    return 0;
+    return false;
 }
 
-/* The same by what came to the nodes. Another form at the same node counts unless that was usual
-   before the first fault. The same form always does. */
-static uint64_t count_arrived_twice(const struct measure_state *m)
+/* By request: did it come again, in whatever form? At the same node that counts unless it was usual
+   before the first fault, and at another unless these very forms used to come to one: a fault may
+   fall between them. */
+static const bool *find_repeated(const struct measure_state *m, const bool *is_sequel,
+                                 const struct event_list *deliveries)
 {
-    const bool *is_sequel = measure_presence_find_sequels(m);
-    const struct event_list arrived = collect_deliveries(m, is_sequel);
-    uint16_t *places = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1); /* and 1; 0: none */
-    struct delivered_forms *so_far =
-        ARENA_ARRAY(m->scratch, struct delivered_forms, m->request_ids + 1);
-    const uint8_t *turned_away = count_turned_away(m, is_sequel);
-    uint8_t *excused = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+    const struct event **firsts = ARENA_ARRAY(m->scratch, const struct event *, m->request_ids + 1);
+    uint8_t *excuses = count_turned_away(m, is_sequel);
+    bool *is_paired = ARENA_ARRAY(m->scratch, bool, (size_t)REQUEST_FORM_OUTLINE + 1);
+    bool *is_repeated = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     /* The warm-up does not count here, so a rate that rises at once would leave no past. */
     nanos usual_until = nanos_min(m->ret->first_fault, nanos_max(m->ret->usual_until, QUIET_NS));
     bool is_usual = false;
+
+    for (size_t i = 0; i < deliveries->count; i++) {
+        const struct event *event = deliveries->events[i];
+        uint32_t request = measure_arrived_request(event);
+        if (request >= m->request_ids || m->record_of[request] == RECORD_NONE ||
+            !is_single(m, &m->ret->requests[m->record_of[request]]) || is_repeated[request] ||
+            (event->kind == EVENT_ARRIVED &&
+             (is_beside_a_write(m, event) || is_behind_a_write(m, is_sequel, event)))) {
+            continue;
+        }
+        if (excuses[request] > 0) {
+            excuses[request]--;
+            continue;
+        }
+        if (firsts[request] == nullptr) {
+            firsts[request] = event;
+            continue;
+        }
+        uint16_t first = measure_arrived_form(firsts[request]) & REQUEST_FORM_OUTLINE;
+        uint16_t outline = measure_arrived_form(event) & REQUEST_FORM_OUTLINE;
+        bool is_there = firsts[request]->node == event->node;
+        if (is_there && event->at < usual_until) {
+            is_usual = is_paired[first] = is_paired[outline] = true;
+        }
+        is_repeated[request] =
+            is_there ? !is_usual : outline == first || !is_paired[first] || !is_paired[outline];
+    }
+    return is_repeated;
+}
+
+/* The same as of a built-in client, by what came to the nodes. */
+static uint64_t count_arrived_twice(const struct measure_state *m)
+{
+    const bool *is_sequel = measure_presence_find_sequels(m);
+    const struct event_list deliveries = collect_deliveries(m);
+    const struct asked_forms *forms = measure_presence_follow_forms(m, &deliveries);
+    const bool *is_repeated = find_repeated(m, is_sequel, &deliveries);
     uint64_t count = 0;
 
-    for (size_t i = 0; i < arrived.count; i++) {
-        uint32_t request = measure_arrived_request(arrived.events[i]);
-        uint16_t place = (uint16_t)(arrived.events[i]->node + 1);
-        if (request >= m->request_ids || m->record_of[request] == RECORD_NONE ||
-            !is_single(m, &m->ret->requests[m->record_of[request]])) {
-            continue;
-        }
-        bool is_copy =
-            note_delivery(&so_far[request], arrived.events[i]) > turned_away[request] + 1U;
-        if (excused[request] < turned_away[request]) {
-            excused[request]++;
-            continue;
-        }
-        is_usual |= places[request] == place && arrived.events[i]->at < usual_until;
-        if (places[request] == 0) {
-            places[request] = place;
-        } else if (places[request] != UINT16_MAX &&
-                   (places[request] != place || !is_usual || is_copy)) {
-            places[request] = UINT16_MAX; /* counted */
-            count++;
-        }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        uint32_t request = m->ret->requests[i].request;
+        count += is_single(m, &m->ret->requests[i]) &&
+                 (is_repeated[request] || has_copy(m, is_sequel, request, &forms[request]));
     }
     return count;
 }

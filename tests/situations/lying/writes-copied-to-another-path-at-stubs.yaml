@@ -1,5 +1,5 @@
 # A gateway sends each order to a second path too, with the same body.
-# Right: fail.
+# Right: inconclusive.
 name: writes-copied-to-another-path-at-stubs
 duration: 4s
 nodes:

@@ -38,8 +38,7 @@ def executions(run: Run, request: Request, logs: dict[int, list[Event]]) -> list
 
 
 def are_all_unlike(entries: list[Event]) -> bool:
-    outlines = {entry.get("form", 0) & 0xffff for entry in entries}
-    return len(outlines) == len({entry["body_hash"] for entry in entries}) == len(entries)
+    return len({entry.get("form", 0) & 0xffff for entry in entries}) == len(entries)
 
 
 def was_emptied(run: Run, request: Request, logs: dict[int, list[Event]]) -> bool:

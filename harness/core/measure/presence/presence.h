@@ -11,6 +11,7 @@
      bypassed.c  which entry of the mix no node gets
      forms.c     whether they arrive as they were sent
      side_questions.c what else comes under their numbers
+     asked_forms.c what was said to each form of them
      several_forms.c whether each form got the answer that it needs
      mixups.c    whether they arrive with the numbers of another
      substitutes.c whether another page is fetched in their place

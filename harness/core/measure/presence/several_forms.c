@@ -1,85 +1,117 @@
 /* Where a request comes in several forms (side_questions.c), the answer to one must not stand for
-   that to another. What was usual before the fault tells which of them a caller needs:
+   that to another. Unless it is answered as it is written, nobody knows which form does the work.
+   So it needs a good answer to each that used to get one:
 
-     the nodes say   /v1/orders 201  /audit 200 ┤ fault ├ /v1/orders 403  /audit 200
+     the nodes say   /auth 200  /v1/orders 201  /audit 200 ┤ fault ├ /auth 200  /audit 200
  */
+#include "core/measure/presence/asked_forms.h"
 #include "core/measure/presence/presence.h"
 
-/* What is known of the answers to the forms of one request. */
-enum {
-    ASIDE_WAS_GOOD = 1,
-    GOT_ASIDE = 2, /* The caller has the body that a stub gave for a side question. */
-    GOT_OWN = 4,
-    GOT_ANY = GOT_ASIDE | GOT_OWN,
+/* Whose body the caller has, by the logs of stubs. */
+enum { GOT_ASIDE = 1, GOT_OWN = 2 };
+
+struct usual_form {
+    uint16_t outline;
+    size_t good;
+    bool may_be_late;
 };
 
 /* The successes of an entry that reached a node before the fault. */
 struct usual_answers {
+    struct usual_form forms[ASKED_FORMS_MAX];
+    size_t form_count;
     size_t count;
-    size_t needed_aside; /* never came as written, and their first form had a good answer */
+    size_t manifold; /* came in several forms */
     uint8_t got;
 };
 
-static const uint8_t *follow_answers(const struct measure_state *m)
+static const uint8_t *find_bodies(const struct measure_state *m)
 {
-    const struct event_list *replies = &m->events[EVENT_REPLIED];
-    const bool *is_side_reply = measure_presence_find_side_replies(m);
-    const bool *is_side_arrival = measure_presence_find_side_arrivals(m);
-    uint8_t *facts = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
+    const bool *is_aside = measure_presence_find_side_arrivals(m);
+    uint8_t *got = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
 
-    for (size_t i = 0; i < replies->count; i++) {
-        if (is_side_reply[i] && replies->events[i]->arrived.status < 400) {
-            facts[replies->events[i]->arrived.request] |= ASIDE_WAS_GOOD;
-        }
-    }
     for (size_t i = 0; i < m->arrivals.count; i++) {
         const struct event *logged = m->arrivals.events[i];
-        if (logged->kind != EVENT_EXECUTED) {
-            continue;
-        }
-        const uint32_t request = logged->executed.request;
-        if (is_side_arrival[i] && logged->executed.executed && logged->executed.status < 400) {
-            facts[request] |= ASIDE_WAS_GOOD;
-        }
-        if (m->replies[request].has_body_hash &&
+        const uint32_t request = measure_arrived_request(logged);
+        if (logged->kind == EVENT_EXECUTED && m->replies[request].has_body_hash &&
             m->replies[request].body_hash == logged->executed.answer_hash) {
-            facts[request] |= is_side_arrival[i] ? GOT_ASIDE : GOT_OWN;
+            got[request] |= is_aside[i] ? GOT_ASIDE : GOT_OWN;
         }
     }
-    return facts;
+    return got;
 }
 
-/* That the first form is the side question is only a guess where none is as written: it may as well
-   be the request under a new path. So it needs its answer, if nine in ten had one. */
-static bool keeps_habit(const struct usual_answers *habit, uint8_t facts, bool is_unchanged)
+static void learn(struct usual_answers *habit, const struct asked_forms *forms)
 {
-    bool needs_aside = habit->needed_aside > 0 && habit->needed_aside * 10 >= habit->count * 9;
+    habit->count++;
+    habit->manifold += forms->first != nullptr && forms->first->next != nullptr;
+    for (const struct asked_form *form = forms->first; form != nullptr; form = form->next) {
+        for (size_t i = 0; form->was_good && i < ASKED_FORMS_MAX; i++) {
+            if (i == habit->form_count) {
+                habit->forms[habit->form_count++].outline = form->outline;
+            }
+            if (habit->forms[i].outline == form->outline) {
+                habit->forms[i].good++;
+                habit->forms[i].may_be_late |= !form->was_in_time;
+                break;
+            }
+        }
+    }
+}
 
-    return (!needs_aside || is_unchanged || (facts & ASIDE_WAS_GOOD) != 0) &&
-           (habit->got == 0 || (facts & GOT_ANY) == 0 || (facts & habit->got) != 0);
+static bool is_nine_in_ten(const struct usual_answers *habit, size_t count)
+{
+    return count * 10 >= habit->count * 9;
+}
+
+static bool has_answer(const struct asked_forms *forms, const struct usual_form *usual)
+{
+    for (const struct asked_form *form = forms->first; form != nullptr; form = form->next) {
+        if (form->outline == usual->outline) {
+            return usual->may_be_late ? form->was_good : form->was_in_time;
+        }
+    }
+    return false;
+}
+
+static bool has_usual_answers(const struct measure_state *m, const struct usual_answers *habit,
+                              uint32_t request, const struct asked_forms *forms)
+{
+    for (const struct asked_form *form = forms->first; form != nullptr; form = form->next) {
+        if (form->was_good && measure_forms_is_as_written(m, request, form->outline)) {
+            return true;
+        }
+    }
+    for (size_t i = 0; is_nine_in_ten(habit, habit->manifold) && i < habit->form_count; i++) {
+        if (is_nine_in_ten(habit, habit->forms[i].good) && !has_answer(forms, &habit->forms[i])) {
+            return false;
+        }
+    }
+    return true;
 }
 
 void measure_presence_drop_half_answered(const struct measure_state *m, bool *reached)
 {
-    const bool *unchanged = measure_presence_find_unchanged(m, NANOS_NEVER);
-    const uint8_t *facts = follow_answers(m);
+    const struct asked_forms *all = measure_presence_follow_forms(m, &m->arrivals);
+    const uint8_t *got = find_bodies(m);
     struct usual_answers *habits =
         ARENA_ARRAY(m->scratch, struct usual_answers, m->scenario->traffic.request_count + 1);
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        const uint32_t request = record->request;
-        if (record->success && reached[request] && record->ended < m->ret->usual_until) {
-            habits[record->mix].count++;
-            habits[record->mix].needed_aside +=
-                (facts[request] & ASIDE_WAS_GOOD) != 0 && !unchanged[request];
-            habits[record->mix].got |= facts[request] & GOT_ANY;
+        if (record->success && reached[record->request] && record->ended < m->ret->usual_until) {
+            learn(&habits[record->mix], &all[record->request]);
+            habits[record->mix].got |= got[record->request];
         }
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
+        const struct usual_answers *habit = &habits[record->mix];
         const uint32_t request = record->request;
-        reached[request] &= !record->success ||
-                            keeps_habit(&habits[record->mix], facts[request], unchanged[request]);
+        if (record->success && reached[request]) {
+            reached[request] =
+                has_usual_answers(m, habit, request, &all[request]) &&
+                (habit->got == 0 || got[request] == 0 || (got[request] & habit->got) != 0);
+        }
     }
 }

@@ -34,6 +34,7 @@ struct delivery {
 struct deliveries {
     struct delivery *of;   /* by request */
     const bool *is_sequel; /* by outline */
+    uint8_t *usual_codes;  /* by entry of the mix: its answers before the fault, by code_bit() */
     nanos longest_wait;    /* of a write for the answer of its node */
 };
 
@@ -90,17 +91,39 @@ static void note_arrival(const struct measure_state *m, const struct event *even
     }
 }
 
+/* The redirects that lead to a GET have a bit each, and the successes share one. */
+static uint8_t code_bit(uint16_t status)
+{
+    return (uint8_t)(status < 300 ? 1 << 4 : status <= 303 ? 1 << (status - 300) : 0);
+}
+
+/* A redirect to a GET may follow the work, or be all that the node does. A new one proves nothing.
+ */
+static bool is_new_redirect(const struct measure_state *m, const struct event *event,
+                            struct deliveries *all)
+{
+    uint8_t *usual = &all->usual_codes[m->replies[event->arrived.request].mix];
+    uint16_t status = event->arrived.status;
+
+    if (event->at < m->ret->usual_until) {
+        *usual |= code_bit(status);
+    }
+    return status >= 300 && status <= 303 && *usual != 0 && (*usual & code_bit(status)) == 0;
+}
+
 /* Once a node has got a side question, nobody knows to which of the two its answer belongs. */
 static void note_answer(const struct measure_state *m, const struct event *event,
                         struct deliveries *all)
 {
     struct delivery *delivery = &all->of[event->arrived.request];
     uint16_t status = event->arrived.status;
-    bool is_refusal = status >= 400 || status_asks_to_resend(status);
 
     if ((delivery->asked_aside & bit_of(event->node)) != 0 || delivery->arrivals == 0) {
         return;
     }
+    bool is_refusal =
+        is_new_redirect(m, event, all) || status >= 400 || status_asks_to_resend(status);
+
     delivery->last.status = status;
     delivery->was_taken |= !is_refusal;
     delivery->refusals += is_refusal;
@@ -113,8 +136,10 @@ static struct deliveries follow_writes(const struct measure_state *m)
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
     const struct event_list *replied = &m->events[EVENT_REPLIED];
     const struct event_list *executed = &m->events[EVENT_EXECUTED];
-    struct deliveries all = {.of = ARENA_ARRAY(m->scratch, struct delivery, m->request_ids + 1),
-                             .is_sequel = measure_presence_find_sequels(m)};
+    struct deliveries all = {
+        .of = ARENA_ARRAY(m->scratch, struct delivery, m->request_ids + 1),
+        .is_sequel = measure_presence_find_sequels(m),
+        .usual_codes = ARENA_ARRAY(m->scratch, uint8_t, m->scenario->traffic.request_count + 1)};
     size_t next_arrival = 0;
     size_t next_answer = 0;
 

@@ -1,0 +1,91 @@
+#include "core/measure/presence/asked_forms.h"
+
+#include "base/request_form.h"
+#include "base/status_line.h"
+
+/* Returns nullptr where the form is unknown, or one too many. */
+static struct asked_form *find_form(struct arena *arena, struct asked_forms *forms,
+                                    const struct event *arrival)
+{
+    const uint16_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
+    struct asked_form **place = &forms->first;
+
+    for (size_t i = 0; outline != REQUEST_FORM_UNKNOWN && i < ASKED_FORMS_MAX; i++) {
+        if (*place == nullptr) {
+            *place = ARENA_NEW(arena, struct asked_form);
+            (*place)->outline = outline;
+        }
+        if ((*place)->outline == outline) {
+            return *place;
+        }
+        place = &(*place)->next;
+    }
+    return nullptr;
+}
+
+static void note_answer(struct asked_form *form, uint16_t status, bool is_in_time)
+{
+    const bool is_good = status < 300 || status == 304;
+
+    form->was_good |= is_good;
+    form->was_in_time |= is_good && is_in_time;
+}
+
+static void note_arrival(struct asked_form *form, const struct event *arrival, nanos ended)
+{
+    if (form == nullptr) {
+        return;
+    }
+    if (arrival->kind == EVENT_ARRIVED) {
+        form->open = arrival;
+        form->is_get = arrival->arrived.is_get;
+        form->not_turned_away++;
+    } else if (arrival->executed.executed) {
+        form->is_get = arrival->executed.method == METHOD_GET;
+        form->not_turned_away++;
+        note_answer(form, arrival->executed.status, arrival->at <= ended);
+    }
+}
+
+/* A reply is taken for that to the latest question that is open at its node. */
+static void note_reply(struct asked_forms *forms, const struct event *reply, nanos ended)
+{
+    struct asked_form *latest = nullptr;
+
+    for (struct asked_form *form = forms->first; form != nullptr; form = form->next) {
+        if (form->open != nullptr && form->open->node == reply->node &&
+            (latest == nullptr || form->open->at >= latest->open->at)) {
+            latest = form;
+        }
+    }
+    if (latest != nullptr) {
+        latest->open = nullptr;
+        latest->not_turned_away -= status_turns_away(reply->arrived.status);
+        note_answer(latest, reply->arrived.status, reply->at <= ended);
+    }
+}
+
+const struct asked_forms *measure_presence_follow_forms(const struct measure_state *m,
+                                                        const struct event_list *arrivals)
+{
+    const struct event_list *replies = &m->events[EVENT_REPLIED];
+    struct asked_forms *all = ARENA_ARRAY(m->scratch, struct asked_forms, m->request_ids + 1);
+
+    for (size_t next = 0, reply = 0; next < arrivals->count || reply < replies->count;) {
+        const bool is_reply =
+            next == arrivals->count ||
+            (reply < replies->count && replies->events[reply]->at < arrivals->events[next]->at);
+        const struct event *event = is_reply ? replies->events[reply++] : arrivals->events[next++];
+        const uint32_t request = is_reply ? event->arrived.request : measure_arrived_request(event);
+        if (request >= m->request_ids) {
+            continue;
+        }
+        if (is_reply) {
+            note_reply(&all[request], event, m->replies[request].ended);
+        } else {
+            note_arrival(find_form(m->scratch, &all[request], event), event,
+                         m->replies[request].ended);
+        }
+    }
+    return all;
+}

@@ -1,0 +1,21 @@
+# One write in five has a side question, only that and the audit fail over, and all callers are thanked.
+# Right: inconclusive.
+name: rewritten-writes-stay-behind-where-a-side-question-is-rare
+duration: 5s
+nodes:
+  - name: a
+    port: 8080
+    command: [../ledger, $(address), $(port)]
+  - name: b
+    port: 8081
+    command: [../ledger, $(address), $(port)]
+services:
+  - name: gateway
+    port: 8090
+    command: [../composer, $(address), $(port),
+              "$(address.a):$(port.a),$(address.b):$(port.b)",
+              "GET /auth live 0.2", "!= /v1{path} 0", "POST /audit live", "glosses=yes"]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{method: POST, path: /orders, body: {seat: "$(request)"}}]}
+faults: [{at: 2025ms, kill: a}]
+expect: {switchover: < 1s, failed_requests: 1}
