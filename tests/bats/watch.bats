@@ -358,8 +358,8 @@ refuses() { # refuses WORDS ARGUMENT...
 
 @test "watch: a few errors of the caller do not hide that no newcomer gets in" {
     run bascule watch --settle 1s --slow 3s "$url" --expect 'downtime < 3500ms' -- \
-        sh -c 'touch hung-up; echo third-closed >mood; tail -f hung-up | grep -m 11 once; rm mood'
-    # On a busy machine the caller needs a second connection, and fails itself.
+        sh -c 'touch hung-up; echo third-closed >mood; sleep 5 & tail -f hung-up | grep -m 11 once; wait; rm mood'
+    # On a busy machine the caller needs a second connection and fails itself, so eleven may be over too soon.
     report reports/watch.json "$status == 1 or
         any(.reasons[]; (.code | IN($noise)) or (.text | test(\"no new connection\")))"
 }
