@@ -10,7 +10,7 @@
 /* Whose body the caller has, by the logs of stubs. */
 enum { GOT_ASIDE = 1, GOT_OWN = 2 };
 
-struct usual_form {
+struct answered_form {
     uint16_t outline;
     size_t good;
     bool may_be_late;
@@ -18,7 +18,7 @@ struct usual_form {
 
 /* The successes of an entry that reached a node before the fault. */
 struct usual_answers {
-    struct usual_form forms[ASKED_FORMS_MAX];
+    struct answered_form forms[ASKED_FORMS_MAX];
     size_t form_count;
     size_t count;
     size_t manifold; /* came in several forms */
@@ -64,7 +64,7 @@ static bool is_nine_in_ten(const struct usual_answers *habit, size_t count)
     return count * 10 >= habit->count * 9;
 }
 
-static bool has_answer(const struct asked_forms *forms, const struct usual_form *usual)
+static bool has_answer(const struct asked_forms *forms, const struct answered_form *usual)
 {
     for (const struct asked_form *form = forms->first; form != nullptr; form = form->next) {
         if (form->outline == usual->outline) {
