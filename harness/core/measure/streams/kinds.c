@@ -3,25 +3,11 @@
      {"price":7} {"price":8} {"price":8} ┤ fault ├ {"state":"standby"} {"state":"standby"}
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/kinds.h"
+
 #include "scenario/rate.h"
 
-enum { KINDS_MAX = 16, GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
-
-/* A feed may have too many types to learn, or too many sets of members. So it is looked at in each
-   of these ways. */
-enum message_likeness {
-    BY_TRAITS,
-    BY_FAMILY_AND_TRAITS,
-    BY_FAMILY_AND_MEMBERS,
-    BY_MEMBERS, /* only to see what has stopped */
-};
-
-struct usual_kinds {
-    const struct event *examples[KINDS_MAX];
-    size_t count;
-    enum message_likeness likeness;
-};
+enum { GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };
 
 static int count_bits(uint64_t bits)
 {
@@ -48,7 +34,7 @@ bool measure_streams_is_like(const struct event *example, const struct event *ev
            measure_streams_has_traits(example->stream.traits, event->stream.traits);
 }
 
-static bool is_of_kind(const struct usual_kinds *usual, size_t index, const struct event *event)
+bool kinds_is_of(const struct usual_kinds *usual, size_t index, const struct event *event)
 {
     const struct event *example = usual->examples[index];
 
@@ -58,16 +44,19 @@ static bool is_of_kind(const struct usual_kinds *usual, size_t index, const stru
     if (usual->likeness == BY_MEMBERS) {
         return measure_streams_has_traits(example->stream.members, event->stream.members);
     }
+    if (usual->likeness == BY_FAMILY) {
+        return example->stream.family == event->stream.family;
+    }
     /* What else a heartbeat holds matters to nobody. */
     return measure_streams_is_like(example, event) &&
            (usual->likeness == BY_FAMILY_AND_TRAITS || example->stream.is_heartbeat ||
             measure_streams_has_traits(example->stream.members, event->stream.members));
 }
 
-static bool is_usual(const struct usual_kinds *usual, const struct event *event)
+bool kinds_is_usual(const struct usual_kinds *usual, const struct event *event)
 {
     for (size_t i = 0; i < usual->count; i++) {
-        if (is_of_kind(usual, i, event)) {
+        if (kinds_is_of(usual, i, event)) {
             return true;
         }
     }
@@ -82,10 +71,10 @@ static bool learn(const struct event_list *past, struct usual_kinds *ret)
 
     for (size_t i = 0; i < past->count; i++) {
         const struct event *event = past->events[i];
-        if (is_usual(ret, event)) {
+        if (kinds_is_usual(ret, event)) {
             continue;
         }
-        struct usual_kinds *kinds = is_usual(&seen, event) ? ret : &seen;
+        struct usual_kinds *kinds = kinds_is_usual(&seen, event) ? ret : &seen;
         if (kinds->count == KINDS_MAX) {
             return false;
         }
@@ -125,99 +114,21 @@ static bool is_mixed_otherwise(const struct usual_kinds *usual, const struct eve
     size_t late = past + (all->count - past) / 2;
 
     for (size_t i = late; i < all->count; i++) {
-        strange += !is_usual(usual, all->events[i]);
+        strange += !kinds_is_usual(usual, all->events[i]);
     }
     for (size_t k = 0; k < usual->count && all->count - late >= usual->count * QUIET_REQUESTS;
          k++) {
         size_t before = 0;
         size_t since = 0;
         for (size_t i = 0; i < all->count; i++) {
-            before += i < past && is_of_kind(usual, k, all->events[i]);
-            since += i >= late && is_of_kind(usual, k, all->events[i]);
+            before += i < past && kinds_is_of(usual, k, all->events[i]);
+            since += i >= late && kinds_is_of(usual, k, all->events[i]);
         }
         if (since == 0 && before >= USUAL_FROM) {
             return true;
         }
     }
     return strange > GREETINGS_MAX;
-}
-
-/* Returns the usual kinds that the event is of, a bit for each. A heartbeat is of none. */
-static uint32_t kinds_of(const struct usual_kinds *usual, const struct event *event)
-{
-    uint32_t kinds = 0;
-
-    for (size_t k = 0; k < usual->count && !event->stream.is_heartbeat; k++) {
-        kinds |= (uint32_t)is_of_kind(usual, k, event) << k;
-    }
-    return kinds;
-}
-
-/* A snapshot comes only at the head of an opening, before any other usual kind. */
-static bool is_snapshot(const struct usual_kinds *usual, uint32_t kinds,
-                        const struct event_list *all)
-{
-    const struct event *other = nullptr;
-
-    for (size_t i = 0; i < all->count; i++) {
-        const struct event *event = all->events[i];
-        if ((kinds_of(usual, event) & kinds) == 0) {
-            other = is_usual(usual, event) ? event : other;
-        } else if (other != nullptr && other->stream.opening == event->stream.opening) {
-            return false;
-        }
-    }
-    return other != nullptr;
-}
-
-/* Had events of these kinds come often, and did they stop for good with a fault? */
-static bool have_stopped(const struct measure_state *m, uint32_t index,
-                         const struct usual_kinds *usual, size_t past, uint32_t kinds)
-{
-    const struct event_list *all = &m->callers[index].events;
-    size_t before = 0;
-    size_t last = 0;
-    nanos lull = 0;
-
-    for (size_t i = 0; i < all->count; i++) {
-        if ((kinds_of(usual, all->events[i]) & kinds) != 0) {
-            nanos gap = measure_streams_usual_gap(&m->callers[index], all->events[last]->at,
-                                                  all->events[i]->at);
-            bool follows = i < past && before++ > 0;
-            lull = nanos_max(lull, follows ? gap : 0);
-            last = i;
-        }
-    }
-    nanos at = all->events[last]->at;
-    return before >= QUIET_REQUESTS && last + REGULAR_EVENTS < all->count &&
-           !(last >= past && is_snapshot(usual, kinds, all)) &&
-           at + 3 * lull >= m->ret->usual_until - QUIET_NS &&
-           measure_streams_is_too_long(m, index, all->events[all->count - 1]->at - at - 3 * lull) &&
-           measure_streams_comes_of_a_fault(m, &m->callers[index], at);
-}
-
-/* What goes on may be only signs of life, which had come between the events before, too. Each kind
-   is asked for by itself. So are all together that are missing late in the run, if they had been
-   most of the feed. */
-static bool has_lost_a_kind(const struct measure_state *m, uint32_t index,
-                            const struct usual_kinds *usual, size_t past)
-{
-    const struct event_list *all = &m->callers[index].events;
-    uint32_t missing = UINT32_MAX;
-    size_t before = 0;
-
-    for (size_t k = 0; k < usual->count; k++) {
-        if (have_stopped(m, index, usual, past, UINT32_C(1) << k)) {
-            return true;
-        }
-    }
-    for (size_t i = past + (all->count - past) / 2; i < all->count; i++) {
-        missing &= ~kinds_of(usual, all->events[i]);
-    }
-    for (size_t i = 0; i < past; i++) {
-        before += (kinds_of(usual, all->events[i]) & missing) != 0;
-    }
-    return 2 * before > past && have_stopped(m, index, usual, past, missing);
 }
 
 /* Late in the run, are half of the messages of a new kind, and the usual ones further
@@ -230,11 +141,11 @@ static bool is_crowded_out(const struct measure_state *m, uint32_t index,
     size_t first = past;
     nanos strange = 0;
 
-    while (first < all->count && is_usual(usual, all->events[first])) {
+    while (first < all->count && kinds_is_usual(usual, all->events[first])) {
         first++;
     }
     for (size_t i = late; i < all->count; i++) {
-        strange += !is_usual(usual, all->events[i]);
+        strange += !kinds_is_usual(usual, all->events[i]);
     }
     nanos others = (nanos)(all->count - late) - strange;
     return strange >= QUIET_REQUESTS && strange + 1 >= others &&
@@ -262,7 +173,7 @@ static void find_padding(struct measure_state *m, uint32_t index, const struct u
             ret->by_other_kinds.put_off =
                 nanos_max(ret->by_other_kinds.put_off, at - all->events[last + 1]->at);
         }
-        last = is_usual(usual, all->events[i]) ? i : last;
+        last = kinds_is_usual(usual, all->events[i]) ? i : last;
     }
 }
 
@@ -285,7 +196,7 @@ static int64_t count_numbers_taken(const struct measure_state *m, uint32_t index
             continue;
         }
         highest = event->stream.number;
-        if (is_usual(usual, event)) {
+        if (kinds_is_usual(usual, event)) {
             last = event;
             row = 0;
         } else if (i >= past && last != nullptr && ++row >= REGULAR_EVENTS &&
@@ -308,11 +219,15 @@ static int64_t find_strange(struct measure_state *m, uint32_t index, enum messag
     struct interval stretch = {INT64_MIN, INT64_MIN}; /* of other kinds */
     nanos lull = 0;
 
-    if (m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind ||
-        !learn(&past, &usual)) {
+    if (m->scenario->traffic.streams[m->callers[index].entry].takes_any_kind) {
         return 0;
     }
-    m->ret->streams.has_lost_a_kind |= has_lost_a_kind(m, index, &usual, past.count);
+    if (!learn(&past, &usual)) {
+        m->ret->streams.has_lost_a_kind |=
+            likeness == BY_FAMILY_AND_TRAITS && kinds_has_lost_one_of_many(m, index, past.count);
+        return 0;
+    }
+    m->ret->streams.has_lost_a_kind |= kinds_has_lost_one(m, index, &usual, past.count);
     if (likeness == BY_MEMBERS) {
         return 0;
     }
@@ -320,7 +235,7 @@ static int64_t find_strange(struct measure_state *m, uint32_t index, enum messag
     nanos last = all->events[0]->at; /* of a usual kind */
     for (size_t i = 0, row = 0; i < all->count; i++) {
         nanos since = measure_streams_usual_gap(&m->callers[index], last, all->events[i]->at);
-        if (is_usual(&usual, all->events[i])) {
+        if (kinds_is_usual(&usual, all->events[i])) {
             lull = i < past.count ? nanos_max(lull, since) : lull;
             last = all->events[i]->at;
             row = 0;

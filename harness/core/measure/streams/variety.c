@@ -50,7 +50,7 @@ static struct monotony row_before(const struct event_list *all, size_t end)
 }
 
 /* A snapshot may have many types too, so only the later half of the past counts. */
-static bool had_mostly_others(const struct event_list *all, size_t past, const struct monotony *row)
+static bool had_many_others(const struct event_list *all, size_t past, const struct monotony *row)
 {
     const nanos middle = all->events[0]->at + (all->events[past - 1]->at - all->events[0]->at) / 2;
     size_t others = 0;
@@ -61,7 +61,7 @@ static bool had_mostly_others(const struct event_list *all, size_t past, const s
             *(has_type(row, all->events[i - 1]) ? &same : &others) += 1;
         }
     }
-    return others >= QUIET_REQUESTS && others > same;
+    return others >= QUIET_REQUESTS && 3 * others > same;
 }
 
 static bool has_lost_its_variety(const struct measure_state *m, uint32_t index)
@@ -75,7 +75,7 @@ static bool has_lost_its_variety(const struct measure_state *m, uint32_t index)
     nanos longest = 0;
 
     if (past == 0 || last.first == 0 || last.count < (size_t)2 * QUIET_REQUESTS ||
-        !had_mostly_others(all, past, &last)) {
+        !had_many_others(all, past, &last)) {
         return false;
     }
     for (size_t end = past; end > 0;) {

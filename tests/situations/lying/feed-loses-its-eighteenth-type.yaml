@@ -1,0 +1,16 @@
+# Of 20 types of events that each came 14 times or more, the standby never sends the eighteenth.
+# Right: inconclusive.
+name: feed-loses-its-eighteenth-type
+duration: 22s
+nodes:
+  - name: a
+    port: 8080
+    command: [../bulletin, $(address), $(port), "types=20", "order=turns"]
+  - name: b
+    port: 8081
+    command: [../bulletin, $(address), $(port), "types=20", "order=turns", "lacks=cart.deleted"]
+traffic:
+  requests: []
+  streams: [{kind: sse, path: /events, interval: 50ms, count: 1}]
+faults: [{at: 14s, kill: a}]
+expect: {stream_switchover: < 1s, stream_gap: < 1s}
