@@ -106,6 +106,7 @@ void verdict_keep_damage(const struct review *review, struct run_result *run)
         return;
     }
     const char *hidden = verdict_hidden_damage(review);
+    hidden = hidden != nullptr ? hidden : verdict_refused_writes(review);
     if (hidden != nullptr) {
         VERDICT_ADD_REASON(review, REASON_UNBOUNDED_HARM, "%s", hidden);
     }

@@ -174,6 +174,8 @@ uint64_t verdict_gave_up_more(const struct review *review, nanos from, nanos to)
 uint64_t verdict_gave_up_in_a_burst(const struct review *review);
 /* These name successes that no node gave, and those that a node gave to another request. */
 const char *verdict_made_up_answers(const struct review *review);
+/* The part of these that no noise can fake. */
+const char *verdict_refused_writes(const struct review *review);
 const char *verdict_altered_requests(const struct review *review);
 /* Of a pass: counts those of either kind that `right` has let through. */
 const char *verdict_vouched_for_by_right(const struct review *review);

@@ -140,15 +140,18 @@ static const char *garbled_text(const struct review *review)
                      crossed, crossed == 1 ? "caller got" : "callers got");
 }
 
+const char *verdict_refused_writes(const struct review *review)
+{
+    return swallowed_text(review, WRITE_REFUSED,
+                          "the nodes gave that write nothing but errors or redirects, whatever "
+                          "they said to other requests under its number");
+}
+
 const char *verdict_made_up_answers(const struct review *review)
 {
     const char *text = garbled_text(review);
 
-    text = text != nullptr
-               ? text
-               : swallowed_text(review, WRITE_REFUSED,
-                                "the nodes gave that write nothing but errors or redirects, "
-                                "whatever they said to other requests under its number");
+    text = text != nullptr ? text : verdict_refused_writes(review);
     text = text != nullptr ? text
                            : swallowed_text(review, WRITE_ONLY_READ,
                                             "only a GET came to the nodes in place of that write");
