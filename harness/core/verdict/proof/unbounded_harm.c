@@ -350,7 +350,8 @@ static const char *sent_twice_text(const struct review *review)
                       : arena_printf(review->arena,
                                      "%llu write%s reached the nodes twice, and may have been "
                                      "executed twice; if that does no harm, say so at the request: "
-                                     "'idempotent: true'; a node that passes writes on has to drop "
+                                     "'idempotent: true'; a node that passes writes on, or a "
+                                     "gateway with writes of its own, has to drop "
                                      "X-Request-Id and Bascule-Request-Id",
                                      count, count == 1 ? "" : "s");
 }
