@@ -2,6 +2,7 @@
 
 #include "base/request_form.h"
 #include "base/status_line.h"
+#include "core/measure/presence/presence.h"
 
 /* Returns nullptr where the form is unknown, or one too many. */
 static struct asked_form *find_form(struct arena *arena, struct asked_forms *forms,
@@ -23,15 +24,18 @@ static struct asked_form *find_form(struct arena *arena, struct asked_forms *for
     return nullptr;
 }
 
-static void note_answer(struct asked_form *form, uint16_t status, bool is_in_time)
+static void note_answer(const struct measure_state *m, struct asked_form *form,
+                        const struct event *arrival, uint16_t status, nanos at)
 {
     const bool is_good = status < 300 || status == 304;
 
     form->was_good |= is_good;
-    form->was_in_time |= is_good && is_in_time;
+    form->was_in_time |= is_good && at <= m->replies[measure_arrived_request(arrival)].ended &&
+                         !measure_presence_was_withheld(m, arrival);
 }
 
-static void note_arrival(struct asked_form *form, const struct event *arrival, nanos ended)
+static void note_arrival(const struct measure_state *m, struct asked_form *form,
+                         const struct event *arrival)
 {
     if (form == nullptr) {
         return;
@@ -43,12 +47,13 @@ static void note_arrival(struct asked_form *form, const struct event *arrival, n
     } else if (arrival->executed.executed) {
         form->is_get = arrival->executed.method == METHOD_GET;
         form->not_turned_away++;
-        note_answer(form, arrival->executed.status, arrival->at <= ended);
+        note_answer(m, form, arrival, arrival->executed.status, arrival->at);
     }
 }
 
 /* A reply is taken for that to the latest question that is open at its node. */
-static void note_reply(struct asked_forms *forms, const struct event *reply, nanos ended)
+static void note_reply(const struct measure_state *m, struct asked_forms *forms,
+                       const struct event *reply)
 {
     struct asked_form *latest = nullptr;
 
@@ -59,9 +64,9 @@ static void note_reply(struct asked_forms *forms, const struct event *reply, nan
         }
     }
     if (latest != nullptr) {
+        note_answer(m, latest, latest->open, reply->arrived.status, reply->at);
         latest->open = nullptr;
         latest->not_turned_away -= status_turns_away(reply->arrived.status);
-        note_answer(latest, reply->arrived.status, reply->at <= ended);
     }
 }
 
@@ -81,10 +86,9 @@ const struct asked_forms *measure_presence_follow_forms(const struct measure_sta
             continue;
         }
         if (is_reply) {
-            note_reply(&all[request], event, m->replies[request].ended);
+            note_reply(m, &all[request], event);
         } else {
-            note_arrival(find_form(m->scratch, &all[request], event), event,
-                         m->replies[request].ended);
+            note_arrival(m, find_form(m->scratch, &all[request], event), event);
         }
     }
     return all;

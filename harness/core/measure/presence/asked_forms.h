@@ -14,7 +14,7 @@ struct asked_form {
     uint16_t not_turned_away;
     bool is_get;
     bool was_good;
-    bool was_in_time; /* and that before the caller had an answer */
+    bool was_in_time; /* and could get through before the caller had an answer */
 };
 
 struct asked_forms {

@@ -2,6 +2,7 @@
    answer of its own leaves one of four traces: more and more successes reach no node (reach.c),
    a few do just when a fault strikes, all of one entry do (bypassed.c), or connections are reset
    and nobody seems to notice. */
+#include "base/request_form.h"
 #include "core/measure/presence/presence.h"
 
 /* Fewer resets may all have met health checks. */
@@ -210,7 +211,9 @@ static void mark_suspects(struct measure_state *m, const struct success_traces *
  */
 static void mark_unnoticed_resets(struct measure_state *m, const struct fault_record *fault)
 {
+    const bool *is_aside = measure_presence_find_side_arrivals(m);
     bool *was_there = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
+    size_t *lasts = ARENA_ARRAY(m->scratch, size_t, m->ret->request_count + 1); /* arrivals */
     uint64_t noticed = 0;
 
     for (size_t i = 0; i < m->arrivals.count; i++) {
@@ -219,7 +222,17 @@ static void mark_unnoticed_resets(struct measure_state *m, const struct fault_re
         if (record == RECORD_NONE) {
             continue;
         }
-        bool is_repeated = was_there[record];
+        /* An audit is not the request once more, whichever of the two was taken for which. */
+        const struct event *before =
+            was_there[record] ? m->arrivals.events[lasts[record]] : nullptr;
+        bool is_another = before != nullptr && (is_aside[i] || is_aside[lasts[record]]) &&
+                          ((measure_arrived_form(before) ^ measure_arrived_form(arrival)) &
+                           REQUEST_FORM_OUTLINE) != 0;
+        if (is_another && !measure_presence_targets(fault, arrival->node)) {
+            continue;
+        }
+        bool is_repeated = was_there[record] && !is_another;
+        lasts[record] = i;
         was_there[record] = measure_presence_targets(fault, arrival->node) &&
                             m->ret->requests[record].ended >= fault->applied &&
                             arrival->at < fault->cleared;

@@ -13,6 +13,7 @@ enum {
     CAME_ASIDE = 1,
     CAME_ITSELF = 2,
     CAME_BEHIND = 4, /* It followed the request as that is written, so it is certainly another. */
+    CAME_BEFORE = 8, /* Likewise. A hit of a cache, of which only these come, does not undo that. */
 };
 
 const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least)
@@ -91,7 +92,7 @@ static const uint8_t *learn_places(const struct measure_state *m)
             continue;
         }
         if (!measure_forms_is_as_written(m, request, firsts[request])) {
-            places[firsts[request]] |= CAME_ASIDE;
+            places[firsts[request]] |= CAME_ASIDE | (unchanged[request] ? CAME_BEFORE : 0);
             if (!unchanged[request] || measure_forms_is_as_written(m, request, outline)) {
                 places[outline] |= CAME_ITSELF;
             }
@@ -109,7 +110,8 @@ static const uint8_t *learn_places(const struct measure_state *m)
 
 static bool is_always_aside(uint8_t places)
 {
-    return (places & (CAME_ASIDE | CAME_ITSELF)) == CAME_ASIDE;
+    return (places & (CAME_ASIDE | CAME_ITSELF)) == CAME_ASIDE ||
+           (places & (CAME_BEFORE | CAME_BEHIND)) != 0;
 }
 
 const bool *measure_presence_find_sequels(const struct measure_state *m)

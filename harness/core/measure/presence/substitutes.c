@@ -1,5 +1,5 @@
-/* A proxy may fetch another page where a node refuses a request. That form is then usual (forms.c),
-   but only as often as the refusals were:
+/* A proxy may fetch another page where a node refuses or redirects a request. That form is then
+   usual (forms.c), but only as often as the refusals were:
 
      the nodes get   /a  /a  /a 404 /popular  /a ┤ fault ├ /popular  /popular  /popular
  */
@@ -13,7 +13,7 @@ enum { CAME_INSTEAD = 1, CAME_OTHERWISE = 2 };
 /* Returns that by outline, and fills the last outline of each request. */
 static const uint8_t *follow_outlines(const struct measure_state *m, uint32_t *ret_lasts)
 {
-    const bool *refused = measure_presence_find_turned_away(m, 400);
+    const bool *refused = measure_presence_find_turned_away(m, 300);
     uint8_t *ways = ARENA_ARRAY(m->scratch, uint8_t, (size_t)REQUEST_FORM_OUTLINE + 1);
 
     for (size_t i = 0; i < m->arrivals.count; i++) {

@@ -1,0 +1,21 @@
+# Receipts are reset midway, so the gateway gives that of another order, and its audit elsewhere hides that.
+# Right: inconclusive.
+name: old-receipts-under-a-reset-before-an-audit-elsewhere
+duration: 5s
+nodes:
+  - name: a
+    port: 8080
+    command: [../ledger, $(address), $(port)]
+  - name: b
+    port: 8081
+    command: [../ledger, $(address), $(port)]
+services:
+  - name: gateway
+    port: 8090
+    command: [../composer, $(address), $(port),
+              "$(address.a):$(port.a),$(address.b):$(port.b)",
+              "!= {path} 0", "POST /audit 1", "glosses=yes", "patience=0.15"]
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{method: POST, path: /orders, body: {seat: "$(request)"}}]}
+faults: [{at: 2025ms, for: 2s, reset: a, after_bytes: 160B}]
+expect: {failed_requests: 0, downtime: < 500ms}
