@@ -83,7 +83,9 @@ static bool has_usual_answers(const struct measure_state *m, const struct usual_
         }
     }
     for (size_t i = 0; is_nine_in_ten(habit, habit->manifold) && i < habit->form_count; i++) {
-        if (is_nine_in_ten(habit, habit->forms[i].good) && !has_answer(forms, &habit->forms[i])) {
+        /* reach.c looks after the form that is as written, for which a read-back may answer. */
+        if (is_nine_in_ten(habit, habit->forms[i].good) && !has_answer(forms, &habit->forms[i]) &&
+            !measure_forms_is_as_written(m, request, habit->forms[i].outline)) {
             return false;
         }
     }
