@@ -88,9 +88,12 @@ static void measure_page(struct measure_state *m)
     measure_timeline_fill(m);
 }
 
+/* What is posted behind a read, such as an audit, does not tell whose answer the caller got. */
 static void find_servers(struct measure_state *m)
 {
+    const struct traffic *traffic = &m->scenario->traffic;
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
+    bool *was_read = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
     m->servers = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     for (size_t i = 0; i < m->request_ids; i++) {
@@ -99,8 +102,13 @@ static void find_servers(struct measure_state *m)
         m->servers[i] = m->scenario->node_count == 1 ? 0 : served;
     }
     for (size_t i = 0; i < arrived->count; i++) {
-        if (arrived->events[i]->arrived.request < m->request_ids) {
-            m->servers[arrived->events[i]->arrived.request] = arrived->events[i]->node;
+        const struct event *event = arrived->events[i];
+        const uint32_t request = event->arrived.request;
+        if (request < m->request_ids && (event->arrived.is_get || !was_read[request])) {
+            const uint16_t mix = m->replies[request].mix;
+            m->servers[request] = event->node;
+            was_read[request] = event->arrived.is_get && mix < traffic->request_count &&
+                                traffic->requests[mix].method == METHOD_GET;
         }
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {

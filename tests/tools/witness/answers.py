@@ -146,9 +146,12 @@ def cuts(run: Run, effects: list[Effect]) -> list[tuple[int, int, int]]:
 
 
 def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
-    """Where each request came to last, as far as anybody knows."""
+    """Where each request came to last, as far as anybody knows: a GET as a GET."""
     places = {r.number: 0 if len(run.nodes) == 1 else r.node for r in requests}
     places.update({event["request"]: run.node(event) for event in run.events["arrived"]})
+    reads = {r.number for r in requests if run.scenario["requests"][r.mix]["method"] == "GET"}
+    places.update({event["request"]: run.node(event) for event in run.events["arrived"]
+                   if event.get("get") and event["request"] in reads})
     return places
 
 
