@@ -25,4 +25,4 @@ services:
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 20/s, requests: [{path: /}]}
 faults: [{at: 0s, loss: primary, ratio: 0.1%}]
-expect: {switchover: < 1s, failed_requests: 0}
+expect: {switchover: < 1s, worst_latency: < 250ms, failed_requests: 0}
