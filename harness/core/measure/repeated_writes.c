@@ -137,22 +137,27 @@ static struct event_list collect_deliveries(const struct measure_state *m)
     return all;
 }
 
-/* Did the request come twice in one form, and was not turned away? Where a node has taken it as it
-   is written, the other forms are side questions, which a second try may well repeat. */
+/* Did the request come twice in one form, and was not turned away? A second try may repeat its side
+   questions, once for each time that a node turned it away as it is written before one took it. */
 static bool has_copy(const struct measure_state *m, const bool *is_sequel, uint32_t request,
                      const struct asked_forms *forms)
 {
     bool is_write = method_is_write(m->scenario->traffic.requests[m->replies[request].mix].method);
-    bool is_another_doubled = false;
+    unsigned tries = 1;
+    unsigned most = 0;
 
     for (const struct asked_form *form = forms->first; form != nullptr; form = form->next) {
         if (form->not_turned_away > 0 && measure_forms_is_as_written(m, request, form->outline)) {
-            return form->not_turned_away > 1;
+            if (form->not_turned_away > 1) {
+                return true;
+            }
+            tries = form->arrivals;
+        } else if (!(is_write && form->is_get) && !is_sequel[form->outline] &&
+                   form->not_turned_away > most) {
+            most = form->not_turned_away;
         }
-        is_another_doubled |=
-            form->not_turned_away > 1 && !(is_write && form->is_get) && !is_sequel[form->outline];
     }
-    return is_another_doubled;
+    return most > tries;
 }
 
 /* By request: did it come again, in whatever form? At the same node that counts unless it was usual

@@ -40,6 +40,7 @@ static void note_arrival(const struct measure_state *m, struct asked_form *form,
     if (form == nullptr) {
         return;
     }
+    form->arrivals++;
     if (arrival->kind == EVENT_ARRIVED) {
         form->open = arrival;
         form->is_get = arrival->arrived.is_get;

@@ -11,6 +11,7 @@ struct asked_form {
     struct asked_form *next;
     const struct event *open; /* the last of them, until it is answered */
     uint16_t outline;
+    uint16_t arrivals;
     uint16_t not_turned_away;
     bool is_get;
     bool was_good;
