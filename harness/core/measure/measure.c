@@ -88,34 +88,6 @@ static void measure_page(struct measure_state *m)
     measure_timeline_fill(m);
 }
 
-/* What is posted behind a read, such as an audit, does not tell whose answer the caller got. */
-static void find_servers(struct measure_state *m)
-{
-    const struct traffic *traffic = &m->scenario->traffic;
-    const struct event_list *arrived = &m->events[EVENT_ARRIVED];
-    bool *was_read = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-
-    m->servers = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
-    for (size_t i = 0; i < m->request_ids; i++) {
-        uint32_t record = m->record_of[i];
-        uint16_t served = record == RECORD_NONE ? NODE_NONE : m->ret->requests[record].node;
-        m->servers[i] = m->scenario->node_count == 1 ? 0 : served;
-    }
-    for (size_t i = 0; i < arrived->count; i++) {
-        const struct event *event = arrived->events[i];
-        const uint32_t request = event->arrived.request;
-        if (request < m->request_ids && (event->arrived.is_get || !was_read[request])) {
-            const uint16_t mix = m->replies[request].mix;
-            m->servers[request] = event->node;
-            was_read[request] = event->arrived.is_get && mix < traffic->request_count &&
-                                traffic->requests[mix].method == METHOD_GET;
-        }
-    }
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        m->ret->requests[i].place = m->servers[m->ret->requests[i].request];
-    }
-}
-
 static bool are_feeders_known(const struct measure_state *m)
 {
     const struct event_list *events = &m->events[EVENT_STREAM_EVENT];
@@ -130,7 +102,7 @@ static bool are_feeders_known(const struct measure_state *m)
 void measure_up_to_figures(struct measure_state *m)
 {
     read_journal(m);
-    find_servers(m);
+    measure_servers_find(m);
     m->ret->are_feeders_known = are_feeders_known(m);
     measure_answers_judge(m);
     measure_streams_read(m);

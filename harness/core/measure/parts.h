@@ -201,7 +201,8 @@ struct measure_state {
 
     struct reply *replies; /* by request id */
     uint32_t *record_of;   /* by request id */
-    uint16_t *servers;     /* by request id: the node that it came to last, or NODE_NONE */
+    uint16_t *servers;     /* by request id: whose answer it is taken to have got, or NODE_NONE */
+    const struct visit **visits; /* by request id: its last event `arrived`, for servers.c */
     size_t request_ids;
     const char **sent_paths;     /* by entry of the mix: with the prefix of `direct` */
     uint16_t *compared_statuses; /* by entry of the mix, where several are right */
@@ -322,6 +323,13 @@ void measure_requests_classify(struct measure_state *m);
 /* How many requests that were due in [from, to) show whether callers were quiet? Those that were
    unavoidable or cancelled do not. */
 size_t measure_requests_countable(const struct measure_state *m, nanos from, nanos to);
+
+/* ---- servers.c ---- */
+
+void measure_servers_find(struct measure_state *m);
+bool measure_servers_saw_several_forms(const struct measure_state *m, uint32_t request);
+/* May the answer to that request, or a part of it, have come from this node? */
+bool measure_servers_include(const struct measure_state *m, uint32_t request, uint16_t node);
 
 /* ---- arrivals.c ---- */
 

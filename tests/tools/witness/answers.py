@@ -155,6 +155,23 @@ def last_places(run: Run, requests: list[Request]) -> dict[int, int]:
     return places
 
 
+def asked_in_several_forms(run: Run) -> dict[int, set[int]]:
+    """By request of a gateway that asks in several forms: the nodes, any of which may have answered."""
+    outlines, nodes = defaultdict(set), defaultdict(set)
+    for event in run.events["arrived"]:
+        outlines[event["request"]].add(event.get("form", 0) & 0xffff)
+        nodes[event["request"]].add(run.node(event))
+    return {number: nodes[number] for number in nodes if len(outlines[number] - {0}) > 1}
+
+
+def telling_heads(run: Run) -> list[Event]:
+    """The last head of each request, and all of one that was asked in several forms, if they say 200."""
+    several = asked_in_several_forms(run)
+    heads = {(event["request"], event["seq"] if event["request"] in several else 0): event
+             for event in run.events["replied"]}
+    return [head for head in heads.values() if head["status"] == 200]
+
+
 def usual_answers(run: Run, requests: list[Request]) -> tuple[list[Request], dict[int, list[Request]]]:
     """The successes that tell their length, and by entry those before the first fault."""
     first_fault = first_fault_of(run)
@@ -182,15 +199,12 @@ def seen_whole(run: Run, requests: list[Request]) -> set[int]:
 
 
 def left_without_length(run: Run) -> set[int]:
-    heads = {event["request"]: event for event in run.events["replied"]}
-    return {number for number, head in heads.items() if "open_ended" in head and head["status"] == 200}
+    return {head["request"] for head in telling_heads(run) if "open_ended" in head}
 
 
 def left_unsized(run: Run) -> set[int]:
     """Answers in which a program or a service may overlook that the last chunk is missing."""
-    heads = {event["request"]: event for event in run.events["replied"]}
-    return {number for number, head in heads.items()
-            if head["status"] == 200 and ("may_go_on" in head or not head.get("length"))}
+    return {head["request"] for head in telling_heads(run) if "may_go_on" in head or not head.get("length")}
 
 
 def like_parts(run: Run, requests: list[Request]) -> set[int]:
@@ -235,8 +249,8 @@ def copies_of(run: Run, requests: list[Request], part: Request) -> list[Request]
             and r.facts.get("length") == part.facts.get("length") is not None]
 
 
-def ended_in_silence(request: Request, place: int, effects: list[Effect]) -> bool:
-    return any(e.fault and e.fault.acts_as in SILENCES and e.fault.disables() and e.node == place
+def ended_in_silence(request: Request, sources: set[int], effects: list[Effect]) -> bool:
+    return any(e.fault and e.fault.acts_as in SILENCES and e.fault.disables() and e.node in sources
                and e.start + 100_000_000 <= request.ended < e.end for e in effects)
 
 
@@ -245,12 +259,12 @@ def start_of(run: Run, request: Request, attempts: dict[int, Attempt]) -> int:
     return attempts[request.answer].start if is_known else request.started
 
 
-def closed_by_service(run: Run, unsized: list[Request], places: dict[int, int], attempts: dict[int, Attempt],
-                      effects: list[Effect]) -> list[Request]:
+def closed_by_service(run: Run, unsized: list[Request], sources: dict[int, set[int]],
+                      attempts: dict[int, Attempt], effects: list[Effect]) -> list[Request]:
     """Three or more that outlived their node: one may have left it just in time."""
     deaths = cuts(run, [e for e in effects if e.fault and e.fault.acts_as == "kill"])
-    found = [r for r in unsized if ended_in_silence(r, places[r.number], effects)
-             or any(node == places[r.number] and since <= r.ended and until >= start_of(run, r, attempts)
+    found = [r for r in unsized if ended_in_silence(r, sources[r.number], effects)
+             or any(node in sources[r.number] and since <= r.ended and until >= start_of(run, r, attempts)
                     for node, since, until in deaths)]
     return found if len(found) >= 3 else []
 
@@ -271,6 +285,7 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
     if not open_ended and not unsized:
         return
     cut_off, ending, places = cuts(run, effects), endings(run, effects), last_places(run, requests)
+    sources = {number: {place} for number, place in places.items()} | asked_in_several_forms(run)
     doubtful: dict[int, str] = {}
     ended = seen_whole(run, requests) - short
     for request in open_ended:
@@ -286,14 +301,15 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
         may_be = {node for node, since, until in ending if since <= request.ended and until >= start}
         operated = (request.number in short and is_in_operation(run, start, request.ended)
                     and (request.facts.get("open_ended") or request.number in left_open))
-        given_up = request.number in parts and ended_in_silence(request, place, effects)
+        given_up = request.number in parts and ended_in_silence(request, sources[request.number], effects)
         if place in hit or through or operated or given_up:
             doubtful[request.number] = UNJUDGED if request.number in parts else FAILED
         elif request.number in ended or request.number in parts - left_open:
             continue
-        elif place in may_be or (place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
+        elif sources[request.number] & (hit | may_be) or (
+                place == NOBODY and any(node < len(run.nodes) for node in hit | may_be)):
             doubtful[request.number] = UNJUDGED
-    closed = closed_by_service(run, [r for r in requests if r.number in unsized], places, attempts, effects)
+    closed = closed_by_service(run, [r for r in requests if r.number in unsized], sources, attempts, effects)
     doubtful.update({request.number: UNJUDGED for request in closed})
     open_ended += closed
     for part in [r for r in open_ended if r.number in doubtful and r.number in left_open]:

@@ -181,12 +181,31 @@ static nanos latest(const nanos *until, size_t from, size_t to)
     return found;
 }
 
+/* The same of the nodes that may have served it. */
+static nanos latest_of_servers(const struct measure_state *m, const nanos *until, uint32_t request)
+{
+    const uint16_t server = m->servers[request];
+    nanos found = INT64_MIN;
+
+    if (server == NODE_NONE) {
+        return latest(until, 0, m->scenario->node_count);
+    }
+    if (!measure_servers_saw_several_forms(m, request)) {
+        return until[server];
+    }
+    for (uint16_t node = 0; node < m->scenario->process_count; node++) {
+        found = measure_servers_include(m, request, node) ? nanos_max(found, until[node]) : found;
+    }
+    return found;
+}
+
 /* The answers to a client with one URL come through the services. */
 enum service measure_breaks_judge(struct breaks *breaks, const struct event *end, bool is_short)
 {
     const struct measure_state *m = breaks->m;
     size_t nodes = m->scenario->node_count;
-    uint16_t server = m->servers[end->request_end.request];
+    uint32_t request = end->request_end.request;
+    uint16_t server = m->servers[request];
     nanos start = start_of(m, end);
 
     for (; breaks->next < breaks->cuts.count && breaks->cuts.items[breaks->next].from <= end->at;
@@ -196,8 +215,7 @@ enum service measure_breaks_judge(struct breaks *breaks, const struct event *end
             nanos_max(breaks->until[cut->kind][cut->node], cut->to);
     }
     /* The silence of a service cuts nothing: its node may leave a part out on purpose. */
-    nanos unsure = server == NODE_NONE ? latest(breaks->until[CUT_MAY_BE], 0, nodes)
-                                       : breaks->until[CUT_MAY_BE][server];
+    nanos unsure = latest_of_servers(m, breaks->until[CUT_MAY_BE], request);
     for (size_t kind = 0; kind < CUT_KINDS; kind++) {
         const nanos *until = breaks->until[kind];
         if (kind == CUT_MAY_BE || (kind == CUT_SILENCE && !is_short)) {
@@ -208,7 +226,7 @@ enum service measure_breaks_judge(struct breaks *breaks, const struct event *end
              latest(until, nodes, m->scenario->process_count) >= start)) {
             return SERVICE_FAILED;
         }
-        unsure = server == NODE_NONE ? nanos_max(unsure, latest(until, 0, nodes)) : unsure;
+        unsure = nanos_max(unsure, latest_of_servers(m, until, request));
     }
     return unsure >= start ? SERVICE_UNJUDGED : SERVICE_RIGHT;
 }
@@ -219,7 +237,8 @@ bool measure_breaks_has_outlived_node(const struct breaks *breaks, const struct 
 
     for (size_t i = 0; i < breaks->cuts.count && breaks->cuts.items[i].from <= end->at; i++) {
         const struct cut *cut = &breaks->cuts.items[i];
-        if (cut->is_death && cut->node == breaks->m->servers[end->request_end.request] &&
+        if (cut->is_death &&
+            measure_servers_include(breaks->m, end->request_end.request, cut->node) &&
             cut->to >= start) {
             return true;
         }
@@ -248,7 +267,7 @@ bool measure_breaks_ended_in_silence(const struct breaks *breaks, const struct e
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
         if (effect->unable && effect->fault != FAULT_NONE &&
-            effect->node == m->servers[end->request_end.request] &&
+            measure_servers_include(m, end->request_end.request, effect->node) &&
             is_silence(m, measure_effect_fault(m, effect)) &&
             effect->from + TOLD_WITHIN_NS <= end->at && end->at < effect->to) {
             return true;

@@ -10,9 +10,10 @@
 #include "core/stats.h"
 
 /* Under TLS a changed byte ends the connection, and reaches no caller. */
-static bool was_exposed(const struct measure_state *m, const struct request_record *record,
-                        uint16_t server)
+static bool was_exposed(const struct measure_state *m, const struct request_record *record)
 {
+    const bool is_unknown = m->servers[record->request] == NODE_NONE;
+
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         if (m->scenario->faults[fault->fault].kind != FAULT_CORRUPT || fault->hits == 0 ||
@@ -21,7 +22,8 @@ static bool was_exposed(const struct measure_state *m, const struct request_reco
         }
         for (size_t k = 0; k < fault->target_count; k++) {
             uint16_t node = fault->targets[k];
-            if ((server == NODE_NONE || server == node) && !m->scenario->nodes[node].url.is_tls) {
+            if ((is_unknown || measure_servers_include(m, record->request, node)) &&
+                !m->scenario->nodes[node].url.is_tls) {
                 return true;
             }
         }
@@ -68,8 +70,7 @@ void measure_answers_count_unproven(struct measure_state *m)
     }
     for (uint32_t request = 0; request < m->request_ids; request++) {
         uint32_t record = m->record_of[request];
-        is_exposed[request] =
-            record != RECORD_NONE && was_exposed(m, &m->ret->requests[record], m->servers[request]);
+        is_exposed[request] = record != RECORD_NONE && was_exposed(m, &m->ret->requests[record]);
         bool is_witness = m->replies[request].ended < first ||
                           (!is_exposed[request] && scenario_client_is_seen(&m->scenario->client));
         if (is_witness && m->replies[request].has_body_hash) {

@@ -90,8 +90,11 @@ static struct length_signs *read_heads(const struct measure_state *m)
             signs->most_announced =
                 signs->announced > signs->most_announced ? signs->announced : signs->most_announced;
             signs->was_seen = true;
-            signs->left_open = body->is_open_ended && event->arrived.status == 200;
-            signs->left_unsized =
+            if (!measure_servers_saw_several_forms(m, event->arrived.request)) {
+                signs->left_open = signs->left_unsized = false; /* That was an earlier try. */
+            }
+            signs->left_open |= body->is_open_ended && event->arrived.status == 200;
+            signs->left_unsized |=
                 (body->may_go_on || body->length == 0) && event->arrived.status == 200;
         }
     }

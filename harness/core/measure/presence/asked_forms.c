@@ -1,3 +1,4 @@
+/* Follows each form of a request to its own answer, so that one cannot vouch for another. */
 #include "core/measure/presence/asked_forms.h"
 
 #include "base/request_form.h"
