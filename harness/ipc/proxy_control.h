@@ -9,7 +9,7 @@
 
 #include <stdint.h>
 
-#define PROXY_CONTROL_VERSION 6
+#define PROXY_CONTROL_VERSION 7
 #define PROXY_CONTROL_FD      3 /* in the proxy: its end of the pair */
 
 /* What a relay can do to a connection. Each has the name of the scenario's fault that orders it
@@ -91,6 +91,7 @@ enum proxy_report_kind {
     PROXY_PASSED,    /* the bytes that follow went to `node`, or began its answer with `status` */
     PROXY_REFUSED,   /* `node` refused a connection that its relay had accepted */
     PROXY_ABANDONED, /* a caller hung up before all of the answer to `request` had passed */
+    PROXY_HUNG_UP,   /* the client ended the connection of `passage`, whenever */
 };
 
 /* Where bytes passed. */
@@ -98,6 +99,7 @@ struct proxy_passage {
     uint32_t connection; /* counts those of its relay */
     uint32_t slot;       /* a small number that no other open connection has */
     uint32_t offset;     /* so many bytes had gone to the node before */
+    uint32_t answered;   /* and so many had come from it since the last of these; its end is one */
 };
 
 struct proxy_report {

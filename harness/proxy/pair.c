@@ -232,7 +232,7 @@ static void end_ready(struct relay_pair *pair, struct end *end, struct flow *rea
 }
 
 /* Whatever a caller is told after its client has hung up, it is not the answer that waits here. */
-static void notice_abandonment(struct relay_pair *pair)
+static void notice_hang_up(struct relay_pair *pair)
 {
     char byte;
     int unread = 0;
@@ -242,6 +242,12 @@ static void notice_abandonment(struct relay_pair *pair)
         return;
     }
     pair->in.from_broken |= got < 0; /* The kernel tells of a reset only once. */
+    if (!pair->tapped.has_request) { /* The harness knows whether that was only a head. */
+        pair->tapped.next.answered += pair->out.done;
+        tap_tell(&pair->tapped, PROXY_HUNG_UP);
+        pair->tapped.next.answered = 0;
+        return;
+    }
     pair->tapped.has_request = false;
     if (!pair->tapped.has_answer_begun || pair->out.queue.first != nullptr ||
         (ioctl(pair->node.watch.fd, FIONREAD, &unread) == 0 && unread > 0)) {
@@ -253,8 +259,9 @@ static void client_ready(struct loop_watch *watch, unsigned events)
 {
     struct relay_pair *pair = PAIR_OF(watch, client.watch);
 
-    if (pair->tapped.has_request) {
-        notice_abandonment(pair);
+    if (pair->tapped.has_request ||
+        (pair->tapped.tells == PROXY_TELLS_PASSED && pair->tapped.next.answered > 0)) {
+        notice_hang_up(pair);
     }
     end_ready(pair, &pair->client, &pair->in, &pair->out, events);
 }

@@ -38,6 +38,9 @@ void tap_copy(struct tapped_connection *connection, enum proxy_direction directi
     if ((connection->tells & PROXY_TELLS_ABANDONED) != 0) {
         follow_request(connection, direction, bytes, size);
     }
+    const struct proxy_passage passage = connection->next;
+    connection->next.offset += direction == PROXY_IN ? (uint32_t)size : 0;
+    connection->next.answered = direction == PROXY_IN ? 0 : passage.answered + (uint32_t)size;
     if ((connection->tells & PROXY_TELLS_PASSED) == 0 || (direction == PROXY_OUT && status == 0)) {
         return;
     }
@@ -46,9 +49,8 @@ void tap_copy(struct tapped_connection *connection, enum proxy_direction directi
                                            .at = loop_clock(),
                                            .node = connection->node,
                                            .status = status,
-                                           .passage = connection->next};
+                                           .passage = passage};
     memcpy(packet->bytes, bytes, copied);
-    connection->next.offset += direction == PROXY_IN ? (uint32_t)size : 0;
     queue_push(&connection->tap->unsent, 0, packet, sizeof packet->report + copied);
 }
 
@@ -58,6 +60,7 @@ void tap_tell(const struct tapped_connection *connection, enum proxy_report_kind
                                         .kind = kind,
                                         .at = loop_clock(),
                                         .node = connection->node,
+                                        .passage = connection->next,
                                         .run = connection->run,
                                         .request = connection->request};
 

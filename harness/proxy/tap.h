@@ -34,7 +34,7 @@ struct tapped_connection {
 void tap_copy(struct tapped_connection *connection, enum proxy_direction direction,
               const void *bytes, size_t size);
 
-/* kind: REFUSED or ABANDONED. */
+/* kind: REFUSED, ABANDONED or HUNG_UP. */
 void tap_tell(const struct tapped_connection *connection, enum proxy_report_kind kind);
 
 /* Sends what the harness has room for. */

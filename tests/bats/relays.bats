@@ -8,7 +8,7 @@ source "$BATS_TEST_DIRNAME/helpers.bash"
 setup() {
     begin_test
     [ "$(id -u)" -ne 0 ] || under=(setpriv --bounding-set -net_raw --inh-caps -net_raw)
-    ln -s "$root"/tests/situations/{server,balancer} .
+    ln -s "$root"/tests/situations/{server,balancer,scripted} .
 }
 
 # play FOLDER NAME STATUS [OPTION...]: the situation, on free ports, ends with that status.
@@ -43,6 +43,10 @@ is_doubted() { # is_doubted NAME WORDS
 @test "relays: a request that was changed is seen, and an answer that was made up beside a stub" {
     is_doubted direct-retry-with-another-query "otherwise than before"
     is_doubted direct-old-answers-beside-a-stub "no request reached"
+}
+
+@test "relays: a client is seen to hang up on an answer of which it has only the head" {
+    is_doubted old-copy-for-a-frozen-primary-and-a-standby-that-stalls "no request reached"
 }
 
 @test "relays: a run in which one has reset a caller for a closed port is made again without them" {

@@ -424,7 +424,8 @@ struct measurement {
     struct answer_change suspected_change; /* the largest that chance can explain, or of count 0 */
     uint64_t cut_answers; /* looked like successes, and have failed as they were cut off */
     uint64_t
-        spliced_answers; /* successes that seem to be a part of one answer and all of another */
+        spliced_answers;     /* successes that seem to be a part of one answer and all of another */
+    bool has_overdue_copies; /* a cache gave successes that were older than it used to keep them */
     uint64_t crossed_answers;    /* successes with the body that a node gave to another entry */
     uint64_t unclosed_answers;   /* likewise, as their JSON breaks off */
     uint64_t unhashed;           /* successes since the first fault that newly lack a hash */

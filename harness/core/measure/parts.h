@@ -108,6 +108,7 @@ struct reply {
     uint16_t client;
     uint8_t service; /* enum service */
     bool has_body_hash;
+    bool may_be_damaged; /* `corrupt` was at work, and nobody had got that body before */
 };
 
 /* One number that stands for a body together with an entry of the mix. */

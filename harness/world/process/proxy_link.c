@@ -106,6 +106,7 @@ static void reported(struct proxy_link *link, size_t length)
         return;
     case PROXY_REFUSED:
     case PROXY_ABANDONED:
+    case PROXY_HUNG_UP:
     case PROXY_PASSED:
         tell(link, (struct proxy_event){.at = report->at,
                                         .kind = PROXY_EVENT_TAPPED,

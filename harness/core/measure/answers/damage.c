@@ -80,9 +80,10 @@ void measure_answers_count_unproven(struct measure_state *m)
     stats_sort(whole, count);
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        const struct reply *reply = &m->replies[record->request];
+        struct reply *reply = &m->replies[record->request];
         bool is_whole =
             reply->has_body_hash && stats_contains(whole, count, (int64_t)reply->body_hash);
-        m->ret->unproven_bodies += record->success && is_exposed[record->request] && !is_whole;
+        reply->may_be_damaged = is_exposed[record->request] && !is_whole;
+        m->ret->unproven_bodies += record->success && reply->may_be_damaged;
     }
 }

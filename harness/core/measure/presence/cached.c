@@ -89,9 +89,7 @@ static bool may_share_key(const struct traffic_request *entries, const size_t *k
     return true;
 }
 
-/* By entry: the first one with its path, which is all that most caches mind, or the first that also
-   asks alike. A HEAD fills the cache for a GET. */
-static const size_t *find_keys(const struct measure_state *m, bool by_path_alone)
+const size_t *measure_presence_find_cache_keys(const struct measure_state *m, bool by_path_alone)
 {
     const struct traffic_request *entries = m->scenario->traffic.requests;
     size_t *keys = ARENA_ARRAY(m->scratch, size_t, m->scenario->traffic.request_count + 1);
@@ -113,7 +111,7 @@ static void mark_refreshed(const struct measure_state *m, const struct event_lis
     size_t mixes = m->scenario->traffic.request_count;
     nanos *stored = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
     nanos *asked = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
-    const size_t *keys = find_keys(m, true);
+    const size_t *keys = measure_presence_find_cache_keys(m, true);
     size_t next = 0;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -167,7 +165,7 @@ const bool *measure_presence_find_repeated(const struct measure_state *m, const 
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
 {
     const size_t any_path = SIZE_MAX;
-    const size_t *keys = find_keys(m, false);
+    const size_t *keys = measure_presence_find_cache_keys(m, false);
     int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * m->ret->request_count + 1);
     bool *is_usual = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
     size_t count = 0;

@@ -323,6 +323,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
     mark_suspects(m, &traces, measure_presence_mark_swallowed(m, reached), SCOPE_ALL);
     mark_steady_excuses(m, reached);
+    measure_presence_mark_overdue(m, reached);
     measure_presence_mark_outnumbered(m); /* The numbers may all be those of side questions. */
     measure_presence_mark_bypassed(m, reached);
     m->ret->crossed_answers = measure_presence_count_crossed(m, reached);

@@ -5,6 +5,8 @@
      unread.c    where they cannot be, if only bytes are seen
      feeders.c   where its streams may be, if there are no requests
      reach.c     whether they arrive at all
+     tries.c     what became of each try
+     overdue.c   whether a cache has kept its copy for longer than it used to
      made_up.c   which successes no node can have given
      swallowed.c which writes none has taken
      disguised.c which 4xx
@@ -115,11 +117,8 @@ const bool *measure_presence_find_watched(const struct measure_state *m);
    With minds_answers a node does not count that gave no answer in time, or an error, or whose
    answer a fault was still holding back. */
 const bool *measure_presence_find_reached(const struct measure_state *m, bool minds_answers);
-/* withheld.c: can the answer to that arrival not have come through in time? And the requests whose
-   every attempt was given up have not `reached` a node. */
+/* withheld.c: can the answer to that arrival not have come through in time? */
 bool measure_presence_was_withheld(const struct measure_state *m, const struct event *arrival);
-void measure_presence_drop_abandoned(const struct measure_state *m, struct event_list arrivals,
-                                     bool *reached);
 /* side_questions.c: the arrivals of requests themselves, and not of what came under their numbers.
  */
 struct event_list measure_presence_without_side_questions(const struct measure_state *m);
@@ -146,6 +145,10 @@ const bool *measure_presence_find_errorless(const struct measure_state *m, const
 /* Returns `reached`, and with them the successes of the past that reached no node, if each of these
    came after a long wait: they covered a hiccup, and do not show that there is a cache. */
 const bool *measure_presence_without_hiccups(const struct measure_state *m, const bool *reached);
+/* By entry: the first one with its path, which is all that most caches mind, or the first that also
+   asks alike. A HEAD fills the cache for a GET. */
+const size_t *measure_presence_find_cache_keys(const struct measure_state *m, bool by_path_alone);
+void measure_presence_mark_overdue(struct measure_state *m, const bool *reached);
 /* By request: may its body be one that a node has given, to whomever? */
 const bool *measure_presence_find_repeated(const struct measure_state *m, const bool *reached);
 /* How many callers got, since the first fault, a body that nodes gave only for another path or

@@ -8,6 +8,7 @@
  */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/presence/tries.h"
 #include "core/measure/shutdown.h"
 
 /* Stubs keep logs. What reaches a program is read off its packets, which takes rights that not
@@ -128,23 +129,51 @@ static bool may_be_passed_on(const struct measure_state *m, const struct event *
            (record != RECORD_NONE && m->ret->requests[record].status == status);
 }
 
+/* Can the caller have been served by this arrival? Without `tries` its answer is not minded. */
+static bool may_have_served(const struct measure_state *m, const struct tries *tries,
+                            const struct event *arrival, const nanos *ends)
+{
+    const uint32_t request = measure_arrived_request(arrival);
+
+    return arrival->at <= ends[request] &&
+           !was_in_vain(m, arrival->node, arrival->at, ends[request]) &&
+           (tries == nullptr || !(measure_presence_was_withheld(m, arrival) ||
+                                  measure_tries_were_abandoned(tries, request, arrival->node) ||
+                                  measure_tries_is_spurned_error(tries, arrival)));
+}
+
 static void mark_arrivals(const struct measure_state *m, const struct event_list *list,
-                          enum event_kind kind, const nanos *ends, bool minds_answers, bool *ret)
+                          enum event_kind kind, const nanos *ends, const struct tries *tries,
+                          bool *ret)
 {
     for (size_t i = 0; i < list->count; i++) {
-        const struct event *event = list->events[i];
-        uint32_t request = measure_arrived_request(event);
-        if (event->kind == kind && event->at <= ends[request] &&
-            !was_in_vain(m, event->node, event->at, ends[request]) &&
-            !(minds_answers && measure_presence_was_withheld(m, event))) {
-            ret[request] = true;
+        if (list->events[i]->kind == kind && may_have_served(m, tries, list->events[i], ends)) {
+            ret[measure_arrived_request(list->events[i])] = true;
         }
     }
 }
 
+/* The good answer has to be that of a node whose answer could get through. */
+static bool may_have_got_through(const struct measure_state *m, const struct tries *tries,
+                                 const struct event *replied, const nanos *ends)
+{
+    const struct event_list *came = measure_tries_of(tries, replied->arrived.request);
+    bool was_there = false;
+
+    for (size_t i = 0; i < came->count; i++) {
+        if (came->events[i]->node == replied->node) {
+            was_there = true;
+            if (may_have_served(m, tries, came->events[i], ends)) {
+                return !measure_tries_was_discarded(tries, replied);
+            }
+        }
+    }
+    return !was_there; /* It is that to a read behind a write. */
+}
+
 /* Where the answers of nodes are seen, it is not enough that a request came to one. */
 static void keep_replied(const struct measure_state *m, const struct event_list *own,
-                         const nanos *ends, bool *reached)
+                         const nanos *ends, const struct tries *tries, bool *reached)
 {
     const struct event_list *list = &m->events[EVENT_REPLIED];
     size_t mixes = m->scenario->traffic.request_count;
@@ -163,7 +192,7 @@ static void keep_replied(const struct measure_state *m, const struct event_list 
             continue;
         }
         was_replied[request] |= event->at <= ends[request] && event->at >= asked[request] &&
-                                !replaced[i] &&
+                                !replaced[i] && may_have_got_through(m, tries, event, ends) &&
                                 may_be_passed_on(m, event, lead_outside[m->replies[request].mix]);
     }
     for (size_t i = 0; list->count > 0 && i < m->request_ids; i++) {
@@ -186,18 +215,19 @@ const bool *measure_presence_find_reached(const struct measure_state *m, bool mi
         ends[m->ret->requests[i].request] = m->ret->requests[i].ended;
     }
     const struct event_list own = measure_presence_without_side_questions(m);
-    mark_arrivals(m, &own, EVENT_ARRIVED, ends, minds_answers, reached);
+    const struct tries *tries = minds_answers ? measure_tries_find(m, own) : nullptr;
+    mark_arrivals(m, &own, EVENT_ARRIVED, ends, tries, reached);
     if (minds_answers) {
         const bool *early = measure_presence_find_early(m);
-        keep_replied(m, &own, ends, reached);
+        keep_replied(m, &own, ends, tries, reached);
         for (size_t i = 0; i < own.count; i++) {
             uint32_t request = measure_arrived_request(own.events[i]);
-            reached[request] |= early[request];
+            reached[request] |= early[request] &&
+                                !measure_tries_were_abandoned(tries, request, own.events[i]->node);
         }
     }
-    mark_arrivals(m, &own, EVENT_EXECUTED, ends, minds_answers, reached);
+    mark_arrivals(m, &own, EVENT_EXECUTED, ends, tries, reached);
     if (minds_answers) {
-        measure_presence_drop_abandoned(m, own, reached);
         measure_presence_drop_half_answered(m, reached);
     }
     return reached;

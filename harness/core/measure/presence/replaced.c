@@ -65,8 +65,9 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
     for (size_t i = 0; i < replies->count; i++) {
         const struct event *replied = replies->events[i];
         uint32_t request = replied->arrived.request;
+        /* What `corrupt` does to bodies has a rule of its own (answers/damage.c). */
         if (is_aside[i] || request >= m->request_ids || ends[request] == nullptr ||
-            m->replies[request].mix >= mixes) {
+            m->replies[request].may_be_damaged || m->replies[request].mix >= mixes) {
             continue;
         }
         uint16_t mix = m->replies[request].mix;
@@ -100,10 +101,6 @@ const bool *measure_presence_find_replaced(const struct measure_state *m)
 {
     bool *replaced = ARENA_ARRAY(m->scratch, bool, m->events[EVENT_REPLIED].count + 1);
 
-    /* What `corrupt` does to bodies has a rule of its own (answers/damage.c). */
-    if (scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
-        return replaced;
-    }
     const struct event *const *ends = find_ends(m);
     const bool *is_aside = measure_presence_find_side_replies(m);
     for (enum sign sign = 0; sign < SIGNS; sign++) {

@@ -4,14 +4,11 @@
      client            ├─ 300 ms ─┤ gives up, and tells an old answer
 
    A fault that holds all answers tells that by its times. Of all else a stub's log
-   tells, or whoever saw the client hang up. */
+   tells, or whoever saw the client hang up (tries.c). */
 #include "core/measure/presence/presence.h"
 
 /* An answer may bear the time of the turn in which it was read, which began a little before. */
 static const nanos stamped_within_ns = 100 * NANOS_PER_MS;
-
-/* A client that hangs up so soon after its request has not waited for any time limit. */
-static const nanos at_once_ns = 100 * NANOS_PER_MS;
 
 /* Did the caller have its answer sooner than a fault let any through from that node? What is held
    back goes out at once when the fault is undone, a little before that is confirmed. */
@@ -56,52 +53,4 @@ bool measure_presence_was_withheld(const struct measure_state *m, const struct e
 {
     return was_too_soon(m, arrival->node, measure_arrived_request(arrival)) ||
            (arrival->kind == EVENT_EXECUTED && was_unsent(m, arrival));
-}
-
-static size_t request_of(const struct measure_state *m, const struct event *event)
-{
-    (void)m;
-    return event->kind == EVENT_EXECUTED ? event->executed.request : event->arrived.request;
-}
-
-static size_t count_at(const struct event_list *list, uint16_t node)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < list->count; i++) {
-        count += list->events[i]->node == node;
-    }
-    return count;
-}
-
-/* A client may end its half of a connection behind each request, and still wait for the answer. */
-static bool has_only_ended_its_half(const struct measure_state *m, size_t request,
-                                    const struct event_list *came, const struct event_list *left)
-{
-    return m->replies[request].ended < m->ret->first_fault &&
-           m->replies[request].service == SERVICE_RIGHT &&
-           (came->count == 0 || left->events[0]->at - came->events[0]->at < at_once_ns);
-}
-
-void measure_presence_drop_abandoned(const struct measure_state *m, struct event_list arrivals,
-                                     bool *reached)
-{
-    const struct event_list *all = &m->events[EVENT_ABANDONED];
-
-    if (all->count == 0) {
-        return;
-    }
-    const struct event_list *left = measure_group_events(m, *all, m->request_ids, request_of);
-    const struct event_list *came = measure_group_events(m, arrivals, m->request_ids, request_of);
-    for (size_t request = 0; request < m->request_ids; request++) {
-        bool was_awaited = left[request].count == 0;
-        for (size_t i = 0; !was_awaited && i < came[request].count; i++) {
-            uint16_t node = came[request].events[i]->node;
-            was_awaited = count_at(&came[request], node) > count_at(&left[request], node);
-        }
-        if (!was_awaited && has_only_ended_its_half(m, request, &came[request], &left[request])) {
-            return;
-        }
-        reached[request] &= was_awaited;
-    }
 }

@@ -18,6 +18,9 @@ static const char *other_way(const struct review *review)
 {
     const struct scenario *scenario = review->scenario;
 
+    if (review->measurement->has_overdue_copies) {
+        return " (a cache went without a new answer for longer than it used to)";
+    }
     if (!scenario_client_is_external(&scenario->client) &&
         review->measurement->requests[0].ended >= review->measurement->usual_until) {
         return " (the warm-up does not show that this is usual; a later first fault may)";

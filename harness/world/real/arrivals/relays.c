@@ -92,13 +92,17 @@ const uint16_t *real_tap_relays(struct real *real)
 static void read_passed(struct real *real, const struct proxy_event *passed)
 {
     const struct proxy_report *report = &passed->packet->report;
-    const struct packet_flow flow = {.address = report->passage.connection,
-                                     .port = (uint16_t)report->passage.slot,
-                                     .node = report->node,
-                                     .sequence = report->passage.offset};
+    const struct packet_flow flow = {
+        .address = report->passage.connection,
+        .port = (uint16_t)report->passage.slot,
+        .node = report->node,
+        .sequence = report->status != 0 ? report->passage.answered : report->passage.offset,
+        .acknowledged = report->kind == PROXY_HUNG_UP ? report->passage.answered : 0};
 
     real->were_relays_used = true;
-    if (report->status != 0) {
+    if (report->kind == PROXY_HUNG_UP) {
+        arrivals_read_hangup(real->arrivals, &flow, passed->at);
+    } else if (report->status != 0) {
         arrivals_read_answer(real->arrivals, &flow, passed->packet->bytes, passed->size,
                              passed->at);
     } else {
@@ -122,7 +126,7 @@ void real_read_relayed(struct real *real, const struct proxy_event *tapped)
 {
     const struct proxy_report *report = &tapped->packet->report;
 
-    if (report->kind == PROXY_PASSED) {
+    if (report->kind == PROXY_PASSED || report->kind == PROXY_HUNG_UP) {
         read_passed(real, tapped);
     } else if (report->kind == PROXY_REFUSED) {
         see_refusal(real, report->node, tapped->at);
