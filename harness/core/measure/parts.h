@@ -203,7 +203,7 @@ struct measure_state {
     struct reply *replies; /* by request id */
     uint32_t *record_of;   /* by request id */
     uint16_t *servers;     /* by request id: whose answer it is taken to have got, or NODE_NONE */
-    const struct visit **visits; /* by request id: its last event `arrived`, for servers.c */
+    const struct node_visit **visits; /* by request id: its last event `arrived`, for servers.c */
     size_t request_ids;
     const char **sent_paths;     /* by entry of the mix: with the prefix of `direct` */
     uint16_t *compared_statuses; /* by entry of the mix, where several are right */

@@ -8,9 +8,9 @@
 
 #include "base/request_form.h"
 
-struct visit {
+struct node_visit {
     const struct event *arrived;
-    const struct visit *earlier;
+    const struct node_visit *earlier;
 };
 
 static bool is_read(const struct measure_state *m, uint32_t request)
@@ -24,8 +24,8 @@ static bool is_read(const struct measure_state *m, uint32_t request)
 /* What is posted behind a read, such as an audit, does not tell whose answer the caller got. */
 static uint16_t last_node(const struct measure_state *m, uint32_t request)
 {
-    for (const struct visit *visit = m->visits[request]; visit != nullptr && is_read(m, request);
-         visit = visit->earlier) {
+    for (const struct node_visit *visit = m->visits[request];
+         visit != nullptr && is_read(m, request); visit = visit->earlier) {
         if (visit->arrived->arrived.is_get) {
             return visit->arrived->node;
         }
@@ -36,14 +36,14 @@ static uint16_t last_node(const struct measure_state *m, uint32_t request)
 void measure_servers_find(struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
-    struct visit *visits = ARENA_ARRAY(m->scratch, struct visit, arrived->count + 1);
+    struct node_visit *visits = ARENA_ARRAY(m->scratch, struct node_visit, arrived->count + 1);
 
-    m->visits = ARENA_ARRAY(m->scratch, const struct visit *, m->request_ids + 1);
+    m->visits = ARENA_ARRAY(m->scratch, const struct node_visit *, m->request_ids + 1);
     m->servers = ARENA_ARRAY(m->scratch, uint16_t, m->request_ids + 1);
     for (size_t i = 0; i < arrived->count; i++) {
         const uint32_t request = arrived->events[i]->arrived.request;
         if (request < m->request_ids) {
-            visits[i] = (struct visit){arrived->events[i], m->visits[request]};
+            visits[i] = (struct node_visit){arrived->events[i], m->visits[request]};
             m->visits[request] = &visits[i];
         }
     }
@@ -63,7 +63,8 @@ bool measure_servers_saw_several_forms(const struct measure_state *m, uint32_t r
 {
     uint64_t known = REQUEST_FORM_UNKNOWN;
 
-    for (const struct visit *visit = m->visits[request]; visit != nullptr; visit = visit->earlier) {
+    for (const struct node_visit *visit = m->visits[request]; visit != nullptr;
+         visit = visit->earlier) {
         const uint64_t outline = visit->arrived->arrived.form & REQUEST_FORM_OUTLINE;
         if (outline != REQUEST_FORM_UNKNOWN && known != REQUEST_FORM_UNKNOWN && outline != known) {
             return true;
@@ -78,7 +79,8 @@ bool measure_servers_include(const struct measure_state *m, uint32_t request, ui
     if (node == m->servers[request]) {
         return true;
     }
-    for (const struct visit *visit = m->visits[request]; visit != nullptr; visit = visit->earlier) {
+    for (const struct node_visit *visit = m->visits[request]; visit != nullptr;
+         visit = visit->earlier) {
         if (visit->arrived->node == node) {
             return measure_servers_saw_several_forms(m, request);
         }
