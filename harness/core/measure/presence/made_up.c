@@ -207,8 +207,8 @@ static void mark_suspects(struct measure_state *m, const struct success_traces *
 }
 
 /* An answer that is reset midway fails its caller, or is asked for again. A client may notice only
-   the resets that fall into a head, so a few such callers do not vouch for bodies without a hash.
- */
+   the resets that fall into a head, or those of one path, so such callers vouch for no others.
+   Health checks are reset too, and under a share, or where few succeeded, may explain all hits. */
 static void mark_unnoticed_resets(struct measure_state *m, const struct fault_record *fault)
 {
     const bool *is_aside = measure_presence_find_side_arrivals(m);
@@ -238,13 +238,21 @@ static void mark_unnoticed_resets(struct measure_state *m, const struct fault_re
                             arrival->at < fault->cleared;
         noticed += is_repeated || (was_there[record] && !m->ret->requests[record].success);
     }
-    if (fault->hits < 2 * noticed + RESETS_MIN) {
-        return;
+    size_t successes = 0;
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        was_there[i] &= m->ret->requests[i].success && m->ret->requests[i].due >= fault->effective;
+        successes += was_there[i];
     }
+    const bool are_few_noticed = fault->hits >= 2 * noticed + RESETS_MIN;
+    const bool are_many_unnoticed =
+        m->scenario->faults[fault->fault].parameters.of_ppm >= RATIO_ONE &&
+        successes >= MADE_UP_MIN && fault->hits >= noticed + noticed / 4 + MADE_UP_MIN;
     for (size_t i = 0; i < m->ret->request_count; i++) {
         struct request_record *record = &m->ret->requests[i];
-        record->made_up |= was_there[i] && record->success && record->due >= fault->effective &&
-                           (noticed == 0 || !m->replies[record->request].has_body_hash);
+        record->made_up |=
+            was_there[i] &&
+            (are_many_unnoticed ||
+             (are_few_noticed && (noticed == 0 || !m->replies[record->request].has_body_hash)));
     }
 }
 
