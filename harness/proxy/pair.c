@@ -242,10 +242,10 @@ static void notice_hang_up(struct relay_pair *pair)
         return;
     }
     pair->in.from_broken |= got < 0; /* The kernel tells of a reset only once. */
-    if (!pair->tapped.has_request) { /* The harness knows whether that was only a head. */
+    if (!pair->tapped.has_request) { /* The harness knows whether an answer was still due. */
         pair->tapped.next.answered += pair->out.done;
         tap_tell(&pair->tapped, PROXY_HUNG_UP);
-        pair->tapped.next.answered = 0;
+        pair->tapped.has_hung_up = true;
         return;
     }
     pair->tapped.has_request = false;
@@ -260,7 +260,7 @@ static void client_ready(struct loop_watch *watch, unsigned events)
     struct relay_pair *pair = PAIR_OF(watch, client.watch);
 
     if (pair->tapped.has_request ||
-        (pair->tapped.tells == PROXY_TELLS_PASSED && pair->tapped.next.answered > 0)) {
+        (pair->tapped.tells == PROXY_TELLS_PASSED && !pair->tapped.has_hung_up)) {
         notice_hang_up(pair);
     }
     end_ready(pair, &pair->client, &pair->in, &pair->out, events);

@@ -23,6 +23,7 @@ struct tapped_connection {
     uint16_t node;
     uint16_t tells; /* PROXY_TELLS_... */
     struct proxy_passage next;
+    bool has_hung_up;
     /* The latest request, if it is wanted for PROXY_TELLS_ABANDONED. */
     struct request_id_search search;
     uint32_t run, request;

@@ -139,7 +139,7 @@ static bool may_have_served(const struct measure_state *m, const struct tries *t
            !was_in_vain(m, arrival->node, arrival->at, ends[request]) &&
            (tries == nullptr || !(measure_presence_was_withheld(m, arrival) ||
                                   measure_tries_were_abandoned(tries, request, arrival->node) ||
-                                  measure_tries_is_spurned_error(tries, arrival)));
+                                  measure_tries_was_spurned(tries, arrival)));
 }
 
 static void mark_arrivals(const struct measure_state *m, const struct event_list *list,

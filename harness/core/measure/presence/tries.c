@@ -104,14 +104,35 @@ bool measure_tries_was_discarded(const struct tries *tries, const struct event *
                                         : ended - next->at >= at_once_ns;
 }
 
-bool measure_tries_is_spurned_error(const struct tries *tries, const struct event *arrival)
+static bool is_followed_by_a_try(const struct tries *tries, const struct event *logged)
+{
+    const struct event_list *came = &tries->came[logged->executed.request];
+
+    for (size_t i = 0; i < came->count; i++) {
+        if (came->events[i]->at > logged->at &&
+            ((measure_arrived_form(came->events[i]) ^ logged->executed.form) &
+             REQUEST_FORM_OUTLINE) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A stub does not see its client hang up. But who had the answer would not let the caller wait on.
+ */
+bool measure_tries_was_spurned(const struct tries *tries, const struct event *arrival)
 {
     const uint32_t request = measure_arrived_request(arrival);
-    const uint32_t record = tries->m->record_of[request];
+    const uint32_t index = tries->m->record_of[request];
 
-    return arrival->kind == EVENT_EXECUTED && arrival->executed.status >= 400 &&
-           tries->came[request].count > 1 && record != RECORD_NONE &&
-           tries->m->ret->requests[record].status != arrival->executed.status;
+    if (arrival->kind != EVENT_EXECUTED || tries->came[request].count < 2 || index == RECORD_NONE) {
+        return false;
+    }
+    const struct request_record *record = &tries->m->ret->requests[index];
+
+    return (arrival->executed.status >= 400 && arrival->executed.status != record->status) ||
+           (!tries->is_asking_again_usual && record->ended - at_once_ns >= arrival->executed.end &&
+            is_followed_by_a_try(tries, arrival));
 }
 
 const struct tries *measure_tries_find(const struct measure_state *m, struct event_list own)
@@ -134,6 +155,13 @@ const struct tries *measure_tries_find(const struct measure_state *m, struct eve
         tries->is_asking_again_usual |=
             request < m->request_ids && m->replies[request].ended < m->ret->usual_until &&
             replied->arrived.status < 300 && find_next_try(tries, replied) != nullptr;
+    }
+    for (size_t i = 0; i < own.count && own.events[i]->at < m->ret->usual_until; i++) {
+        const struct event *logged = own.events[i];
+        tries->is_asking_again_usual |=
+            logged->kind == EVENT_EXECUTED && logged->executed.status < 300 &&
+            m->replies[logged->executed.request].ended < m->ret->usual_until &&
+            is_followed_by_a_try(tries, logged);
     }
     return tries;
 }

@@ -14,7 +14,7 @@ const struct event_list *measure_tries_of(const struct tries *tries, uint32_t re
 bool measure_tries_were_abandoned(const struct tries *tries, uint32_t request, uint16_t node);
 /* Did the client ask the same again after this event `replied`, as it could not use the answer? */
 bool measure_tries_was_discarded(const struct tries *tries, const struct event *replied);
-/* Is this arrival an error of a stub that its caller did not get, and one of several tries? */
-bool measure_tries_is_spurned_error(const struct tries *tries, const struct event *arrival);
+/* Is this arrival one of several tries, at a stub whose answer the caller cannot have got? */
+bool measure_tries_was_spurned(const struct tries *tries, const struct event *arrival);
 
 #endif

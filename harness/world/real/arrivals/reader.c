@@ -29,6 +29,8 @@ enum {
 /* A client that wants only the status hangs up sooner after a head than one that waits for the
    body. */
 #define BODY_AWAITED     (100 * NANOS_PER_MS)
+/* One that ends only its half of the connection does so sooner after its request. */
+#define ANSWER_AWAITED   (50 * NANOS_PER_MS)
 
 /* A line that the next packet of the connection goes on with. */
 struct cut_line {
@@ -45,6 +47,7 @@ struct recent_arrival {
 
 /* The request that is still to be answered over a connection. */
 struct open_request {
+    nanos asked_at;
     nanos head_at;
     uint32_t request;
     uint32_t acknowledged; /* when it was sent */
@@ -253,6 +256,7 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
             if (!has_come_before(arrivals, flow, size, has_head, request)) {
                 bool is_get = is_read && has_head;
                 open_request_of(arrivals, &flow)->is_get = is_get;
+                open_request_of(arrivals, &flow)->asked_at = at;
                 arrivals->was_numbered[form & REQUEST_FORM_OUTLINE] = true;
                 tell(arrivals, flow.node, request, form, is_get, at);
             }
@@ -322,9 +326,10 @@ void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_f
 {
     struct open_request *open = open_request_of(arrivals, flow);
     bool has_nothing = arrivals->may_lose_answers && open->acknowledged == flow->acknowledged;
+    bool has_given_up = open->is_open && at - open->asked_at >= ANSWER_AWAITED;
 
     if (arrivals->tells_abandoned && open->is_awaited &&
-        (has_nothing || has_only_head(open, flow, at))) {
+        (has_nothing || has_given_up || has_only_head(open, flow, at))) {
         open->is_awaited = false;
         arrivals->settings.report(
             arrivals->settings.context,
