@@ -27,21 +27,29 @@ void verdict_page_add_once(const struct review *review, enum reason reason, cons
 }
 
 /* Many rules ask for a sign twice or three times, and a browser that starves makes fewer tries.
-   Those of the first tab set the pace for the pages that lie open. */
+   Those of the first tab set the pace for the pages that lie open, which may need several clicks to
+   use up their retries. A third of the tries for which there was room will do. */
 static bool has_starving_cost_tries(const struct review *review)
 {
-    enum { TRIES_MIN = 3, STARVED_PART = 3 };
+    enum { TRIES_MIN = 3, CLICKS_ENOUGH = 6, STARVED_PART = 3, ROOM_PART = 3 };
     const struct measurement *measurement = review->measurement;
-    size_t tries = 0;
+    const nanos span = measurement->traffic_end - measurement->first_fault;
+    int64_t tries = 0;
+    size_t early = 0;
 
     for (size_t i = 0; i < measurement->request_count; i++) {
-        tries += measurement->requests[i].client == 0 &&
-                 measurement->requests[i].due >= measurement->first_fault &&
-                 !measurement->page.repetitions[i].is_early;
+        if (measurement->requests[i].client == 0 &&
+            measurement->requests[i].due >= measurement->first_fault) {
+            early += measurement->page.repetitions[i].is_early;
+            tries += !measurement->page.repetitions[i].is_early;
+        }
     }
-    return tries < TRIES_MIN && measurement->page.starved_since_fault >= starved_min_ns &&
-           STARVED_PART * measurement->page.starved_since_fault >=
-               measurement->traffic_end - measurement->first_fault;
+    const bool lacks_clicks = early > 1 && tries < CLICKS_ENOUGH &&
+                              (tries + 1) * ROOM_PART * review->scenario->client.page.every <= span;
+
+    return (tries < TRIES_MIN || lacks_clicks) &&
+           measurement->page.starved_since_fault >= starved_min_ns &&
+           STARVED_PART * measurement->page.starved_since_fault >= span;
 }
 
 static void doubt_few_tries(const struct review *review)
@@ -51,8 +59,8 @@ static void doubt_few_tries(const struct review *review)
             review, REASON_BROWSER_STARVED,
             arena_printf(
                 review->arena,
-                "the browser could not run for %s since the fault, and got to try the page twice "
-                "at most",
+                "the browser could not run for %s since the fault, and got to try the page only "
+                "a few times",
                 verdict_nanos_text(review->arena, review->measurement->page.starved_since_fault)));
     }
 }

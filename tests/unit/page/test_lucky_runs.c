@@ -115,6 +115,21 @@ TEST(nor_by_growing_with_the_waits)
     assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
 }
 
+TEST(nor_by_leaving_the_page_in_use_too_few_clicks)
+{
+    begin_with_a_kill(NANOS_NEVER);
+    builder.scenario.client.page.every = 300 * MS;
+    for (nanos at = 2100 * MS; at < 7 * S; at += S) {
+        repetition(at, at + 100 * MS, BACKUP_1);
+        visit(at + 200 * MS, BACKUP_1);
+    }
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+    starve(9900 * MS, 2800 * MS);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_INCONCLUSIVE, REASON_BROWSER_STARVED);
+    repetition(9900 * MS, 9950 * MS, BACKUP_1);
+    assert_verdict(METRIC_PAGE_WAIT, S, VERDICT_PASS, REASONS);
+}
+
 TEST(answers_that_get_ever_slower_prove_no_bound)
 {
     begin_with_a_kill(NANOS_NEVER);
