@@ -24,7 +24,7 @@ static enum passage compare(const struct measure_state *m, const struct event *r
     const struct reply *reply = &m->replies[replied->arrived.request];
 
     if (sign == BY_STATUS && replied->at <= end->at && replied->arrived.status / 100 == 2 &&
-        end->request_end.status / 100 == 2) {
+        (end->request_end.status / 100 == 2 || reply->service == SERVICE_RIGHT)) {
         return replied->arrived.status == end->request_end.status ? PASSAGE_SAME : PASSAGE_CHANGED;
     }
     if (replied->at > end->at || replied->arrived.status != end->request_end.status) {
