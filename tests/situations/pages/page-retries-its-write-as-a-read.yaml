@@ -1,0 +1,22 @@
+# The failover of the page forgets method and body, beside a log that is posted soundly.
+# Right: inconclusive.
+name: page-retries-its-write-as-a-read
+duration: 7s
+nodes:
+  - {name: a, port: 8080, stub: &api {routes: [{get: "/x/{id}", body: [1, 2, 3]}, {delete: "/x/{id}", body: [1]},
+                                               {post: "/x/{id}", body: [1]}, {put: "/x/{id}", body: [1]}]}}
+  - {name: b, port: 8081, stub: *api}
+services:
+  - name: web
+    port: 8090
+    command:
+      - ../site
+      - $(port)
+      - |
+        go = async () => {
+            await at(0, '/x/order', {method: 'POST', body: '{"seat": "window"}'}).catch(() => at(1, '/x/order'));
+            await ask('/x/log', {method: 'POST', body: '{}'}); show('Done');
+        };
+client: {page: {click: Go, see: Done, not: role=alert, every: 300ms}}
+faults: [{at: 2s, kill: a}]
+expect: {page_well: 100%}

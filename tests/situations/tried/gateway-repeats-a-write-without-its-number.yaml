@@ -1,0 +1,28 @@
+# The gateway repeats writes that met silence, without their numbers.
+# Right: inconclusive.
+name: gateway-repeats-a-write-without-its-number
+duration: 3s
+nodes:
+  - {name: a, command: [../scripted, $(address), $(port)]}
+  - name: b
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - |
+        pass
+services:
+  - name: gateway
+    port: 8090
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - $(address.a):$(port.a)
+      - $(address.b):$(port.b)
+      - |
+        r.ask(nodes[0]) or setattr(r, 'sent', {}) or r.ask(nodes[1])
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 20/s, requests: [{method: POST, path: /docs, body: {id: $(request)}}]}
+faults: [{at: 1s, for: 1s, pause: a}]
+expect: {failed_requests: 0}
