@@ -18,6 +18,10 @@
 /* The least time between two `called` of a node. */
 #define JOURNAL_CALLS_APART (100 * NANOS_PER_MS)
 
+/* A client that hangs up so soon after its request may have ended only its half of the connection.
+ */
+#define JOURNAL_HALF_CLOSE_WITHIN (50 * NANOS_PER_MS)
+
 enum outcome {
 #define OUTCOME(name, word) OUTCOME_##name,
 #include "core/journal/outcomes.def"

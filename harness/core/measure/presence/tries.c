@@ -9,7 +9,7 @@
 #include "base/request_form.h"
 #include "core/measure/presence/presence.h"
 
-/* A client that hangs up or answers so soon after a request has not waited for any time limit. */
+/* A client that answers its caller so soon has not waited for any time limit. */
 static const nanos at_once_ns = 100 * NANOS_PER_MS;
 
 /* The lists are by request. */
@@ -61,7 +61,8 @@ static bool has_only_ended_its_half(const struct tries *tries, uint32_t request)
     for (size_t i = 0; is_so && i < came->count; i++) {
         is_so = measure_tries_were_abandoned(tries, request, came->events[i]->node);
     }
-    return is_so && (came->count == 0 || left->events[0]->at - came->events[0]->at < at_once_ns);
+    return is_so && (came->count == 0 ||
+                     left->events[0]->at - came->events[0]->at < JOURNAL_HALF_CLOSE_WITHIN);
 }
 
 /* Returns the arrival that repeats the question of that answer after it, or nullptr. */

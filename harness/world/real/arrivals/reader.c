@@ -29,8 +29,6 @@ enum {
 /* A client that wants only the status hangs up sooner after a head than one that waits for the
    body. */
 #define BODY_AWAITED     (100 * NANOS_PER_MS)
-/* One that ends only its half of the connection does so sooner after its request. */
-#define ANSWER_AWAITED   (50 * NANOS_PER_MS)
 
 /* A line that the next packet of the connection goes on with. */
 struct cut_line {
@@ -325,11 +323,12 @@ static bool has_only_head(const struct open_request *open, const struct packet_f
 void arrivals_read_hangup(struct arrival_reader *arrivals, const struct packet_flow *flow, nanos at)
 {
     struct open_request *open = open_request_of(arrivals, flow);
-    bool has_nothing = arrivals->may_lose_answers && open->acknowledged == flow->acknowledged;
-    bool has_given_up = open->is_open && at - open->asked_at >= ANSWER_AWAITED;
+    bool has_nothing = open->acknowledged == flow->acknowledged;
+    bool has_given_up = open->is_open && at - open->asked_at >= JOURNAL_HALF_CLOSE_WITHIN;
 
     if (arrivals->tells_abandoned && open->is_awaited &&
-        (has_nothing || has_given_up || has_only_head(open, flow, at))) {
+        ((has_nothing && (has_given_up || arrivals->may_lose_answers)) ||
+         has_only_head(open, flow, at))) {
         open->is_awaited = false;
         arrivals->settings.report(
             arrivals->settings.context,
