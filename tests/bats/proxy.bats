@@ -552,6 +552,10 @@ with Proxy(tells=TELLS_PASSED) as proxy:
         exactly(client, len(answer))
     report, more = proxy.passed()
     assert (report.status, report.slot, more) == (503, first.slot, answer)
+    # A hang-up tells how much of the answer had come.
+    client.close()
+    report = proxy.report()
+    assert (report.kind, report.slot, report.answered) == (HUNG_UP, first.slot, len(b"no head" + answer))
 PY
 }
 

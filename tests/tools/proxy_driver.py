@@ -24,7 +24,7 @@ from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, o
 from helper_driver import FAILED, MS, S, until  # noqa: F401
 
 RELAY, START, SET, CLEAR = 0, 1, 2, 3
-PASSED, REFUSED, ABANDONED = 3, 4, 5
+PASSED, REFUSED, ABANDONED, HUNG_UP = 3, 4, 5, 6
 TELLS_PASSED, TELLS_ABANDONED = 1, 2
 
 
@@ -85,6 +85,7 @@ class Report(ctypes.Structure):
         ("connection", ctypes.c_uint32),
         ("slot", ctypes.c_uint32),
         ("offset", ctypes.c_uint32),
+        ("answered", ctypes.c_uint32),
         ("run", ctypes.c_uint32),
         ("request", ctypes.c_uint32),
     ]
@@ -169,7 +170,7 @@ class Proxy(Helper):
     """A proxy before one node, or several."""
 
     PROGRAM = program("bascule-proxy")
-    VERSION = 6
+    VERSION = 7
     Order, Subject, Report = order_of(Subject), Subject, Report
 
     def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, tells=0):
