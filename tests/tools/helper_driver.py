@@ -8,6 +8,7 @@ Every wait has a deadline.
 import ctypes
 import fcntl
 import os
+import re
 import signal
 import socket
 import time
@@ -23,6 +24,12 @@ READY, FAILED, ACK = 0, 1, 2
 
 def program(name):
     return os.path.join(os.environ.get("BUILD", os.path.join(ROOT, "build/release")), name)
+
+
+def version_in(header):
+    """Returns the version of the records that a header of harness/ipc describes."""
+    with open(os.path.join(ROOT, "harness/ipc", header), encoding="ascii") as file:
+        return int(re.findall(r"^#define \w+_VERSION +(\d+)", file.read(), re.MULTILINE)[0])
 
 
 def free_port():

@@ -20,7 +20,7 @@ import sys
 import threading
 import time  # noqa: F401
 
-from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, order_of, program
+from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, order_of, program, version_in
 from helper_driver import FAILED, MS, S, until  # noqa: F401
 
 RELAY, START, SET, CLEAR = 0, 1, 2, 3
@@ -170,7 +170,7 @@ class Proxy(Helper):
     """A proxy before one node, or several."""
 
     PROGRAM = program("bascule-proxy")
-    VERSION = 7
+    VERSION = version_in("proxy_control.h")
     Order, Subject, Report = order_of(Subject), Subject, Report
 
     def __init__(self, *node_ports, seed=1, ports=None, start=True, expect_exit=0, tells=0):

@@ -20,14 +20,14 @@ import struct
 import sys
 import time  # noqa: F401
 
-from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, order_of, program
+from helper_driver import PATIENCE_S, QUIET_S, READY, ROOT, Helper, free_port, order_of, program, version_in
 from helper_driver import FAILED, MS, S, until  # noqa: F401
 
 PROGRAM = program("bascule-stub")
 
 NEVER = 2**63 - 1
-VERSION = 3
-LOG_VERSION = 4
+VERSION = version_in("stub_control.h")
+LOG_VERSION = version_in("execution_log.h")
 SETTINGS, SET, CLEAR = 0, 1, 2
 EXECUTED, CUT, HUNG = 1, 2, 8
 METHODS = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]
