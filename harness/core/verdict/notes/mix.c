@@ -115,7 +115,7 @@ static void note_bypassed_entry(struct arena *arena, struct run_result *run)
             &run->notes, arena, REASONS, "mix",
             arena_printf(arena,
                          "no %s %s reached a node%s: something before the nodes answers it, so it "
-                         "was not tried",
+                         "was not tried, or passes it on without its X-Request-Id",
                          http_method_word(entry->method), entry->path,
                          run->measurement.fault_count > 0 ? " since the first fault" : ""));
     }
