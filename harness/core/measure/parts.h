@@ -340,15 +340,42 @@ void measure_arrivals_read(struct measure_state *m);
 bool measure_arrivals_testify(const struct measure_state *m);
 /* Is it known which node served a request? */
 bool measure_arrivals_servers_known(const struct measure_state *m);
-/* The request of an `executed` or `arrived` event. */
+/* The request of an event that tells what came to a node, or what became of it there. */
 static inline uint32_t measure_arrived_request(const struct event *event)
 {
-    return event->kind == EVENT_ARRIVED ? event->arrived.request : event->executed.request;
+    return event->kind == EVENT_EXECUTED ? event->executed.request : event->arrived.request;
 }
 
 static inline uint64_t measure_arrived_form(const struct event *event)
 {
     return event->kind == EVENT_ARRIVED ? event->arrived.form : event->executed.form;
+}
+
+/* What a node said to a request. */
+struct node_answer {
+    nanos at; /* NANOS_NEVER: a stub never sent it whole */
+    uint32_t request;
+    uint16_t status;
+};
+
+/* That of a stub is in its event `executed`, that of a program in an event `replied`. */
+static inline struct node_answer measure_node_answer(const struct event *event)
+{
+    return event->kind == EVENT_EXECUTED
+               ? (struct node_answer){event->executed.end, event->executed.request,
+                                      event->executed.status}
+               : (struct node_answer){event->at, event->arrived.request, event->arrived.status};
+}
+
+/* Returns nullptr if that number, which a node may have been told, is of no request of the mix. */
+static inline const struct traffic_request *measure_entry_of(const struct measure_state *m,
+                                                             uint32_t request)
+{
+    const struct traffic *traffic = &m->scenario->traffic;
+
+    return request < m->request_ids && m->replies[request].mix < traffic->request_count
+               ? &traffic->requests[m->replies[request].mix]
+               : nullptr;
 }
 
 /* ---- answers/ ---- */

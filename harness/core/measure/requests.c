@@ -339,16 +339,14 @@ static void collect_successes(struct measure_state *m)
 static void count_warmup_harmed(struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const struct traffic *traffic = &m->scenario->traffic;
 
     for (size_t i = 0; m->ret->first_fault >= 0 && i < ends->count; i++) {
         const struct event *end = ends->events[i];
         uint32_t request = end->request_end.request;
-        if (end->at >= m->ret->first_fault && request < m->request_ids &&
-            m->record_of[request] == RECORD_NONE &&
-            m->replies[request].mix < traffic->request_count) {
-            bool is_repeated = end->request_end.attempts > 1 &&
-                               !traffic->requests[m->replies[request].mix].idempotent;
+        const struct traffic_request *entry = measure_entry_of(m, request);
+        if (end->at >= m->ret->first_fault && entry != nullptr &&
+            m->record_of[request] == RECORD_NONE) {
+            bool is_repeated = end->request_end.attempts > 1 && !entry->idempotent;
             m->ret->warmup_harmed += is_repeated || m->replies[request].service == SERVICE_FAILED;
         }
     }

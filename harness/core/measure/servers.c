@@ -13,19 +13,14 @@ struct node_visit {
     const struct node_visit *earlier;
 };
 
-static bool is_read(const struct measure_state *m, uint32_t request)
-{
-    const struct traffic *traffic = &m->scenario->traffic;
-    const uint16_t mix = m->replies[request].mix;
-
-    return mix < traffic->request_count && traffic->requests[mix].method == METHOD_GET;
-}
-
 /* What is posted behind a read, such as an audit, does not tell whose answer the caller got. */
 static uint16_t last_node(const struct measure_state *m, uint32_t request)
 {
-    for (const struct node_visit *visit = m->visits[request];
-         visit != nullptr && is_read(m, request); visit = visit->earlier) {
+    const struct traffic_request *entry = measure_entry_of(m, request);
+    const bool is_get = entry != nullptr && entry->method == METHOD_GET;
+
+    for (const struct node_visit *visit = m->visits[request]; is_get && visit != nullptr;
+         visit = visit->earlier) {
         if (visit->arrived->arrived.is_get) {
             return visit->arrived->node;
         }

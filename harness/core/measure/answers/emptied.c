@@ -35,9 +35,7 @@ static bool have_empty_ones_grown(const struct measure_state *m, const bool *is_
     for (size_t i = 0; i < ends->count; i++) {
         const struct event *end = ends->events[i];
         uint32_t request = end->request_end.request;
-        if (request < m->request_ids &&
-            m->replies[request].mix < m->scenario->traffic.request_count &&
-            is_meant[m->replies[request].mix]) {
+        if (measure_entry_of(m, request) != nullptr && is_meant[m->replies[request].mix]) {
             kinds[series.count++] = is_empty(end) && measure_answers_served(m, end);
             series.before += end->at < m->ret->usual_until;
         }

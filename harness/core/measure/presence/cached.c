@@ -117,13 +117,9 @@ static void mark_refreshed(const struct measure_state *m, const struct event_lis
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         for (; next < answers->count && answers->events[next]->at <= record->due; next++) {
-            const struct event *event = answers->events[next];
-            bool is_logged = event->kind == EVENT_EXECUTED;
-            uint32_t request = is_logged ? event->executed.request : event->arrived.request;
-            uint16_t status = is_logged ? event->executed.status : event->arrived.status;
-            if (request < m->request_ids && m->replies[request].mix < mixes && status / 100 == 2) {
-                stored[keys[m->replies[request].mix]] =
-                    nanos_add(is_logged ? event->executed.end : event->at, STORING_NS);
+            const struct node_answer answer = measure_node_answer(answers->events[next]);
+            if (measure_entry_of(m, answer.request) != nullptr && answer.status / 100 == 2) {
+                stored[keys[m->replies[answer.request].mix]] = nanos_add(answer.at, STORING_NS);
             }
         }
         ret[record->request] |= asked[record->mix] < stored[keys[record->mix]];

@@ -10,28 +10,23 @@ enum { STATUSES = 100 };
 /* What nodes were seen to say to a request, a bit for each. */
 enum { SAID_4XX = 1, SAID_OTHERWISE = 2 };
 
-static void add_status(const struct measure_state *m, uint8_t *said, uint32_t request,
-                       uint16_t status)
+static void add_statuses(const struct measure_state *m, const struct event_list *answers,
+                         uint8_t *said)
 {
-    if (request < m->request_ids && status >= 200) {
-        said[request] |= status / 100 == 4 ? SAID_4XX : SAID_OTHERWISE;
+    for (size_t i = 0; i < answers->count; i++) {
+        const struct node_answer answer = measure_node_answer(answers->events[i]);
+        if (answer.request < m->request_ids && answer.status >= 200) {
+            said[answer.request] |= answer.status / 100 == 4 ? SAID_4XX : SAID_OTHERWISE;
+        }
     }
 }
 
 static const uint8_t *find_said(const struct measure_state *m)
 {
-    const struct event_list *replied = &m->events[EVENT_REPLIED];
-    const struct event_list *logged = &m->events[EVENT_EXECUTED];
     uint8_t *said = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
 
-    for (size_t i = 0; i < replied->count; i++) {
-        add_status(m, said, replied->events[i]->arrived.request,
-                   replied->events[i]->arrived.status);
-    }
-    for (size_t i = 0; i < logged->count; i++) {
-        add_status(m, said, logged->events[i]->executed.request,
-                   logged->events[i]->executed.status);
-    }
+    add_statuses(m, &m->events[EVENT_REPLIED], said);
+    add_statuses(m, &m->events[EVENT_EXECUTED], said);
     return said;
 }
 

@@ -34,10 +34,9 @@ struct cache_history {
 
 static bool is_read(const struct measure_state *m, uint32_t request)
 {
-    const struct traffic *traffic = &m->scenario->traffic;
+    const struct traffic_request *entry = measure_entry_of(m, request);
 
-    return request < m->request_ids && m->replies[request].mix < traffic->request_count &&
-           !method_is_write(traffic->requests[m->replies[request].mix].method);
+    return entry != nullptr && !method_is_write(entry->method);
 }
 
 /* A cache may fetch in the background, after it has answered the caller. */
@@ -45,16 +44,14 @@ static void note_answers(const struct measure_state *m, const struct event_list 
                          const bool *reached, struct cache_history *history)
 {
     for (size_t i = 0; i < answers->count; i++) {
-        const struct event *event = answers->events[i];
-        const bool is_logged = event->kind == EVENT_EXECUTED;
-        const uint32_t request = is_logged ? event->executed.request : event->arrived.request;
-        const uint16_t status = is_logged ? event->executed.status : event->arrived.status;
-        const nanos at = is_logged ? event->executed.end : event->at;
-        if (is_read(m, request) && status >= 200 && status < 400 && at != NANOS_NEVER &&
-            (reached[request] || at >= m->replies[request].ended)) {
+        const struct node_answer answer = measure_node_answer(answers->events[i]);
+        const uint32_t request = answer.request;
+        if (is_read(m, request) && answer.status >= 200 && answer.status < 400 &&
+            answer.at != NANOS_NEVER &&
+            (reached[request] || answer.at >= m->replies[request].ended)) {
             struct refreshes *own = &history->refreshes[history->keys[m->replies[request].mix]];
             ARENA_GROW(m->scratch, own->times, own->count, own->capacity);
-            own->times[own->count++] = at;
+            own->times[own->count++] = answer.at;
             history->was_asked_in_vain[request] = false;
         }
     }

@@ -60,14 +60,18 @@ static bool is_hindered(const struct measure_state *m, uint16_t node, nanos at)
     return false;
 }
 
-static void mark_early(const struct measure_state *m, const struct event *event, uint32_t request,
-                       uint16_t status, bool *early)
+static void mark_early(const struct measure_state *m, const struct event_list *answers, bool *early)
 {
-    if (request < m->request_ids && m->record_of[request] != RECORD_NONE) {
-        const struct request_record *record = &m->ret->requests[m->record_of[request]];
-        early[request] |= event->at <= record->ended && status == record->status &&
-                          was_in_vain(m, event->node, event->at, record->ended) &&
-                          !is_hindered(m, event->node, event->at);
+    for (size_t i = 0; i < answers->count; i++) {
+        const struct event *event = answers->events[i];
+        const struct node_answer answer = measure_node_answer(event);
+        if (answer.request >= m->request_ids || m->record_of[answer.request] == RECORD_NONE) {
+            continue;
+        }
+        const struct request_record *record = &m->ret->requests[m->record_of[answer.request]];
+        early[answer.request] |= event->at <= record->ended && answer.status == record->status &&
+                                 was_in_vain(m, event->node, event->at, record->ended) &&
+                                 !is_hindered(m, event->node, event->at);
     }
 }
 
@@ -75,14 +79,8 @@ const bool *measure_presence_find_early(const struct measure_state *m)
 {
     bool *early = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
-    for (size_t i = 0; i < m->events[EVENT_REPLIED].count; i++) {
-        const struct event *event = m->events[EVENT_REPLIED].events[i];
-        mark_early(m, event, event->arrived.request, event->arrived.status, early);
-    }
-    for (size_t i = 0; i < m->events[EVENT_EXECUTED].count; i++) {
-        const struct event *event = m->events[EVENT_EXECUTED].events[i];
-        mark_early(m, event, event->executed.request, event->executed.status, early);
-    }
+    mark_early(m, &m->events[EVENT_REPLIED], early);
+    mark_early(m, &m->events[EVENT_EXECUTED], early);
     return early;
 }
 

@@ -12,9 +12,9 @@
 
 enum passage { PASSAGE_UNKNOWN, PASSAGE_SAME, PASSAGE_CHANGED };
 
-/* Each sign is learned by itself: a proxy that changes a few letters keeps the length, and one that
-   wraps JSON in JSON keeps the type. */
-enum sign { BY_STATUS, BY_TYPE, BY_LENGTH, BY_HASH, SIGNS };
+/* Each sign is learned by itself: a proxy that changes a few letters keeps the length, one that
+   wraps JSON in JSON keeps the type, and one that makes 404 of some 200s keeps the other 2xx. */
+enum sign { BY_SUCCESS, BY_STATUS, BY_TYPE, BY_LENGTH, BY_HASH, SIGNS };
 
 static enum passage compare(const struct measure_state *m, const struct event *replied,
                             const struct event *end, enum sign sign)
@@ -22,9 +22,13 @@ static enum passage compare(const struct measure_state *m, const struct event *r
     const struct overheard_body *sent = &replied->arrived.body;
     const struct answer_facts *got = &end->request_end.answer;
     const struct reply *reply = &m->replies[replied->arrived.request];
+    const bool was_2xx_sent = replied->at <= end->at && replied->arrived.status / 100 == 2;
+    const bool was_2xx_got = end->request_end.status / 100 == 2;
 
-    if (sign == BY_STATUS && replied->at <= end->at && replied->arrived.status / 100 == 2 &&
-        (end->request_end.status / 100 == 2 || reply->service == SERVICE_RIGHT)) {
+    if (sign == BY_SUCCESS && was_2xx_sent && (was_2xx_got || reply->service == SERVICE_RIGHT)) {
+        return was_2xx_got ? PASSAGE_SAME : PASSAGE_CHANGED;
+    }
+    if (sign == BY_STATUS && was_2xx_sent && was_2xx_got) {
         return replied->arrived.status == end->request_end.status ? PASSAGE_SAME : PASSAGE_CHANGED;
     }
     if (replied->at > end->at || replied->arrived.status != end->request_end.status) {
@@ -113,7 +117,6 @@ const bool *measure_presence_find_replaced(const struct measure_state *m)
 static const nanos *find_writes(const struct measure_state *m)
 {
     const struct event_list *arrived = &m->events[EVENT_ARRIVED];
-    const struct traffic *traffic = &m->scenario->traffic;
     nanos *since = ARENA_ARRAY(m->scratch, nanos, m->request_ids + 1);
 
     for (size_t i = 0; i < m->request_ids; i++) {
@@ -122,9 +125,8 @@ static const nanos *find_writes(const struct measure_state *m)
     for (size_t i = 0; i < arrived->count; i++) {
         const struct event *event = arrived->events[i];
         uint32_t request = event->arrived.request;
-        if (request < m->request_ids && !event->arrived.is_get &&
-            m->replies[request].mix < traffic->request_count &&
-            method_is_write(traffic->requests[m->replies[request].mix].method)) {
+        const struct traffic_request *entry = measure_entry_of(m, request);
+        if (entry != nullptr && method_is_write(entry->method) && !event->arrived.is_get) {
             since[request] = nanos_min(since[request], event->at);
         }
     }

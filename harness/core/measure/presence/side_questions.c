@@ -16,24 +16,23 @@ enum {
     CAME_BEFORE = 8, /* Likewise. A hit of a cache, of which only these come, does not undo that. */
 };
 
+static void mark_turned_away(const struct measure_state *m, const struct event_list *answers,
+                             uint16_t least, bool *ret)
+{
+    for (size_t i = 0; i < answers->count; i++) {
+        const struct node_answer answer = measure_node_answer(answers->events[i]);
+        if (answer.request < m->request_ids) {
+            ret[answer.request] |= answer.status >= least;
+        }
+    }
+}
+
 const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least)
 {
-    const struct event_list *replied = &m->events[EVENT_REPLIED];
-    const struct event_list *executed = &m->events[EVENT_EXECUTED];
     bool *turned_away = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
-    for (size_t i = 0; i < replied->count; i++) {
-        if (replied->events[i]->arrived.request < m->request_ids) {
-            turned_away[replied->events[i]->arrived.request] |=
-                replied->events[i]->arrived.status >= least;
-        }
-    }
-    for (size_t i = 0; i < executed->count; i++) {
-        if (executed->events[i]->executed.request < m->request_ids) {
-            turned_away[executed->events[i]->executed.request] |=
-                executed->events[i]->executed.status >= least;
-        }
-    }
+    mark_turned_away(m, &m->events[EVENT_REPLIED], least, turned_away);
+    mark_turned_away(m, &m->events[EVENT_EXECUTED], least, turned_away);
     return turned_away;
 }
 

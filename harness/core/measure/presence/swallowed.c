@@ -40,10 +40,9 @@ struct deliveries {
 
 static bool is_unchecked_write(const struct measure_state *m, uint32_t request)
 {
-    const struct traffic *traffic = &m->scenario->traffic;
+    const struct traffic_request *entry = measure_entry_of(m, request);
 
-    return request < m->request_ids && m->replies[request].mix < traffic->request_count &&
-           scenario_is_unchecked_write(m->scenario, &traffic->requests[m->replies[request].mix]);
+    return entry != nullptr && scenario_is_unchecked_write(m->scenario, entry);
 }
 
 /* These say that all may already be as the caller wanted it. */

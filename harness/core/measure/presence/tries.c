@@ -24,7 +24,7 @@ struct tries {
 static size_t request_of(const struct measure_state *m, const struct event *event)
 {
     (void)m;
-    return event->kind == EVENT_EXECUTED ? event->executed.request : event->arrived.request;
+    return measure_arrived_request(event);
 }
 
 static size_t count_at(const struct event_list *list, uint16_t node)
@@ -65,19 +65,35 @@ static bool has_only_ended_its_half(const struct tries *tries, uint32_t request)
                      left->events[0]->at - came->events[0]->at < JOURNAL_HALF_CLOSE_WITHIN);
 }
 
-/* Returns the arrival that repeats the question of that answer after it, or nullptr. */
-static const struct event *find_next_try(const struct tries *tries, const struct event *replied)
+static uint64_t outline_of(const struct event *arrival)
 {
-    const struct event_list *came = &tries->came[replied->arrived.request];
+    return measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
+}
+
+/* An event `replied` is to the last question that had come to its node. */
+static uint64_t find_question(const struct event_list *came, const struct event *answer)
+{
     uint64_t asked = REQUEST_FORM_UNKNOWN;
 
+    if (answer->kind == EVENT_EXECUTED) {
+        return outline_of(answer);
+    }
+    for (size_t i = 0; i < came->count && came->events[i]->at <= answer->at; i++) {
+        asked = came->events[i]->node == answer->node ? outline_of(came->events[i]) : asked;
+    }
+    return asked;
+}
+
+/* Returns the arrival that repeats the question of an event `replied` or `executed` after it, or
+   nullptr. */
+static const struct event *find_next_try(const struct tries *tries, const struct event *answer)
+{
+    const struct event_list *came = &tries->came[measure_arrived_request(answer)];
+    const uint64_t asked = find_question(came, answer);
+
     for (size_t i = 0; i < came->count; i++) {
-        const struct event *arrival = came->events[i];
-        const uint64_t outline = measure_arrived_form(arrival) & REQUEST_FORM_OUTLINE;
-        if (arrival->at <= replied->at) {
-            asked = arrival->node == replied->node ? outline : asked;
-        } else if (outline == asked) {
-            return arrival;
+        if (came->events[i]->at > answer->at && outline_of(came->events[i]) == asked) {
+            return came->events[i];
         }
     }
     return nullptr;
@@ -105,20 +121,6 @@ bool measure_tries_was_discarded(const struct tries *tries, const struct event *
                                         : ended - next->at >= at_once_ns;
 }
 
-static bool is_followed_by_a_try(const struct tries *tries, const struct event *logged)
-{
-    const struct event_list *came = &tries->came[logged->executed.request];
-
-    for (size_t i = 0; i < came->count; i++) {
-        if (came->events[i]->at > logged->at &&
-            ((measure_arrived_form(came->events[i]) ^ logged->executed.form) &
-             REQUEST_FORM_OUTLINE) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A stub does not see its client hang up. But who had the answer would not let the caller wait on.
  */
 bool measure_tries_was_spurned(const struct tries *tries, const struct event *arrival)
@@ -133,7 +135,24 @@ bool measure_tries_was_spurned(const struct tries *tries, const struct event *ar
 
     return (arrival->executed.status >= 400 && arrival->executed.status != record->status) ||
            (!tries->is_asking_again_usual && record->ended - at_once_ns >= arrival->executed.end &&
-            is_followed_by_a_try(tries, arrival));
+            find_next_try(tries, arrival) != nullptr);
+}
+
+/* Did that happen before the fault? An event `arrived` in the list tells of no answer. */
+static bool were_good_answers_asked_again(const struct tries *tries, const struct event_list *list)
+{
+    const struct measure_state *m = tries->m;
+
+    for (size_t i = 0; i < list->count && list->events[i]->at < m->ret->usual_until; i++) {
+        const struct event *event = list->events[i];
+        const struct node_answer answer = measure_node_answer(event);
+        if (event->kind != EVENT_ARRIVED && answer.request < m->request_ids &&
+            m->replies[answer.request].ended < m->ret->usual_until && answer.status < 300 &&
+            find_next_try(tries, event) != nullptr) {
+            return true;
+        }
+    }
+    return false;
 }
 
 const struct tries *measure_tries_find(const struct measure_state *m, struct event_list own)
@@ -150,19 +169,7 @@ const struct tries *measure_tries_find(const struct measure_state *m, struct eve
     for (uint32_t request = 0; tries->left != nullptr && request < m->request_ids; request++) {
         tries->left = has_only_ended_its_half(tries, request) ? nullptr : tries->left;
     }
-    for (size_t i = 0; i < replies->count && replies->events[i]->at < m->ret->usual_until; i++) {
-        const struct event *replied = replies->events[i];
-        const uint32_t request = replied->arrived.request;
-        tries->is_asking_again_usual |=
-            request < m->request_ids && m->replies[request].ended < m->ret->usual_until &&
-            replied->arrived.status < 300 && find_next_try(tries, replied) != nullptr;
-    }
-    for (size_t i = 0; i < own.count && own.events[i]->at < m->ret->usual_until; i++) {
-        const struct event *logged = own.events[i];
-        tries->is_asking_again_usual |=
-            logged->kind == EVENT_EXECUTED && logged->executed.status < 300 &&
-            m->replies[logged->executed.request].ended < m->ret->usual_until &&
-            is_followed_by_a_try(tries, logged);
-    }
+    tries->is_asking_again_usual =
+        were_good_answers_asked_again(tries, replies) || were_good_answers_asked_again(tries, &own);
     return tries;
 }
