@@ -1,12 +1,8 @@
 /* Which successes can no node have given? A client or a load balancer that covers a failure with an
    answer of its own leaves one of four traces: more and more successes reach no node (reach.c),
    a few do just when a fault strikes, all of one entry do (bypassed.c), or connections are reset
-   and nobody seems to notice. */
-#include "base/request_form.h"
+   and nobody seems to notice (resets.c). */
 #include "core/measure/presence/presence.h"
-
-/* Fewer resets may all have met health checks. */
-enum { RESETS_MIN = 3 };
 
 /* What is known of the successes that seem to have reached no node. */
 struct success_traces {
@@ -206,56 +202,6 @@ static void mark_suspects(struct measure_state *m, const struct success_traces *
     }
 }
 
-/* An answer that is reset midway fails its caller, or is asked for again. A client may notice only
-   the resets that fall into a head, or those of one path, so such callers vouch for no others.
-   Health checks are reset too, and under a share, or where few succeeded, may explain all hits. */
-static void mark_unnoticed_resets(struct measure_state *m, const struct fault_record *fault)
-{
-    const bool *is_aside = measure_presence_find_side_arrivals(m);
-    bool *was_there = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
-    size_t *lasts = ARENA_ARRAY(m->scratch, size_t, m->ret->request_count + 1); /* arrivals */
-    uint64_t noticed = 0;
-
-    for (size_t i = 0; i < m->arrivals.count; i++) {
-        const struct event *arrival = m->arrivals.events[i];
-        uint32_t record = m->record_of[measure_arrived_request(arrival)];
-        if (record == RECORD_NONE) {
-            continue;
-        }
-        /* An audit is not the request once more, whichever of the two was taken for which. */
-        const struct event *before =
-            was_there[record] ? m->arrivals.events[lasts[record]] : nullptr;
-        bool is_another = before != nullptr && (is_aside[i] || is_aside[lasts[record]]) &&
-                          ((measure_arrived_form(before) ^ measure_arrived_form(arrival)) &
-                           REQUEST_FORM_OUTLINE) != 0;
-        if (is_another && !measure_presence_targets(fault, arrival->node)) {
-            continue;
-        }
-        bool is_repeated = was_there[record] && !is_another;
-        lasts[record] = i;
-        was_there[record] = measure_presence_targets(fault, arrival->node) &&
-                            m->ret->requests[record].ended >= fault->applied &&
-                            arrival->at < fault->cleared;
-        noticed += is_repeated || (was_there[record] && !m->ret->requests[record].success);
-    }
-    size_t successes = 0;
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        was_there[i] &= m->ret->requests[i].success && m->ret->requests[i].due >= fault->effective;
-        successes += was_there[i];
-    }
-    const bool are_few_noticed = fault->hits >= 2 * noticed + RESETS_MIN;
-    const bool are_many_unnoticed =
-        m->scenario->faults[fault->fault].parameters.of_ppm >= RATIO_ONE &&
-        successes >= MADE_UP_MIN && fault->hits >= noticed + noticed / 4 + MADE_UP_MIN;
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        struct request_record *record = &m->ret->requests[i];
-        record->made_up |=
-            was_there[i] &&
-            (are_many_unnoticed ||
-             (are_few_noticed && (noticed == 0 || !m->replies[record->request].has_body_hash)));
-    }
-}
-
 /* An excuse for a node that has always been broken does not become more, and hides that the run
    never had a healthy baseline. A 404 may well be turned into a page for people. */
 static void mark_steady_excuses(struct measure_state *m, const bool *reached)
@@ -335,11 +281,5 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     measure_presence_mark_outnumbered(m); /* The numbers may all be those of side questions. */
     measure_presence_mark_bypassed(m, reached);
     m->ret->crossed_answers = measure_presence_count_crossed(m, reached);
-    for (size_t i = 0; m->caller_count == 0 && i < m->ret->fault_count; i++) {
-        const struct fault_record *held = &m->ret->faults[i];
-        const struct fault *fault = &m->scenario->faults[held->fault];
-        if (fault->kind == FAULT_RESET && fault->parameters.after_bytes > 0) {
-            mark_unnoticed_resets(m, held);
-        }
-    }
+    measure_presence_mark_unnoticed_resets(m);
 }

@@ -8,6 +8,7 @@
      tries.c     what became of each try
      overdue.c   whether a cache has kept its copy for longer than it used to
      made_up.c   which successes no node can have given
+     resets.c    which of them hide an answer that was reset
      swallowed.c which writes none has taken
      disguised.c which 4xx
      bypassed.c  which entry of the mix no node gets
@@ -174,6 +175,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 /* Fills write_fate of each request. Returns by request whether a node may
    have taken it, be it after its caller was answered. */
 const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached);
+void measure_presence_mark_unnoticed_resets(struct measure_state *m);
 void measure_presence_mark_disguised(struct measure_state *m, const bool *reached);
 void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached);
 
