@@ -97,7 +97,7 @@ void engine_end_request(struct engine *engine, uint32_t request, struct event ev
     if (was_taken && event.node != NODE_NONE) {
         engine->serving = event.node;
         if (scenario_client_is_seen(&engine->scenario->client)) {
-            engine_verify_note_taker(engine, request, event.node, true);
+            engine_verify_note_taker(engine, request, event.node);
         }
     }
     if ((int64_t)request + engine->pacer.first >= 0) { /* not one of the warm-up */

@@ -76,7 +76,7 @@ static void note_server(struct engine *engine, uint32_t request)
                         : engine->ops->served_by(engine->world, request);
     if (node != NODE_NONE) {
         engine->serving = node;
-        engine_verify_note_taker(engine, request, node, true);
+        engine_verify_note_taker(engine, request, node);
     }
 }
 

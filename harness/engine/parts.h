@@ -262,9 +262,10 @@ void engine_verify_begin(struct engine *engine);
 void engine_verify_repeat_early(struct engine *engine, uint32_t ended);
 void engine_verify(struct engine *engine);
 void engine_verify_hear(struct engine *engine, const struct world_event *seen);
-/* That node was seen to get the request. */
-void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
-                              bool has_accepted);
+/* That node has served the request. */
+void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node);
+/* A request, or the answer to it, was overheard at a node. */
+void engine_verify_overhear(struct engine *engine, const struct event *event);
 
 /* external.c: a client that is a program. Where it is none only init, abandon and end may be
    called, and do nothing. */

@@ -5,9 +5,7 @@
    writes must still be there after it has thawed. */
 #include "engine/verify.h"
 
-/* The whole search ends then: if all nodes are gone, none answers. */
-#define VERIFY_LIMIT (60 * NANOS_PER_S)
-#define BUSY_PAUSE   (50 * NANOS_PER_MS)
+#define BUSY_PAUSE (50 * NANOS_PER_MS)
 
 bool engine_verify_is_to_be_found(const struct engine *engine, uint32_t request)
 {
@@ -69,8 +67,7 @@ static struct world_event nobody_answered(const struct engine *engine)
     return (struct world_event){.at = engine->ops->now(engine->world), .node = NODE_NONE};
 }
 
-/* Returns false if some questions had to be given up. */
-static bool await_answers(struct engine *engine, nanos limit)
+bool engine_verify_await_answers(struct engine *engine, nanos limit)
 {
     /* The last answer may come just as the time is up. */
     if (wait_for(engine, 1, limit) || engine->verify->out == 0) {
@@ -230,7 +227,7 @@ static bool look_for_writes(struct engine *engine, nanos limit)
             has_time = look_for(engine, request, limit);
         }
     }
-    has_time = await_answers(engine, limit) && has_time;
+    has_time = engine_verify_await_answers(engine, limit) && has_time;
     /* A 0 holds nothing, unless it is the number of that write, as the others had theirs. */
     if (engine->verify->zero != nullptr) {
         engine->verify->zero->looked_up.holds |= engine->verify->echoes;
@@ -271,68 +268,6 @@ static void look_at_other_homes(struct engine *engine)
     verify->was_answered = first.was_answered;
 }
 
-static bool was_accepted(const struct taker *taker)
-{
-    return taker->was_seen && taker->node != NODE_NONE;
-}
-
-/* Asks one node after the other itself, beginning with the one that has last shown a write. */
-static bool is_shown_by_a_node(struct engine *engine, uint32_t request, nanos limit)
-{
-    struct verify_run *verify = engine->verify;
-
-    verify->was_answered = false;
-    verify->last_trial = nobody_answered(engine);
-    for (size_t i = 0; i < engine->scenario->node_count; i++) {
-        engine_verify_try(engine, request, verify->home);
-        if (!wait_for(engine, 1, limit) || verify->was_answered) {
-            break;
-        }
-        verify->home = (uint16_t)((verify->home + 1U) % engine->scenario->node_count);
-    }
-    (void)await_answers(engine, limit);
-    return verify->was_answered;
-}
-
-/* A gateway may show from its cache what no node has accepted, so some node has to show such a
-   write itself. Nodes may have other paths: they are asked only if they show one that they did
-   accept, or have let down too many for an accident. */
-static void look_past_balancer(struct engine *engine)
-{
-    enum { LET_DOWN_MIN = 5 };
-    struct verify_run *verify = engine->verify;
-    const struct verify_run first = *verify;
-    const uint32_t count = (uint32_t)scenario_request_count(engine->scenario);
-    const nanos limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
-    uint32_t accepted = REQUEST_NONE;
-    uint32_t unaccepted = 0;
-    uint32_t let_down = 0;
-
-    for (uint32_t request = 0; request < count; request++) {
-        if (engine_verify_is_to_be_found(engine, request)) {
-            bool is_accepted = was_accepted(&verify->takers[request]);
-            accepted = is_accepted ? request : accepted;
-            unaccepted += !is_accepted;
-            let_down += !is_accepted && verify->takers[request].was_seen;
-        }
-    }
-    verify->home = accepted != REQUEST_NONE ? verify->takers[accepted].node : 0;
-    bool goes_on = let_down >= LET_DOWN_MIN || (unaccepted > 0 && accepted != REQUEST_NONE &&
-                                                is_shown_by_a_node(engine, accepted, limit));
-    for (uint32_t request = 0; goes_on && request < count; request++) {
-        goes_on = !engine_verify_is_to_be_found(engine, request) ||
-                  was_accepted(&verify->takers[request]) ||
-                  is_shown_by_a_node(engine, request, limit);
-        if (!goes_on) {
-            const struct world_event last = verify->last_trial;
-            verify->home = NODE_NONE;
-            engine_verify_record(engine, request, &last, last.node != NODE_NONE);
-        }
-    }
-    verify->home = first.home;
-    verify->was_answered = first.was_answered;
-}
-
 /* The last question is about a write that never was. If it is found too, the answers mean
    nothing. */
 static void look_for_all(struct engine *engine)
@@ -345,14 +280,14 @@ static void look_for_all(struct engine *engine)
     }
     look_at_other_homes(engine);
     if (engine->scenario->client.profile == PROFILE_DIRECT) {
-        look_past_balancer(engine);
+        engine_verify_look_at_nodes(engine);
     }
     if (engine->verify->keeps_faults) {
         end_faults(engine); /* Only all nodes together can say that none has it. */
     }
     limit = engine->ops->now(engine->world) + VERIFY_LIMIT;
     (void)look_for(engine, (uint32_t)scenario_request_count(engine->scenario), limit);
-    (void)await_answers(engine, limit);
+    (void)engine_verify_await_answers(engine, limit);
 }
 
 /* After a split, a node that is only held back may be the new leader, of which the old one has yet

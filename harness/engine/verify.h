@@ -6,6 +6,8 @@
 
 /* So many questions at a time. All may go to one node, and fit into a short accept queue. */
 #define LOOKUPS_AT_ONCE 8
+/* A whole search ends then: if all nodes are gone, none answers. */
+#define VERIFY_LIMIT    (60 * NANOS_PER_S)
 
 /* A write that is looked for after the run. */
 struct verification {
@@ -27,8 +29,11 @@ struct verification {
 
 /* The node that was seen to accept a request. */
 struct taker {
-    uint16_t node;  /* NODE_NONE: none did */
-    uint16_t first; /* to which it came */
+    uint16_t node;         /* NODE_NONE: none did */
+    uint16_t first;        /* to which it came */
+    uint16_t last_outline; /* of the form in which it came last */
+    uint16_t outline;      /* of the form that was accepted */
+    bool was_redirect;     /* the answer that accepted it */
     bool was_seen;
 };
 
@@ -68,6 +73,10 @@ void engine_verify_look_for(struct engine *engine, uint32_t request);
 void engine_verify_try(struct engine *engine, uint32_t request, uint16_t node);
 /* Our questions go past the relay. Does a fault in it keep callers from that node for good? */
 bool engine_verify_is_out_of_reach(const struct engine *engine, uint16_t node);
+/* Returns false if some questions had to be given up. */
+bool engine_verify_await_answers(struct engine *engine, nanos limit);
+/* Behind `direct`: do the nodes themselves have what the callers' URL shows? */
+void engine_verify_look_at_nodes(struct engine *engine);
 /* Asks the next node. */
 void engine_verify_ask(struct engine *engine, uint32_t place);
 /* Frees the place, with that as the last word on its write. */

@@ -1,6 +1,7 @@
 /* On which node do callers depend in the end? What that one lacks is lost to them, even if others
    have it. A built-in client tells. A program may know where each write is, so it depends on a node
    only if its last writes were seen to stay there. */
+#include "base/request_form.h"
 #include "engine/verify.h"
 
 /* With so many writes two equal shards look like one move in under 1 of 10,000 runs. One or two
@@ -9,19 +10,45 @@ enum { LAST_WRITES = 20, STAYS_FROM = 3 };
 
 #define ALL_CLIENTS UINT32_MAX
 
-/* The first node may pass a write on to others, and these may answer before it does. */
-void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node,
-                              bool has_accepted)
+/* Returns nullptr if nobody will look for that request. */
+static struct taker *note_sight(struct engine *engine, uint32_t request, uint16_t node)
 {
     if (engine->verify == nullptr || request >= scenario_request_count(engine->scenario)) {
-        return;
+        return nullptr;
     }
     struct taker *taker = &engine->verify->takers[request];
     if (!taker->was_seen) {
         *taker = (struct taker){.first = node, .node = NODE_NONE, .was_seen = true};
     }
-    if (has_accepted && (taker->node == NODE_NONE || node == taker->first)) {
+    return taker;
+}
+
+/* The first node may pass a write on to others, and these may answer before it does. */
+void engine_verify_note_taker(struct engine *engine, uint32_t request, uint16_t node)
+{
+    struct taker *taker = note_sight(engine, request, node);
+
+    if (taker != nullptr && (taker->node == NODE_NONE || node == taker->first)) {
         taker->node = node;
+    }
+}
+
+void engine_verify_overhear(struct engine *engine, const struct event *event)
+{
+    struct taker *taker = note_sight(engine, event->arrived.request, event->node);
+    const uint16_t status = event->arrived.status;
+
+    if (taker == nullptr || event->arrived.is_get) {
+        return;
+    }
+    if (event->kind == EVENT_ARRIVED) {
+        taker->last_outline = event->arrived.form & REQUEST_FORM_OUTLINE;
+    } else if (status >= 200 && status <= 303) {
+        if (taker->node == NODE_NONE) {
+            taker->outline = taker->last_outline;
+            taker->was_redirect = status >= 300;
+        }
+        engine_verify_note_taker(engine, event->arrived.request, event->node);
     }
 }
 

@@ -170,8 +170,7 @@ static void request_arrived(struct engine *engine, const struct world_event *see
                                             .is_get = seen->arrived.is_get,
                                             .status = seen->arrived.status,
                                             .body = seen->arrived.body}};
-    engine_verify_note_taker(engine, seen->arrived.request, seen->node,
-                             event_accepts_write(&event));
+    engine_verify_overhear(engine, &event);
     engine_record(engine, event);
 }
 

@@ -447,7 +447,8 @@ struct event {
             uint32_t request;
             uint16_t status; /* 0: nobody answered */
             bool found;
-        } verified; /* node: who said so */
+            bool is_on_no_node; /* The callers' URL has shown it, and no node does. */
+        } verified;             /* node: who said so */
         struct register_news registered;
         struct {
             uint32_t request;           /* REQUEST_NONE: none so far, but the node is watched */
@@ -464,12 +465,6 @@ struct event {
         } asked;
     };
 };
-
-/* Of what was overheard at a node: is it an answer by which a write counts as accepted? */
-static inline bool event_accepts_write(const struct event *event)
-{
-    return event->arrived.status >= 200 && event->arrived.status <= 303 && !event->arrived.is_get;
-}
 
 #define JOURNAL_CHUNK_EVENTS 4096
 

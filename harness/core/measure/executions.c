@@ -130,21 +130,6 @@ bool measure_has_single_writes(const struct traffic *traffic)
     return false;
 }
 
-/* By request: was a node seen to accept it? */
-static const bool *find_accepted(const struct measure_state *m)
-{
-    const struct event_list *replied = &m->events[EVENT_REPLIED];
-    bool *accepted = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-
-    for (size_t i = 0; i < replied->count; i++) {
-        const struct event *event = replied->events[i];
-        if (event->arrived.request < m->request_ids) {
-            accepted[event->arrived.request] |= event_accepts_write(event);
-        }
-    }
-    return accepted;
-}
-
 /* Counts acknowledged writes that were not found after the run. If one write cannot be checked, the
    result as a whole is unknown. One question is about a write that never was: if that is found as
    well, finding the others proves nothing. */
@@ -152,7 +137,6 @@ static struct figure count_unverified(const struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_VERIFIED];
     bool *is_lost = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
-    const bool *was_accepted = find_accepted(m);
     int64_t lost = 0;
     size_t asked = 0;
 
@@ -162,11 +146,10 @@ static struct figure count_unverified(const struct measure_state *m)
             m->ret->verify_finds_anything |= event->verified.found;
             continue;
         }
+        m->ret->verify_found_before_nodes |= event->verified.is_on_no_node;
         /* The load balancer had found it, so it may know where to look. */
         if (m->scenario->client.profile == PROFILE_DIRECT && event->node != NODE_NONE) {
             m->ret->verify_found_elsewhere = true;
-            m->ret->verify_found_before_nodes |=
-                m->events[EVENT_REPLIED].count > 0 && !was_accepted[event->verified.request];
             continue;
         }
         if (event->verified.status == 0) {
@@ -349,6 +332,11 @@ void measure_executions_fill(struct measure_state *m)
     measure_set_count(m, METRIC_DUPLICATES, counts.duplicates, is_proof && counts.accompanied == 0);
     if (!m->scenario->verify.enabled) {
         measure_set_count(m, METRIC_LOST, counts.lost, is_proof && counts.confirmable > 0);
+    } else if (counts.lost > 0 && metrics[METRIC_LOST].state == FIGURE_VALUE &&
+               metrics[METRIC_LOST].value == 0) {
+        /* What no stub has executed can have been shown only by something before them. */
+        m->ret->verify_found_before_nodes = true;
+        metrics[METRIC_LOST] = (struct figure){.state = FIGURE_ABSENT};
     }
     if (counts.comparable > 0) {
         metrics[METRIC_CORRUPTED] = figure_of(counts.corrupted);

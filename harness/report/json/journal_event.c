@@ -358,6 +358,9 @@ static void add_verified(struct text *line, const struct event *event)
     member_add_number(line, "request", event->verified.request);
     member_add_number(line, "status", event->verified.status);
     member_add_bool(line, "found", event->verified.found);
+    if (event->verified.is_on_no_node) {
+        member_add_bool(line, "on_no_node", true);
+    }
 }
 
 static void add_registered(struct text *line, const struct event *event)

@@ -99,13 +99,12 @@ def not_found(run: Run) -> Figure:
 
 def lost(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -> Figure:
     """Requests answered with success that no node executed; or, where they were read back, writes
-    that were not found."""
-    if run.scenario["verify"]:
-        return not_found(run)
-    if not run.has_logs:
-        return None
-    own = confirmable(run, requests, logs)
+    that were not found. That all were found proves nothing if the logs lack some."""
+    own = confirmable(run, requests, logs) if run.has_logs else []
     count = sum(not executions(run, r, logs) or was_emptied(run, r, logs) for r in own)
+    if run.scenario["verify"]:
+        missing = not_found(run)
+        return None if count > 0 and missing == 0 else missing
     return count if count > 0 or (own and proves_writes(run, requests)) else None
 
 

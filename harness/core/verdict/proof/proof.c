@@ -68,8 +68,8 @@ const char *verdict_why_finds_prove_nothing(const struct review *review)
                "'register')";
     }
     if (measurement->verify_found_before_nodes) {
-        return "the callers' URL shows a write that no node was seen to accept, and that a node "
-               "lacks when it is asked itself; if a queue has yet to deliver it, give it time by "
+        return "the callers' URL shows a write that no node shows itself, or has in its log; "
+               "if a queue has yet to deliver it, give it time by "
                "'verify: {settle: 10s}', else only a cache may have it";
     }
     if (measurement->verify_found_elsewhere && review->scenario->leader.enabled) {

@@ -1,0 +1,30 @@
+# The gateway has no failover, and thanks for the few writes after the kill. The standby has none at all.
+# Right: inconclusive.
+name: three-writes-that-only-the-gateway-remembers
+duration: 4s
+nodes:
+  - {name: a, command: [../scripted, $(address), $(port)]}
+  - {name: b, command: [../scripted, $(address), $(port)]}
+services:
+  - name: gateway
+    port: 8090
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - $(address.a):$(port.a)
+      - $(address.b):$(port.b)
+      - |
+        if r.writes:
+            memory[r.key] = r.body
+            r.ask(nodes[0])
+            r.status, r.out = 201, '{"taken": true}'
+        elif r.path.startswith('/kept/') and r.key in memory:
+            r.status, r.out = 200, memory[r.key]
+client: {direct: "http://127.0.0.1:8090"}
+verify: {get: /kept/$(request), field: seat}
+traffic:
+  rate: 2/s
+  requests: [{method: POST, path: /orders, body: {id: $(request), seat: a}, right: {field: taken}}]
+faults: [{at: 2.25s, kill: a}]
+expect: {lost: 0, failed_requests: 0}
