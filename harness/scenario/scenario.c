@@ -68,7 +68,7 @@ bool scenario_request_is_numbered_write(const struct traffic_request *request)
            strstr(request->body, "$(request)") != nullptr;
 }
 
-static bool is_query(const struct traffic_request *request)
+bool scenario_request_is_query(const struct traffic_request *request)
 {
     return request->method == METHOD_POST && request->idempotent &&
            request->role == REGISTER_NO_ROLE;
@@ -79,8 +79,10 @@ bool scenario_stands_for_writes(const struct traffic *traffic, size_t mix)
     if (mix >= traffic->request_count || !method_is_write(traffic->requests[mix].method)) {
         return false;
     }
-    for (size_t i = 0; is_query(&traffic->requests[mix]) && i < traffic->request_count; i++) {
-        if (method_is_write(traffic->requests[i].method) && !is_query(&traffic->requests[i])) {
+    for (size_t i = 0;
+         scenario_request_is_query(&traffic->requests[mix]) && i < traffic->request_count; i++) {
+        if (method_is_write(traffic->requests[i].method) &&
+            !scenario_request_is_query(&traffic->requests[i])) {
             return false;
         }
     }
@@ -93,7 +95,8 @@ bool scenario_is_unchecked_write(const struct scenario *scenario,
     bool is_looked_for = request->role != REGISTER_NO_ROLE ||
                          (scenario->verify.enabled && scenario_request_is_numbered_write(request));
 
-    return method_is_write(request->method) && !is_query(request) && !is_looked_for;
+    return method_is_write(request->method) && !scenario_request_is_query(request) &&
+           !is_looked_for;
 }
 
 uint32_t scenario_stream_callers(const struct traffic *traffic)

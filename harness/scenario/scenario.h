@@ -298,8 +298,9 @@ bool scenario_request_is_numbered_write(const struct traffic_request *request);
 /* Has a fault tried writes if it met this entry of the mix? A POST that may be repeated may be a
    query, and so will do only where the mix has no other write. */
 bool scenario_stands_for_writes(const struct traffic *traffic, size_t mix);
-/* Is it a write for which neither `verify` nor a register looks afterwards? A POST that may be
-   repeated is taken for a query. */
+/* A POST that may be repeated is taken for a query. */
+bool scenario_request_is_query(const struct traffic_request *request);
+/* Is it a write, and no query, for which neither `verify` nor a register looks afterwards? */
 bool scenario_is_unchecked_write(const struct scenario *scenario,
                                  const struct traffic_request *request);
 

@@ -353,7 +353,8 @@ static inline uint64_t measure_arrived_form(const struct event *event)
 
 /* What a node said to a request. */
 struct node_answer {
-    nanos at; /* NANOS_NEVER: a stub never sent it whole */
+    nanos at;           /* NANOS_NEVER: a stub never sent it whole */
+    uint64_t body_hash; /* 0: not all of it was seen */
     uint32_t request;
     uint16_t status;
 };
@@ -361,10 +362,13 @@ struct node_answer {
 /* That of a stub is in its event `executed`, that of a program in an event `replied`. */
 static inline struct node_answer measure_node_answer(const struct event *event)
 {
-    return event->kind == EVENT_EXECUTED
-               ? (struct node_answer){event->executed.end, event->executed.request,
-                                      event->executed.status}
-               : (struct node_answer){event->at, event->arrived.request, event->arrived.status};
+    if (event->kind == EVENT_EXECUTED) {
+        return (struct node_answer){event->executed.end, event->executed.answer_hash,
+                                    event->executed.request, event->executed.status};
+    }
+    return (struct node_answer){event->at,
+                                event->arrived.body.may_go_on ? 0 : event->arrived.body.hash,
+                                event->arrived.request, event->arrived.status};
 }
 
 /* Returns nullptr if that number, which a node may have been told, is of no request of the mix. */

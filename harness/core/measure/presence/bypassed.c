@@ -1,6 +1,6 @@
 /* Is there an entry of the mix that no node gets? The others, which are served, must not hide it.
    A read that never came again may be a file of the load balancer, or well kept in a cache. */
-#include "core/measure/presence/presence.h"
+#include "core/measure/presence/refreshes.h"
 
 #include "base/text.h"
 #include "core/stats.h"
@@ -39,17 +39,18 @@ static const struct entry_reach *count_by_entry(const struct measure_state *m, c
     return entries;
 }
 
-/* GET and HEAD of one path share a cache, which whoever comes first refreshes. May it be chance
-   that this entry never was the one? */
+/* GET and HEAD of one path share a copy, and so may its other queries. Whoever comes first
+   refreshes it. May it be chance that this entry never was the one? */
 static bool may_have_had_no_turn(const struct traffic *traffic, const struct entry_reach *entries,
-                                 size_t mix)
+                                 const struct refreshes *const *shared, size_t mix)
 {
     size_t reads = 0;
     size_t refreshes = 0;
 
     for (size_t i = 0; i < traffic->request_count; i++) {
         if (!method_is_write(traffic->requests[i].method) &&
-            text_equal(traffic->requests[i].path, traffic->requests[mix].path)) {
+            (text_equal(traffic->requests[i].path, traffic->requests[mix].path) ||
+             (shared[i] == shared[mix] && shared[mix]->greatest_age != NANOS_NEVER))) {
             reads += entries[i].succeeded_since;
             refreshes += entries[i].reached_since;
         }
@@ -64,13 +65,18 @@ void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached
     nanos since = m->ret->first_fault == NANOS_NEVER ? 0 : m->ret->first_fault;
     const struct entry_reach *entries = count_by_entry(m, reached, since);
     const struct traffic *traffic = &m->scenario->traffic;
+    const bool *is_read = measure_refreshes_find_reads(m, reached);
+    const struct refreshes all = measure_refreshes_list(m, is_read, reached);
+    const struct refreshes *const *shared =
+        measure_refreshes_sort(m, is_read, &all, KEYED_WITHOUT_QUERY);
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         if (entries[mix].succeeded_since < MADE_UP_MIN || entries[mix].reached_since > 0) {
             continue;
         }
-        bool is_made_up = method_is_write(traffic->requests[mix].method) ||
-                          (entries[mix].came_again && !may_have_had_no_turn(traffic, entries, mix));
+        bool is_made_up =
+            method_is_write(traffic->requests[mix].method) ||
+            (entries[mix].came_again && !may_have_had_no_turn(traffic, entries, shared, mix));
         m->ret->bypassed = &traffic->requests[mix];
         for (size_t i = 0; is_made_up && i < m->ret->request_count; i++) {
             struct request_record *record = &m->ret->requests[i];

@@ -6,7 +6,6 @@
  */
 #include "core/measure/presence/presence.h"
 
-#include "base/text.h"
 #include "core/stats.h"
 
 /* So long may a cache take to give out what it has fetched in the background. */
@@ -63,46 +62,6 @@ const bool *measure_presence_without_hiccups(const struct measure_state *m, cons
     return is_no_hit;
 }
 
-/* Do they name the same user and site, and send the same? A cache may keep the answer to a write
-   for those who read. */
-static bool ask_alike(const struct traffic_request *one, const struct traffic_request *other)
-{
-    static const char *const headers[] = {"Authorization", "Cookie", "Host"};
-    bool are_alike = one->method != other->method || text_equal(one->body, other->body);
-
-    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
-        are_alike &=
-            text_equal(scenario_header(one, headers[i]), scenario_header(other, headers[i]));
-    }
-    return are_alike;
-}
-
-/* A read is like two writes that are not like each other, so all that have the key are asked. */
-static bool may_share_key(const struct traffic_request *entries, const size_t *keys, size_t entry)
-{
-    for (size_t i = keys[entry]; i < entry; i++) {
-        if ((i == keys[entry] || keys[i] == keys[entry]) &&
-            !ask_alike(&entries[i], &entries[entry])) {
-            return false;
-        }
-    }
-    return true;
-}
-
-const size_t *measure_presence_find_cache_keys(const struct measure_state *m, bool by_path_alone)
-{
-    const struct traffic_request *entries = m->scenario->traffic.requests;
-    size_t *keys = ARENA_ARRAY(m->scratch, size_t, m->scenario->traffic.request_count + 1);
-
-    for (size_t i = 0; i < m->scenario->traffic.request_count; i++) {
-        while (!text_equal(entries[keys[i]].path, entries[i].path) ||
-               !(by_path_alone || may_share_key(entries, keys, i))) {
-            keys[i]++;
-        }
-    }
-    return keys;
-}
-
 /* Marks the first requests of an entry after each good answer of a node for its path. They may
    bring a body that the cache has fetched for nobody. */
 static void mark_refreshed(const struct measure_state *m, const struct event_list *answers,
@@ -111,7 +70,7 @@ static void mark_refreshed(const struct measure_state *m, const struct event_lis
     size_t mixes = m->scenario->traffic.request_count;
     nanos *stored = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
     nanos *asked = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
-    const size_t *keys = measure_presence_find_cache_keys(m, true);
+    const size_t *keys = measure_presence_find_cache_keys(m, KEYED_BY_PATH);
     size_t next = 0;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -153,39 +112,4 @@ const bool *measure_presence_find_repeated(const struct measure_state *m, const 
                                     stats_contains(bodies, count, (int64_t)reply->body_hash);
     }
     return is_known;
-}
-
-/* Whatever `right` allows, no cache gives the answer for one path or user to another. One
-   that did so before the fault takes the two for the same. Among the usual hits of a cache a few
-   may be alike by chance. */
-uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
-{
-    const size_t any_path = SIZE_MAX;
-    const size_t *keys = measure_presence_find_cache_keys(m, false);
-    int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * m->ret->request_count + 1);
-    bool *is_usual = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
-    size_t count = 0;
-    uint64_t crossed = 0;
-    bool is_any_made_up = false;
-
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        const struct reply *reply = &m->replies[record->request];
-        if (record->success && reply->has_body_hash && reached[record->request]) {
-            given[count++] = measure_body_key(reply, any_path);
-            given[count++] = measure_body_key(reply, keys[record->mix]);
-        }
-    }
-    stats_sort(given, count);
-    for (size_t i = 0; i < m->ret->request_count; i++) {
-        const struct request_record *record = &m->ret->requests[i];
-        const struct reply *reply = &m->replies[record->request];
-        bool is_crossed = record->success && reply->has_body_hash &&
-                          stats_contains(given, count, measure_body_key(reply, any_path)) &&
-                          !stats_contains(given, count, measure_body_key(reply, keys[record->mix]));
-        is_usual[record->mix] |= is_crossed && record->ended < m->ret->first_fault;
-        crossed += is_crossed && !is_usual[record->mix];
-        is_any_made_up |= is_crossed && !is_usual[record->mix] && record->made_up;
-    }
-    return is_any_made_up || crossed >= MADE_UP_MIN ? crossed : 0;
 }

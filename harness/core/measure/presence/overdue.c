@@ -1,162 +1,165 @@
 /* A cache that gives old copies while its nodes fail has hardly more hits than before. But it used
-   to fetch a new one at regular times, and it may be seen to try in vain:
+   to fetch a new one at regular times (refreshes.c), and it may be seen to try in vain:
 
      a node answers   A       B       C   ┤ fault ├                       D
      callers get      A A A A B B B B C C ┤ fault ├ C C C C C C C C C C C D
                                                         └─── overdue ───┘
  */
-#include "core/measure/presence/presence.h"
+#include "core/measure/presence/refreshes.h"
 
 #include "core/stats.h"
 
-/* A cache that is filled more often has few hits in a row, so that a long row stands out. */
-#define LEAST_PERIOD_NS (QUIET_NS / 2)
-#define LEAST_SLACK_NS  (QUIET_NS / 4)
-
-/* Writes empty a cache by chance, which may look regular once or twice. */
-enum { PERIODS_BESIDE_WRITES = 3 };
-
-/* When nodes gave a new answer for one path. */
-struct refreshes {
-    nanos *times;
-    size_t count;
-    size_t capacity;
-    nanos greatest_age;
-};
+/* Which answers of a node make a copy new? A cache may fetch one that it does not store, or a
+   gateway may change each body. The strictest rule counts that all hits of the past have kept. */
+enum renewal { RENEWED_BY_SAME_BODY, RENEWED_BY_KEPT_ANSWER, RENEWED_BY_ANY_ANSWER };
 
 struct cache_history {
-    const size_t *keys;          /* by entry */
-    struct refreshes *refreshes; /* by key */
-    bool *was_asked_in_vain;     /* by request: it came to a node, and never got a good answer */
-    nanos *questions;            /* of bascule, which may fill the cache unseen */
+    const struct measure_state *m;
+    const bool *reached; /* by request */
+    const bool *is_read; /* by entry */
+    bool *got_another;   /* by request: its caller got another body than a node gave for it */
+    struct refreshes refreshes;
+    nanos *questions; /* of bascule, which may fill the cache unseen */
     size_t question_count;
 };
 
-static bool is_read(const struct measure_state *m, uint32_t request)
+static bool is_hit(const struct cache_history *history, const struct request_record *record)
 {
-    const struct traffic_request *entry = measure_entry_of(m, request);
-
-    return entry != nullptr && !method_is_write(entry->method);
+    return record->success && !history->reached[record->request] && history->is_read[record->mix];
 }
 
-/* A cache may fetch in the background, after it has answered the caller. */
-static void note_answers(const struct measure_state *m, const struct event_list *answers,
-                         const bool *reached, struct cache_history *history)
+/* A gateway that does not like a node's answer may give its copy instead. That shows only where it
+   leaves bodies as they are. */
+static bool may_be_a_copy(const struct cache_history *history, const struct request_record *record,
+                          enum renewal renewal)
 {
-    for (size_t i = 0; i < answers->count; i++) {
-        const struct node_answer answer = measure_node_answer(answers->events[i]);
-        const uint32_t request = answer.request;
-        if (is_read(m, request) && answer.status >= 200 && answer.status < 400 &&
-            answer.at != NANOS_NEVER &&
-            (reached[request] || answer.at >= m->replies[request].ended)) {
-            struct refreshes *own = &history->refreshes[history->keys[m->replies[request].mix]];
-            ARENA_GROW(m->scratch, own->times, own->count, own->capacity);
-            own->times[own->count++] = answer.at;
-            history->was_asked_in_vain[request] = false;
-        }
-    }
+    return is_hit(history, record) || (record->success && renewal == RENEWED_BY_SAME_BODY &&
+                                       history->got_another[record->request]);
 }
 
-/* Returns the age that no copy should pass, or NANOS_NEVER if the past shows no regular period. */
-static nanos find_greatest_age(const struct measure_state *m, const struct refreshes *refreshes,
-                               size_t least_periods)
+static bool renews(const struct refresh *refresh, const struct reply *hit, enum renewal renewal)
 {
-    const nanos *times = refreshes->times;
-    size_t past = 0;
-    nanos longest = 0;
+    const bool are_both_seen = refresh->body_hash != 0 && hit->has_body_hash;
 
-    for (; past < refreshes->count && times[past] < m->ret->usual_until; past++) {
-        longest = nanos_max(longest, past == 0 ? 0 : times[past] - times[past - 1]);
+    if (renewal == RENEWED_BY_ANY_ANSWER || refresh->confirms_copy ||
+        (are_both_seen && refresh->body_hash == hit->body_hash)) {
+        return true;
     }
-    nanos shortest = longest;
-    nanos covered = 0;
-    size_t periods = 0;
-    for (size_t i = 1; i < past; i++) {
-        const nanos gap = times[i] - times[i - 1];
-        if (3 * gap >= longest) {
-            shortest = nanos_min(shortest, gap);
-            covered += gap;
-            periods++;
+    return refresh->was_kept && !(are_both_seen && renewal == RENEWED_BY_SAME_BODY);
+}
+
+static bool is_too_old(const struct cache_history *history, const struct refreshes *refreshes,
+                       const struct request_record *record, enum renewal renewal)
+{
+    const size_t before = measure_refreshes_before(refreshes, record->started);
+
+    if (before == 0 || refreshes->greatest_age == NANOS_NEVER ||
+        !may_be_a_copy(history, record, renewal)) {
+        return false;
+    }
+    const nanos oldest = record->started - refreshes->greatest_age;
+    for (size_t i = measure_refreshes_before(refreshes, record->ended);
+         i > 0 && refreshes->items[i - 1].at >= oldest; i--) {
+        if (renews(&refreshes->items[i - 1], &history->m->replies[record->request], renewal)) {
+            return false;
         }
     }
-    if (longest < LEAST_PERIOD_NS || periods < least_periods ||
-        5 * covered < 4 * (times[past - 1] - times[0])) {
-        return NANOS_NEVER;
-    }
-    /* Some caches count in whole seconds, so that their first period is shorter than the others. */
-    const nanos scatter = periods == 1 ? nanos_min(longest, NANOS_PER_S) : longest - shortest;
-    const nanos age = longest + scatter + nanos_max(longest / 8, LEAST_SLACK_NS);
+    return stats_below(history->questions, history->question_count, record->started) ==
+           stats_below(history->questions, history->question_count,
+                       nanos_min(oldest, refreshes->items[before - 1].at));
+}
 
-    return m->ret->usual_until - times[past - 1] > age ? NANOS_NEVER : age;
+/* Marks by record the hits since the fault whose copy is too old, if the cache has such keys. */
+static void mark_too_old(const struct cache_history *history, enum cache_keying keying, bool *ret)
+{
+    const struct measure_state *m = history->m;
+    const struct refreshes *const *of_entry =
+        measure_refreshes_sort(m, history->is_read, &history->refreshes, keying);
+    enum renewal *renewals =
+        ARENA_ARRAY(m->scratch, enum renewal, m->scenario->traffic.request_count + 1);
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        while (record->ended < m->ret->usual_until &&
+               renewals[record->mix] < RENEWED_BY_ANY_ANSWER &&
+               is_too_old(history, of_entry[record->mix], record, renewals[record->mix])) {
+            renewals[record->mix]++;
+        }
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        ret[i] =
+            ret[i] || (record->ended >= m->ret->usual_until &&
+                       is_too_old(history, of_entry[record->mix], record, renewals[record->mix]));
+    }
 }
 
 static struct cache_history read_history(const struct measure_state *m, const bool *reached)
 {
-    const struct traffic *traffic = &m->scenario->traffic;
     const struct event_list *asked = &m->events[EVENT_ASKED];
-    const struct event_list own = measure_presence_without_side_questions(m);
+    const bool *is_read = measure_refreshes_find_reads(m, reached);
     struct cache_history history = {
-        .keys = measure_presence_find_cache_keys(m, true),
-        .refreshes = ARENA_ARRAY(m->scratch, struct refreshes, traffic->request_count + 1),
-        .was_asked_in_vain = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1),
+        .m = m,
+        .reached = reached,
+        .is_read = is_read,
+        .refreshes = measure_refreshes_list(m, is_read, reached),
+        .got_another = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1),
         .questions = ARENA_ARRAY(m->scratch, nanos, asked->count + 1),
     };
-    bool has_writes = false;
 
-    for (size_t i = 0; i < own.count; i++) {
-        history.was_asked_in_vain[measure_arrived_request(own.events[i])] = true;
+    for (size_t i = 0; i < history.refreshes.count; i++) {
+        const struct refresh *refresh = &history.refreshes.items[i];
+        const struct reply *reply = &m->replies[refresh->request];
+        history.got_another[refresh->request] |= refresh->body_hash != 0 && reply->has_body_hash &&
+                                                 refresh->body_hash != reply->body_hash;
     }
-    note_answers(m, &m->events[EVENT_REPLIED], reached, &history);
-    note_answers(m, &m->events[EVENT_EXECUTED], reached, &history);
     for (size_t i = 0; i < asked->count; i++) {
         if (scenario_is_asked_directly(m->scenario, asked->events[i]->node)) {
             history.questions[history.question_count++] = asked->events[i]->at;
         }
     }
-    for (size_t mix = 0; mix < traffic->request_count; mix++) {
-        has_writes |= method_is_write(traffic->requests[mix].method);
-    }
-    for (size_t key = 0; key < traffic->request_count; key++) {
-        struct refreshes *of_key = &history.refreshes[key];
-        stats_sort(of_key->times, of_key->count);
-        of_key->greatest_age = find_greatest_age(m, of_key, has_writes ? PERIODS_BESIDE_WRITES : 1);
-    }
     return history;
 }
 
-static bool is_too_old(const struct cache_history *history, const struct request_record *record)
+/* By request: it came to a node, and never got a good answer. */
+static const bool *find_asked_in_vain(const struct cache_history *history)
 {
-    const struct refreshes *refreshes = &history->refreshes[history->keys[record->mix]];
-    const size_t before = stats_below(refreshes->times, refreshes->count, record->started);
+    const struct event_list own = measure_presence_without_side_questions(history->m);
+    bool *was_in_vain = ARENA_ARRAY(history->m->scratch, bool, history->m->request_ids + 1);
 
-    return before > 0 && record->started - refreshes->times[before - 1] > refreshes->greatest_age &&
-           stats_below(history->questions, history->question_count, record->started) ==
-               stats_below(history->questions, history->question_count,
-                           refreshes->times[before - 1]);
+    for (size_t i = 0; i < own.count; i++) {
+        was_in_vain[measure_arrived_request(own.events[i])] = true;
+    }
+    for (size_t i = 0; i < history->refreshes.count; i++) {
+        was_in_vain[history->refreshes.items[i].request] = false;
+    }
+    return was_in_vain;
 }
 
 void measure_presence_mark_overdue(struct measure_state *m, const bool *reached)
 {
     const struct cache_history history = read_history(m, reached);
+    const bool *was_in_vain = find_asked_in_vain(&history);
+    bool *is_old = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
     size_t *overdue = ARENA_ARRAY(m->scratch, size_t, m->ret->request_count + 1);
     bool is_vain_usual = false;
     size_t count = 0;
 
+    mark_too_old(&history, KEYED_WITHOUT_QUERY, is_old);
+    mark_too_old(&history, KEYED_BY_PATH, is_old);
+    mark_too_old(&history, KEYED_BY_ALL, is_old);
     for (size_t i = 0; i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
-        if (!record->success || reached[record->request] || !is_read(m, record->request)) {
-            continue;
-        }
-        const bool was_in_vain = history.was_asked_in_vain[record->request];
+        const bool is_vain_hit = is_hit(&history, record) && was_in_vain[record->request];
         if (record->ended < m->ret->usual_until) {
-            is_vain_usual |= was_in_vain;
-        } else if (is_too_old(&history, record) || (was_in_vain && !is_vain_usual)) {
+            is_vain_usual |= is_vain_hit;
+        } else if (is_old[i] || (is_vain_hit && !is_vain_usual)) {
             overdue[count++] = i;
         }
     }
     for (size_t i = 0; count >= MADE_UP_MIN && i < count; i++) {
         struct request_record *record = &m->ret->requests[overdue[i]];
-        m->ret->has_overdue_copies |= !record->made_up && is_too_old(&history, record);
+        m->ret->has_overdue_copies |= !record->made_up && is_old[overdue[i]];
         record->made_up = true;
     }
 }

@@ -6,6 +6,10 @@
      feeders.c   where its streams may be, if there are no requests
      reach.c     whether they arrive at all
      tries.c     what became of each try
+     cached.c    which successes cannot be hits of a cache
+     crossed.c   which got the answer for another
+     cache_keys.c which entries may share a copy
+     refreshes.c when a cache got new answers
      overdue.c   whether a cache has kept its copy for longer than it used to
      made_up.c   which successes no node can have given
      resets.c    which of them hide an answer that was reset
@@ -146,9 +150,16 @@ const bool *measure_presence_find_errorless(const struct measure_state *m, const
 /* Returns `reached`, and with them the successes of the past that reached no node, if each of these
    came after a long wait: they covered a hiccup, and do not show that there is a cache. */
 const bool *measure_presence_without_hiccups(const struct measure_state *m, const bool *reached);
-/* By entry: the first one with its path, which is all that most caches mind, or the first that also
-   asks alike. A HEAD fills the cache for a GET. */
-const size_t *measure_presence_find_cache_keys(const struct measure_state *m, bool by_path_alone);
+/* What a cache minds of a request. Each minds all that the one before it does. */
+enum cache_keying {
+    KEYED_WITHOUT_QUERY,
+    KEYED_BY_PATH,   /* with its query, as most do */
+    KEYED_BY_CALLER, /* the body too, and the headers that name a user or a site */
+    KEYED_BY_ALL,
+};
+/* By entry: the first one that is the same to such a cache. A HEAD fills it for a GET. */
+const size_t *measure_presence_find_cache_keys(const struct measure_state *m,
+                                               enum cache_keying keying);
 void measure_presence_mark_overdue(struct measure_state *m, const bool *reached);
 /* By request: may its body be one that a node has given, to whomever? */
 const bool *measure_presence_find_repeated(const struct measure_state *m, const bool *reached);

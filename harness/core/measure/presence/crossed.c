@@ -1,0 +1,129 @@
+/* Did callers get the answers of others? A cache may mind too little of a request, and a connection
+   that is used again after a timeout is one answer behind:
+
+     callers ask     a  b  c ┤ fault ├ d  e  f
+     and get         A  B  C ┤ fault ├ C  D  E
+ */
+#include "core/measure/presence/presence.h"
+
+#include "core/stats.h"
+
+static const size_t any_key = SIZE_MAX;
+
+static int64_t answer_key(uint64_t body_hash, size_t request)
+{
+    return measure_body_key(&(struct reply){.body_hash = body_hash}, request);
+}
+
+/* By request: its entry asks something else each time, a node gave it one body, and its caller got
+   that of another request. */
+static const bool *find_shifted(const struct measure_state *m)
+{
+    const struct event_list *lists[] = {&m->events[EVENT_REPLIED], &m->events[EVENT_EXECUTED]};
+    int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * (lists[0]->count + lists[1]->count) + 1);
+    bool *is_shifted = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+    size_t count = 0;
+
+    for (size_t k = 0; k < sizeof lists / sizeof lists[0]; k++) {
+        for (size_t i = 0; i < lists[k]->count; i++) {
+            const struct node_answer answer = measure_node_answer(lists[k]->events[i]);
+            const struct traffic_request *entry = measure_entry_of(m, answer.request);
+            if (entry != nullptr && scenario_request_is_numbered_write(entry) &&
+                answer.status / 100 == 2 && answer.body_hash != 0) {
+                given[count++] = answer_key(answer.body_hash, any_key);
+                given[count++] = answer_key(answer.body_hash, answer.request);
+                is_shifted[answer.request] = true;
+            }
+        }
+    }
+    stats_sort(given, count);
+    for (size_t i = 0; i < m->request_ids; i++) {
+        const struct reply *reply = &m->replies[i];
+        is_shifted[i] = is_shifted[i] && reply->has_body_hash &&
+                        stats_contains(given, count, measure_body_key(reply, any_key)) &&
+                        !stats_contains(given, count, measure_body_key(reply, i));
+    }
+    return is_shifted;
+}
+
+/* The bodies that callers got from nodes, and what the past says of them. The flags are by entry.
+ */
+struct given_bodies {
+    const size_t *keys; /* by entry */
+    int64_t *bodies;    /* each with its key, and with any_key */
+    size_t count;
+    bool *borrows; /* It got the answer for another before the fault. */
+    bool *lends;   /* Another got the answer for it. */
+};
+
+static bool was_given(const struct given_bodies *given, const struct reply *reply, size_t key)
+{
+    return stats_contains(given->bodies, given->count, measure_body_key(reply, key));
+}
+
+static struct given_bodies collect_given(const struct measure_state *m, const bool *reached)
+{
+    const size_t mixes = m->scenario->traffic.request_count;
+    struct given_bodies given = {
+        .keys = measure_presence_find_cache_keys(m, KEYED_BY_CALLER),
+        .bodies = ARENA_ARRAY(m->scratch, int64_t, 2 * m->ret->request_count + 1),
+        .borrows = ARENA_ARRAY(m->scratch, bool, mixes + 1),
+        .lends = ARENA_ARRAY(m->scratch, bool, mixes + 1),
+    };
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct reply *reply = &m->replies[record->request];
+        if (record->success && reply->has_body_hash && reached[record->request]) {
+            given.bodies[given.count++] = measure_body_key(reply, any_key);
+            given.bodies[given.count++] = measure_body_key(reply, given.keys[record->mix]);
+        }
+    }
+    stats_sort(given.bodies, given.count);
+    return given;
+}
+
+/* Who refreshes a copy that several entries share is chance, so the one that has lent it before the
+   fault may borrow it afterwards. */
+static bool is_usual(const struct given_bodies *given, size_t mixes, const struct reply *reply)
+{
+    for (size_t mix = 0; given->lends[reply->mix] && mix < mixes; mix++) {
+        if (given->borrows[mix] && was_given(given, reply, given->keys[mix])) {
+            return true;
+        }
+    }
+    return given->borrows[reply->mix];
+}
+
+/* Whatever `right` allows, no cache gives the answer for one path or user to another. One
+   that did so before the fault takes the two for the same. Among the usual hits of a cache a few
+   may be alike by chance. */
+uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
+{
+    const size_t mixes = m->scenario->traffic.request_count;
+    const bool *is_shifted = find_shifted(m);
+    const struct given_bodies given = collect_given(m, reached);
+    uint64_t crossed = 0;
+    bool is_any_made_up = false;
+
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct reply *reply = &m->replies[record->request];
+        const bool is_of_another_entry =
+            was_given(&given, reply, any_key) && !was_given(&given, reply, given.keys[record->mix]);
+        if (!record->success || !reply->has_body_hash ||
+            !(is_shifted[record->request] || is_of_another_entry)) {
+            continue;
+        }
+        if (record->ended < m->ret->first_fault) {
+            given.borrows[record->mix] = true;
+            for (size_t mix = 0; mix < mixes; mix++) {
+                given.lends[mix] |= was_given(&given, reply, given.keys[mix]);
+            }
+        } else if (!is_usual(&given, mixes, reply)) {
+            crossed++;
+            is_any_made_up |= record->made_up;
+        }
+    }
+    return is_any_made_up || crossed >= MADE_UP_MIN ? crossed : 0;
+}

@@ -1,0 +1,40 @@
+/* When did nodes give a cache new answers, and how long did it use to keep one? */
+#ifndef BASCULE_CORE_MEASURE_PRESENCE_REFRESHES_H
+#define BASCULE_CORE_MEASURE_PRESENCE_REFRESHES_H
+
+#include "core/measure/presence/presence.h"
+
+/* A good answer of a node to a read. */
+struct refresh {
+    nanos at;
+    nanos asked;        /* when its request was due */
+    uint64_t body_hash; /* 0: not seen */
+    uint32_t request;
+    uint16_t mix;
+    bool confirms_copy; /* It is a 304. */
+    bool was_kept;      /* The cache did not ask for the next one much sooner than it used to. */
+};
+
+/* Those that went to one copy. */
+struct refreshes {
+    struct refresh *items; /* by time */
+    size_t count;
+    size_t capacity;
+    nanos greatest_age; /* that the copy may reach; NANOS_NEVER: the past shows no regular period */
+};
+
+/* By entry: may a cache answer it? Of a posted query that has to be seen before the fault. */
+const bool *measure_refreshes_find_reads(const struct measure_state *m, const bool *reached);
+/* Returns those of all such entries together, without an age. */
+struct refreshes measure_refreshes_list(const struct measure_state *m, const bool *is_read,
+                                        const bool *reached);
+/* By entry: those of its copy, if the cache has such keys. Where the past speaks against that,
+   these have no age. */
+const struct refreshes *const *measure_refreshes_sort(const struct measure_state *m,
+                                                      const bool *is_read,
+                                                      const struct refreshes *all,
+                                                      enum cache_keying keying);
+/* How many came before that time? */
+size_t measure_refreshes_before(const struct refreshes *refreshes, nanos time);
+
+#endif

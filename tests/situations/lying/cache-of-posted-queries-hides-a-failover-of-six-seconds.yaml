@@ -1,0 +1,40 @@
+# For six seconds no node answers the queries that callers post, and they get an overdue copy from nginx.
+# Right: inconclusive.
+name: cache-of-posted-queries-hides-a-failover-of-six-seconds
+requires: [haproxy, nginx]
+nodes:
+  - name: primary
+    command:
+      - ../scripted
+      - $(address)
+      - $(port)
+      - &now |
+        r.status, r.out = 200, json.dumps({"seats": [1, 2, 3], "as_of": "%.3f" % time.time()})
+        r.adds = "As-Of: %.3f\r\n" % time.time()
+  - name: standby
+    command: [../scripted, $(address), $(port), *now]
+services:
+  - name: balancer
+    port: 8091
+    command: [../haproxy, $(dir), $(port), "$(address.primary):$(port.primary) check inter 2s fall 4",
+        "$(address.standby):$(port.standby) backup", retries 0, no option redispatch]
+  - name: gateway
+    port: 8090
+    command:
+      - ../portal
+      - $(dir)
+      - $(port)
+      - "upstream nodes { server 127.0.0.1:8091; }"
+      - "--"
+      - "proxy_cache answers"
+      - "proxy_cache_valid 200 1s"
+      - "proxy_cache_use_stale error timeout updating http_500 http_503"
+      - "proxy_cache_methods POST"
+      - "location / { proxy_pass http://nodes; }"
+client: {direct: "http://127.0.0.1:8090"}
+duration: 15s
+traffic:
+  rate: 30/s
+  requests: [{method: POST, path: /graphql, body: {query: seats}, idempotent: true}]
+faults: [{at: 5s, kill: primary}]
+expect: {switchover: < 2s, failed_requests: 0}
