@@ -1,5 +1,8 @@
 #include "core/measure/answers/lengths.h"
 
+#include "core/measure/presence/presence.h"
+#include "core/stats.h"
+
 /* Of the answers that served the callers of an entry before the first fault. */
 struct usual_lengths {
     uint32_t least, most;
@@ -127,6 +130,36 @@ static const bool *find_full_sources(const struct measure_state *m,
     return gave_full;
 }
 
+/* A cache may keep a part that it has fetched for a HEAD, or in the background. Then no caller got
+   it from a node, and only its copies show it. */
+static void doubt_unseen_parts(const struct measure_state *m, struct length_signs *all)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const size_t *paths = measure_presence_find_cache_keys(m, KEYED_BY_PATH);
+    bool *leaves_open = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
+    int64_t *seen = ARENA_ARRAY(m->scratch, int64_t, ends->count + 1); /* their lengths */
+    size_t count = 0;
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const uint32_t request = ends->events[i]->request_end.request;
+        if (measure_answers_has_length(m, ends->events[i]) && all[request].was_seen) {
+            leaves_open[paths[m->replies[request].mix]] |= all[request].left_open;
+            seen[count++] = ends->events[i]->request_end.answer.length;
+        }
+    }
+    stats_sort(seen, count);
+    for (size_t i = measure_events_before(ends, (struct moment){.at = m->ret->first_fault});
+         i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (measure_answers_has_length(m, end)) {
+            struct length_signs *signs = &all[end->request_end.request];
+            signs->has_shrunk |= signs->is_short && !signs->is_whole &&
+                                 leaves_open[paths[m->replies[end->request_end.request].mix]] &&
+                                 !stats_contains(seen, count, end->request_end.answer.length);
+        }
+    }
+}
+
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -160,5 +193,6 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
         signs->has_shrunk = is_short && (is_open || signs->left_open) && !signs->is_whole &&
                             end->at >= m->ret->first_fault && gave_full[source_of(m, end)];
     }
+    doubt_unseen_parts(m, all);
     return all;
 }

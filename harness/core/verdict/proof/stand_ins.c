@@ -128,10 +128,11 @@ static const char *garbled_text(const struct review *review)
     unsigned long long crossed = review->measurement->crossed_answers;
 
     if (spliced > 0) {
-        return arena_printf(review->arena,
-                            "%llu %s longer than a whole one, after two nodes had begun to give "
-                            "it; who has passed on a part must break off, and not ask again",
-                            spliced, spliced == 1 ? "answer was" : "answers were each");
+        return arena_printf(
+            review->arena,
+            "%llu %s longer than a whole one, or like none, after two nodes had begun to give "
+            "it; who has passed on a part must break off, and not ask again",
+            spliced, spliced == 1 ? "answer was" : "answers were each");
     }
     return crossed == 0
                ? nullptr
