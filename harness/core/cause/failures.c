@@ -3,10 +3,8 @@
 #include "base/text.h"
 #include "core/cause/parts.h"
 
-/* The first bytes of the SHA-256 of nothing. */
-#define HASH_OF_NOTHING UINT64_C(0xe3b0c44298fc1c14)
 /* So long a client may take to act on a failure. */
-#define TIME_TO_LEARN   (500 * NANOS_PER_MS)
+#define TIME_TO_LEARN (500 * NANOS_PER_MS)
 
 /* ---- Failures ---- */
 

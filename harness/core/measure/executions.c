@@ -3,6 +3,7 @@
    writes that were all answered 404 lost nothing, and prove nothing. docs/metrics.md, "The run". */
 #include "base/request_form.h"
 #include "core/measure/parts.h"
+#include "core/stats.h"
 
 /* Which request does an entry of an execution log belong to? */
 static size_t record_of(const struct measure_state *m, const struct event *executed)
@@ -71,6 +72,40 @@ static bool has_own_body(const struct measure_state *m, size_t index)
 
     return record->outcome == OUTCOME_ANSWER && !record->encoded && attempt < m->attempt_count &&
            m->attempts[attempt].known && m->attempts[attempt].has_hash;
+}
+
+/* By record: is its body one that no stub ever sent, since `corrupt` began, although all of its
+   entry had been before? A cache gives a damaged one to many whose requests reach no node. */
+static const bool *find_damaged_copies(const struct measure_state *m)
+{
+    const struct event_list *logged = &m->events[EVENT_EXECUTED];
+    const size_t mixes = m->scenario->traffic.request_count;
+    int64_t *sent = ARENA_ARRAY(m->scratch, int64_t, logged->count + 1);
+    bool *is_damaged = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
+    bool *had_sent = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+    bool *had_other = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+    const nanos since = measure_answers_first_corruption(m);
+
+    if (since == NANOS_NEVER) {
+        return is_damaged;
+    }
+    for (size_t i = 0; i < logged->count; i++) {
+        sent[i] = (int64_t)logged->events[i]->executed.answer_hash;
+    }
+    stats_sort(sent, logged->count);
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        const struct request_record *record = &m->ret->requests[i];
+        const struct reply *reply = &m->replies[record->request];
+        if (record->success && reply->has_body_hash && !record->encoded &&
+            m->scenario->traffic.requests[record->mix].method != METHOD_HEAD) {
+            is_damaged[i] = !stats_contains(sent, logged->count, (int64_t)reply->body_hash);
+            (is_damaged[i] ? had_other : had_sent)[record->mix] |= record->ended < since;
+        }
+    }
+    for (size_t i = 0; i < m->ret->request_count; i++) {
+        is_damaged[i] &= had_sent[m->ret->requests[i].mix] && !had_other[m->ret->requests[i].mix];
+    }
+    return is_damaged;
 }
 
 /* The answer to HEAD vouches for no body. That of an error is no good one where the status is of
@@ -225,6 +260,7 @@ static bool has_usual_company(const struct measure_state *m, const struct event_
 
 static struct counts count_all(const struct measure_state *m)
 {
+    const bool *is_damaged_copy = find_damaged_copies(m);
     const struct event_list *entries =
         measure_group_events(m, m->events[EVENT_EXECUTED], m->ret->request_count, record_of);
     struct counts counts = {.duplicates = 0};
@@ -249,8 +285,8 @@ static struct counts count_all(const struct measure_state *m)
         if (!record->success) {
             continue;
         }
-        counts.comparable += has_body;
-        counts.corrupted += has_body && is_corrupted(m, &entries[i], i);
+        counts.comparable += has_body || is_damaged_copy[i];
+        counts.corrupted += is_damaged_copy[i] || (has_body && is_corrupted(m, &entries[i], i));
         /* Only a 2xx says that something was done. A node that answers 304 had nothing to
            execute. */
         if (record->status >= 200 && record->status < 300 && !record->maybe_cached) {

@@ -402,6 +402,8 @@ void measure_answers_find_lax(struct measure_state *m);
 /* Returns the name of a node or service that right redirects led to while it answered badly, or
    nullptr. */
 const char *measure_answers_find_ailing(const struct measure_state *m);
+/* When was `corrupt` first applied? NANOS_NEVER if it never was. */
+nanos measure_answers_first_corruption(const struct measure_state *m);
 void measure_answers_count_unproven(struct measure_state *m);
 void measure_answers_count_wrong_errors(struct measure_state *m);
 /* Compares answers with those before the first fault, where the scenario does not say what is

@@ -331,13 +331,27 @@ def judge_cut(run: Run, requests: list[Request], attempts: dict[int, Attempt],
             request.service = doubtful[request.number]
 
 
+def unseen_parts(run: Run, told: list[Request]) -> set[int]:
+    """Answers of a length that no caller got from a node, where a cache may have fetched a part unseen."""
+    heads, left_open = {event["request"] for event in run.events["replied"]}, left_without_length(run)
+    paths = [entry["path"] for entry in run.scenario["requests"]]
+    seen = [r for r in told if r.number in heads]
+    lengths = {r.facts["length"] for r in seen}
+    framed = {paths[r.mix] for r in seen} - {paths[r.mix] for r in seen if r.number in left_open}
+    if not seen or (run.looked_into and len(run.processes) == len(run.nodes)):
+        return set()
+    return {r.number for r in told if paths[r.mix] not in framed and r.facts["length"] not in lengths}
+
+
 def doubt_shrunk(run: Run, requests: list[Request]) -> None:
     """A short answer without a length may be a part at any time, if its node gave longer ones too."""
     short, places, since = plainly_short(run, requests), last_places(run, requests), first_fault_of(run)
     left_open, whole = left_without_length(run), seen_whole(run, requests)
     told, _ = usual_lengths(run, requests)
     gave_full = {(r.mix, places[r.number]) for r in told if r.number not in short}
+    unseen = unseen_parts(run, told)
     for r in told:
-        if (r.number in short and r.ended >= since and (r.facts.get("open_ended") or r.number in left_open)
-                and (r.mix, places[r.number]) in gave_full and r.number not in whole):
+        is_open = r.facts.get("open_ended") or r.number in left_open
+        may_be_part = (is_open and (r.mix, places[r.number]) in gave_full) or r.number in unseen
+        if r.number in short and r.ended >= since and may_be_part and r.number not in whole:
             r.service = UNJUDGED

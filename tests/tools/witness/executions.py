@@ -108,14 +108,26 @@ def lost(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -> Fig
     return count if count > 0 or (own and proves_writes(run, requests)) else None
 
 
+def damaged_copies(run: Run, requests: list[Request]) -> set[int]:
+    """Since `corrupt` began: bodies that no stub ever sent, of entries that had had no such body."""
+    since = min((event["at"] for event in run.events["fault_applied"]
+                 if run.scenario["faults"][event["fault"]]["kind"] == "corrupt"), default=NEVER)
+    sent = {event["answer_hash"] for event in run.events["executed"]}
+    past = [r for r in requests if r.ended < since]
+    plain = {r.mix for r in past} - {r.mix for r in past if r.told not in sent}
+    return {r.number for r in requests if since != NEVER and r.mix in plain and r.told not in sent}
+
+
 def corrupted(run: Run, requests: list[Request], logs: dict[int, list[Event]]) -> Figure:
     """Successes whose body is none that the node says it sent. HEAD has no body to compare, and what
     was compressed on the way is another one."""
-    own = [r for r in requests if r.success and r.answer is not None and r.told is not None
-           and not r.facts.get("encoded") and run.scenario["requests"][r.mix]["method"] != "HEAD"]
-    if not run.has_logs or not own:
+    bodies = [r for r in requests if r.success and r.told is not None and not r.facts.get("encoded")
+              and run.scenario["requests"][r.mix]["method"] != "HEAD"]
+    copies = damaged_copies(run, bodies)
+    own = [r for r in bodies if r.answer is not None and r.number not in copies]
+    if not run.has_logs or not (own or copies):
         return None
-    count = 0
+    count = len(copies)
     for request in own:
         has_status = any(e["status"] == request.status for e in logs[request.number])
         entries = [e for e in logs[request.number] if run.node(e) == request.node and e["method"] != "HEAD"]

@@ -9,7 +9,8 @@
 
 #include "core/stats.h"
 
-/* Under TLS a changed byte ends the connection, and reaches no caller. */
+/* Under TLS a changed byte ends the connection, and reaches no caller. An answer that is of no
+   known node may be a copy, and so be exposed long after the fault. */
 static bool was_exposed(const struct measure_state *m, const struct request_record *record)
 {
     const bool is_unknown = m->servers[record->request] == NODE_NONE;
@@ -17,7 +18,7 @@ static bool was_exposed(const struct measure_state *m, const struct request_reco
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
         if (m->scenario->faults[fault->fault].kind != FAULT_CORRUPT || fault->hits == 0 ||
-            record->ended < fault->applied || record->started > fault->cleared) {
+            record->ended < fault->applied || (record->started > fault->cleared && !is_unknown)) {
             continue;
         }
         for (size_t k = 0; k < fault->target_count; k++) {
@@ -52,6 +53,18 @@ static void count_unproven_events(struct measure_state *m, const struct fault_re
     }
 }
 
+nanos measure_answers_first_corruption(const struct measure_state *m)
+{
+    nanos first = NANOS_NEVER;
+
+    for (size_t i = 0; i < m->ret->fault_count; i++) {
+        if (m->scenario->faults[m->ret->faults[i].fault].kind == FAULT_CORRUPT) {
+            first = nanos_min(first, m->ret->faults[i].applied);
+        }
+    }
+    return first;
+}
+
 void measure_answers_count_unproven(struct measure_state *m)
 {
     if (!scenario_has_fault(m->scenario, FAULT_CORRUPT)) {
@@ -60,12 +73,11 @@ void measure_answers_count_unproven(struct measure_state *m)
     bool *is_exposed = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     int64_t *whole = ARENA_ARRAY(m->scratch, int64_t, m->request_ids + 1);
     size_t count = 0;
-    nanos first = NANOS_NEVER;
+    const nanos first = measure_answers_first_corruption(m);
 
     for (size_t i = 0; i < m->ret->fault_count; i++) {
         if (m->scenario->faults[m->ret->faults[i].fault].kind == FAULT_CORRUPT) {
             count_unproven_events(m, &m->ret->faults[i]);
-            first = nanos_min(first, m->ret->faults[i].applied);
         }
     }
     for (uint32_t request = 0; request < m->request_ids; request++) {

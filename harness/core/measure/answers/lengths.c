@@ -130,13 +130,15 @@ static const bool *find_full_sources(const struct measure_state *m,
     return gave_full;
 }
 
-/* A cache may keep a part that it has fetched for a HEAD, or in the background. Then no caller got
-   it from a node, and only its copies show it. */
+/* A cache may keep a part that it has fetched for a HEAD, for somebody else, or in the background.
+   Then no caller got it from a node, and only its copies show it. A length or chunks prevent that.
+ */
 static void doubt_unseen_parts(const struct measure_state *m, struct length_signs *all)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
     const size_t *paths = measure_presence_find_cache_keys(m, KEYED_BY_PATH);
     bool *leaves_open = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
+    bool *was_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
     int64_t *seen = ARENA_ARRAY(m->scratch, int64_t, ends->count + 1); /* their lengths */
     size_t count = 0;
 
@@ -144,6 +146,7 @@ static void doubt_unseen_parts(const struct measure_state *m, struct length_sign
         const uint32_t request = ends->events[i]->request_end.request;
         if (measure_answers_has_length(m, ends->events[i]) && all[request].was_seen) {
             leaves_open[paths[m->replies[request].mix]] |= all[request].left_open;
+            was_seen[paths[m->replies[request].mix]] = true;
             seen[count++] = ends->events[i]->request_end.answer.length;
         }
     }
@@ -153,8 +156,9 @@ static void doubt_unseen_parts(const struct measure_state *m, struct length_sign
         const struct event *end = ends->events[i];
         if (measure_answers_has_length(m, end)) {
             struct length_signs *signs = &all[end->request_end.request];
+            const size_t path = paths[m->replies[end->request_end.request].mix];
             signs->has_shrunk |= signs->is_short && !signs->is_whole &&
-                                 leaves_open[paths[m->replies[end->request_end.request].mix]] &&
+                                 (leaves_open[path] || (!was_seen[path] && count > 0)) &&
                                  !stats_contains(seen, count, end->request_end.answer.length);
         }
     }

@@ -46,7 +46,8 @@ static const bool *find_shifted(const struct measure_state *m)
     return is_shifted;
 }
 
-/* The bodies that callers got from nodes, and what the past says of them. The flags are by entry.
+/* The bodies that nodes gave, or that callers got from them, and what the past says of them. The
+ * flags are by entry.
  */
 struct given_bodies {
     const size_t *keys; /* by entry */
@@ -61,12 +62,33 @@ static bool was_given(const struct given_bodies *given, const struct reply *repl
     return stats_contains(given->bodies, given->count, measure_body_key(reply, key));
 }
 
+static void add_given(struct given_bodies *given, uint64_t body_hash, uint16_t mix)
+{
+    given->bodies[given->count++] = answer_key(body_hash, any_key);
+    given->bodies[given->count++] = answer_key(body_hash, given->keys[mix]);
+}
+
+/* A body that never repeats has an owner only by what the nodes were seen to say. */
+static void add_answers(const struct measure_state *m, const struct event_list *answers,
+                        struct given_bodies *given)
+{
+    for (size_t i = 0; i < answers->count; i++) {
+        const struct node_answer answer = measure_node_answer(answers->events[i]);
+        if (measure_entry_of(m, answer.request) != nullptr && answer.status / 100 == 2 &&
+            answer.body_hash != 0 && answer.body_hash != HASH_OF_NOTHING) {
+            add_given(given, answer.body_hash, m->replies[answer.request].mix);
+        }
+    }
+}
+
 static struct given_bodies collect_given(const struct measure_state *m, const bool *reached)
 {
     const size_t mixes = m->scenario->traffic.request_count;
+    const size_t most =
+        m->ret->request_count + m->events[EVENT_REPLIED].count + m->events[EVENT_EXECUTED].count;
     struct given_bodies given = {
         .keys = measure_presence_find_cache_keys(m, KEYED_BY_CALLER),
-        .bodies = ARENA_ARRAY(m->scratch, int64_t, 2 * m->ret->request_count + 1),
+        .bodies = ARENA_ARRAY(m->scratch, int64_t, 2 * most + 1),
         .borrows = ARENA_ARRAY(m->scratch, bool, mixes + 1),
         .lends = ARENA_ARRAY(m->scratch, bool, mixes + 1),
     };
@@ -75,10 +97,11 @@ static struct given_bodies collect_given(const struct measure_state *m, const bo
         const struct request_record *record = &m->ret->requests[i];
         const struct reply *reply = &m->replies[record->request];
         if (record->success && reply->has_body_hash && reached[record->request]) {
-            given.bodies[given.count++] = measure_body_key(reply, any_key);
-            given.bodies[given.count++] = measure_body_key(reply, given.keys[record->mix]);
+            add_given(&given, reply->body_hash, record->mix);
         }
     }
+    add_answers(m, &m->events[EVENT_REPLIED], &given);
+    add_answers(m, &m->events[EVENT_EXECUTED], &given);
     stats_sort(given.bodies, given.count);
     return given;
 }
