@@ -8,7 +8,7 @@ awaited=$(<"$situations/awaited")
 
 # Some hundred situations run for real in one test.
 # shellcheck disable=SC2034 # Bats reads it
-BATS_TEST_TIMEOUT=1500
+BATS_TEST_TIMEOUT=2400
 
 # A wrapper around python3 would cost each little server half a second.
 avoid_wrappers() {

@@ -119,12 +119,13 @@ static bool is_usual(const struct given_bodies *given, size_t mixes, const struc
 }
 
 /* Whatever `right` allows, no cache gives the answer for one path or user to another. One
-   that did so before the fault takes the two for the same. Among the usual hits of a cache a few
-   may be alike by chance. */
+   that did so before the fault takes the two for the same, unless it only covered a hiccup. Among
+   the usual hits of a cache a few may be alike by chance. */
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
 {
     const size_t mixes = m->scenario->traffic.request_count;
     const bool *is_shifted = find_shifted(m);
+    const bool *is_no_hit = measure_presence_without_hiccups(m, reached);
     const struct given_bodies given = collect_given(m, reached);
     uint64_t crossed = 0;
     bool is_any_made_up = false;
@@ -134,7 +135,8 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
         const struct reply *reply = &m->replies[record->request];
         const bool is_of_another_entry =
             was_given(&given, reply, any_key) && !was_given(&given, reply, given.keys[record->mix]);
-        if (!record->success || !reply->has_body_hash ||
+        const bool covered_a_hiccup = is_no_hit[record->request] && !reached[record->request];
+        if (!record->success || !reply->has_body_hash || covered_a_hiccup ||
             !(is_shifted[record->request] || is_of_another_entry)) {
             continue;
         }
