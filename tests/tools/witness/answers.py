@@ -3,6 +3,7 @@ lead nowhere, and answers that end where their connection was cut."""
 
 from __future__ import annotations
 
+import statistics
 from collections import defaultdict
 from typing import TYPE_CHECKING
 
@@ -343,13 +344,26 @@ def unseen_parts(run: Run, told: list[Request]) -> set[int]:
     return {r.number for r in told if paths[r.mix] not in framed and r.facts["length"] not in lengths}
 
 
+def dips(run: Run, requests: list[Request]) -> set[int]:
+    """Answers in an operation that are shorter than the last ones, of entries whose lengths were steady."""
+    told, usual = usual_lengths(run, requests)
+    found = set()
+    for mix, lengths in usual.items():
+        own = sorted((r for r in told if r.mix == mix), key=lambda r: r.ended)
+        last = statistics.median_high(r.facts["length"] for r in own[-10:])
+        if max(lengths) - min(lengths) <= min(lengths) // 50 + 2:
+            found |= {r.number for r in own if r.facts["length"] + last // 50 + 2 < last
+                      and is_in_operation(run, r.started, r.ended)}
+    return found
+
+
 def doubt_shrunk(run: Run, requests: list[Request]) -> None:
     """A short answer without a length may be a part at any time, if its node gave longer ones too."""
     short, places, since = plainly_short(run, requests), last_places(run, requests), first_fault_of(run)
     left_open, whole = left_without_length(run), seen_whole(run, requests)
     told, _ = usual_lengths(run, requests)
     gave_full = {(r.mix, places[r.number]) for r in told if r.number not in short}
-    unseen = unseen_parts(run, told)
+    unseen = unseen_parts(run, told) | dips(run, requests)
     for r in told:
         is_open = r.facts.get("open_ended") or r.number in left_open
         may_be_part = (is_open and (r.mix, places[r.number]) in gave_full) or r.number in unseen

@@ -1,5 +1,6 @@
 #include "core/measure/answers/lengths.h"
 
+#include "core/measure/answers/breaks.h"
 #include "core/measure/presence/presence.h"
 #include "core/stats.h"
 
@@ -164,6 +165,55 @@ static void doubt_unseen_parts(const struct measure_state *m, struct length_sign
     }
 }
 
+/* Returns by entry the median length of its last answers. */
+static const int64_t *find_last_lengths(const struct measure_state *m)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const size_t mixes = m->scenario->traffic.request_count;
+    int64_t *lengths = ARENA_ARRAY(m->scratch, int64_t, mixes *USUAL_ANSWERS + 1);
+    size_t *counts = ARENA_ARRAY(m->scratch, size_t, mixes + 1);
+    int64_t *medians = ARENA_ARRAY(m->scratch, int64_t, mixes + 1);
+
+    for (size_t i = ends->count; i > 0; i--) {
+        const struct event *end = ends->events[i - 1];
+        if (measure_answers_has_length(m, end)) {
+            const size_t mix = m->replies[end->request_end.request].mix;
+            if (counts[mix] < USUAL_ANSWERS) {
+                lengths[mix * USUAL_ANSWERS + counts[mix]++] = end->request_end.answer.length;
+            }
+        }
+    }
+    for (size_t mix = 0; mix < mixes; mix++) {
+        stats_sort(&lengths[mix * USUAL_ANSWERS], counts[mix]);
+        medians[mix] = lengths[mix * USUAL_ANSWERS + counts[mix] / 2];
+    }
+    return medians;
+}
+
+/* What is taken for the node may be a proxy, which gives a part a proper end. A new version may
+   well be shorter than the old one, but what is shorter than both is of neither. */
+static void doubt_dips_in_operations(const struct measure_state *m,
+                                     const struct usual_lengths *usual, struct length_signs *all)
+{
+    const struct event_list *ends = &m->events[EVENT_REQUEST_END];
+    const struct breaks *breaks = measure_breaks_new(m);
+    const int64_t *lasts = find_last_lengths(m);
+
+    for (size_t i = 0; i < ends->count; i++) {
+        const struct event *end = ends->events[i];
+        if (!measure_answers_has_length(m, end)) {
+            continue;
+        }
+        const uint16_t mix = m->replies[end->request_end.request].mix;
+        const uint32_t length = end->request_end.answer.length;
+        struct length_signs *signs = &all[end->request_end.request];
+        signs->has_shrunk |= is_steady(&usual[mix]) && is_plainly_short(m, usual, end) &&
+                             length + measure_answers_slack((uint32_t)lasts[mix]) < lasts[mix] &&
+                             (length == 0 || length != signs->announced) && !signs->is_whole &&
+                             measure_breaks_is_in_operation(breaks, end);
+    }
+}
+
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
@@ -198,5 +248,8 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
                             end->at >= m->ret->first_fault && gave_full[source_of(m, end)];
     }
     doubt_unseen_parts(m, all);
+    if (has_operation) {
+        doubt_dips_in_operations(m, usual, all);
+    }
     return all;
 }

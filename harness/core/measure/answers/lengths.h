@@ -15,8 +15,8 @@ struct length_signs {
                          tells its end */
     bool may_be_relayed_part; /* likewise, but it left unsized for a service, which may end it
                                  properly */
-    bool has_shrunk;          /* it left open since the fault, and is short for its node */
-    bool is_whole;            /* by its content */
+    bool has_shrunk; /* it is short, and may be a part although no fault is seen to have cut it */
+    bool is_whole;   /* by its content */
 };
 
 /* By so much two lengths may differ and be the same: a digit or a letter here and there. */
