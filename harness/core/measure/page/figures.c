@@ -102,6 +102,7 @@ void measure_page_figures(struct measure_state *m)
     keep_notes(m);
     m->ret->page.ends_in_failure = measure_page_ends_in_failure(m);
     measure_page_find_sources(m);
+    measure_page_find_cut(m);
     measure_page_find_early_data(m);
     measure_page_find_emptied(m);
     measure_page_find_missed(m);

@@ -50,6 +50,9 @@ bool measure_page_has_spared_writes(const struct measure_state *m,
 bool measure_page_ends_in_failure(const struct measure_state *m);
 void measure_page_find_sources(struct measure_state *m);
 
+/* cut.c */
+void measure_page_find_cut(struct measure_state *m);
+
 /* early_data.c */
 void measure_page_find_early_data(struct measure_state *m);
 

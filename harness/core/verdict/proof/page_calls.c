@@ -124,6 +124,13 @@ void verdict_page_doubt_answers(const struct review *review)
                             "knows what people were shown; try a page with another fault, such as "
                             "'reset' or 'truncate'",
                             page->maybe_damaged);
+    } else if (page->maybe_cut != nullptr) {
+        text = arena_printf(
+            review->arena,
+            "an answer to %s that was under way at a fault is shorter than all others, and the "
+            "page "
+            "may have shown a part; let the nodes send a length, so that the browser sees a cut",
+            page->maybe_cut);
     } else {
         text = verdict_lag(review);
     }
