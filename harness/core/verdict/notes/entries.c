@@ -12,6 +12,8 @@ struct entry_tally {
     size_t served_since; /* the first fault */
     size_t sent_on_since;
     size_t unconfirmed;
+    size_t taken;
+    size_t unseen_since;
 };
 
 static struct entry_tally count_answers(const struct measurement *measurement, size_t mix)
@@ -25,6 +27,8 @@ static struct entry_tally count_answers(const struct measurement *measurement, s
             tally.answers += record->success || record->answered_4xx;
             tally.refused += record->answered_4xx;
             tally.unconfirmed += record->write_fate == WRITE_UNCONFIRMED;
+            tally.taken += record->write_fate == WRITE_TAKEN;
+            tally.unseen_since += is_served_since && record->write_fate == WRITE_UNSEEN;
             tally.served_since += is_served_since;
             tally.sent_on_since += is_served_since && status_asks_to_resend(record->status);
         }
@@ -64,6 +68,10 @@ void verdict_note_entries(const struct review *review, struct run_result *run)
         } else {
             others.answers += tally.answers;
             others.refused += tally.refused;
+        }
+        /* What stubs take is in their logs, and counts in `lost`. */
+        if (tally.taken > 0 && !scenario_has_node(review->scenario, NODE_STUB)) {
+            tally.unconfirmed += tally.unseen_since;
         }
         if (tally.unconfirmed > 0) {
             reason_list_add(&run->notes, review->arena, REASONS, "mix",
