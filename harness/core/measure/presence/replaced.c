@@ -16,20 +16,30 @@ enum passage { PASSAGE_UNKNOWN, PASSAGE_SAME, PASSAGE_CHANGED };
    wraps JSON in JSON keeps the type, and one that makes 404 of some 200s keeps the other 2xx. */
 enum sign { BY_SUCCESS, BY_STATUS, BY_TYPE, BY_LENGTH, BY_HASH, SIGNS };
 
+static enum passage compare_status(const struct event *replied, const struct event *end,
+                                   const struct reply *reply, enum sign sign)
+{
+    if (replied->at > end->at || replied->arrived.status / 100 != 2) {
+        return PASSAGE_UNKNOWN;
+    }
+    if (end->request_end.status / 100 != 2) {
+        return sign == BY_SUCCESS && reply->service == SERVICE_RIGHT ? PASSAGE_CHANGED
+                                                                     : PASSAGE_UNKNOWN;
+    }
+    return sign == BY_SUCCESS || replied->arrived.status == end->request_end.status
+               ? PASSAGE_SAME
+               : PASSAGE_CHANGED;
+}
+
 static enum passage compare(const struct measure_state *m, const struct event *replied,
                             const struct event *end, enum sign sign)
 {
     const struct overheard_body *sent = &replied->arrived.body;
     const struct answer_facts *got = &end->request_end.answer;
     const struct reply *reply = &m->replies[replied->arrived.request];
-    const bool was_2xx_sent = replied->at <= end->at && replied->arrived.status / 100 == 2;
-    const bool was_2xx_got = end->request_end.status / 100 == 2;
 
-    if (sign == BY_SUCCESS && was_2xx_sent && (was_2xx_got || reply->service == SERVICE_RIGHT)) {
-        return was_2xx_got ? PASSAGE_SAME : PASSAGE_CHANGED;
-    }
-    if (sign == BY_STATUS && was_2xx_sent && was_2xx_got) {
-        return replied->arrived.status == end->request_end.status ? PASSAGE_SAME : PASSAGE_CHANGED;
+    if (sign == BY_SUCCESS || sign == BY_STATUS) {
+        return compare_status(replied, end, reply, sign);
     }
     if (replied->at > end->at || replied->arrived.status != end->request_end.status) {
         return PASSAGE_UNKNOWN;
