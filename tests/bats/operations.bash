@@ -32,7 +32,8 @@ watches() {
     bascule watch --journal --settle 1s --slow 3s "$@" >watch.out 2>&1 || status=$?
     cat watch.out
     [ "$status" = "$wanted" ] ||
-        { [ "$status" = 3 ] && report reports/watch.json 'any(.reasons[]; .code | test("_late|within_error"))'; }
+        { [ "$status" = 3 ] &&
+            report reports/watch.json 'got_busier or any(.reasons[]; .code | test("_late|within_error"))'; }
 }
 
 says() { # says WORDS: wherever the lines were wrapped

@@ -4,12 +4,7 @@ name: cache-of-nginx-that-newcomers-fill
 requires: [nginx]
 duration: 6s
 nodes:
-  - name: a
-    command:
-      - ../scripted
-      - $(address)
-      - $(port)
-      - "r.status, r.out = 200, json.dumps('%.3f' % time.time())"
+  - {name: a, command: [../scripted, $(address), $(port)]}
 services:
   - {name: nginx, port: 8090, command: [../hoarder, $(dir), $(port), "$(address.a):$(port.a)", 1s]}
 client: {direct: "http://127.0.0.1:8090"}
