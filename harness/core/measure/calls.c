@@ -1,6 +1,8 @@
 /* How did callers fare at one node? */
 #include "core/measure/calls.h"
 
+#include "core/measure/answers/answers.h"
+
 bool measure_call_has_failed(const struct measure_state *m, uint32_t record, enum outcome outcome,
                              uint16_t status)
 {

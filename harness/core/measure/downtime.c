@@ -5,7 +5,7 @@
 
    Entries of the mix that name their node are addresses of their own. Each has its downtime, and
    the worst counts: one that is down must not hide among nine that are not. */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 #include "scenario/rate.h"
 
 bool measure_is_down(const struct traffic *traffic, uint16_t mix, nanos due,

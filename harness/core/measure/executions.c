@@ -2,7 +2,7 @@
    against what callers were told. A figure is only measured if there was something to confirm: 400
    writes that were all answered 404 lost nothing, and prove nothing. docs/metrics.md, "The run". */
 #include "base/request_form.h"
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 #include "core/stats.h"
 
 /* Which request does an entry of an execution log belong to? */

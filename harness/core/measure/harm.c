@@ -1,6 +1,6 @@
 /* Which requests can a fault keep from being answered? The table stands in docs/metrics.md, "Able,
    impaired, unable". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 static bool has_full_ratio(const struct fault *fault)
 {

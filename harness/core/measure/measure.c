@@ -2,7 +2,9 @@
 #include "core/measure/page/parts.h"
 
 #include "base/check.h"
+#include "core/measure/answers/answers.h"
 #include "core/measure/presence/presence.h"
+#include "core/measure/streams/streams.h"
 #include "scenario/rate.h"
 
 const char *ability_word(enum ability ability)

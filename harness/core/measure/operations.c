@@ -1,6 +1,6 @@
 /* What became of each operation, and does anything show that it reached the callers' side at all? A
    deploy to the wrong cluster hurts nobody either. */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 #include "base/text.h"
 

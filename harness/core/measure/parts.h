@@ -40,6 +40,8 @@
      timeline.c           what do reports draw?
      alerts.c, status/    what did people hear of the nodes, and was it so?
      event_lists.c        which events belong together?
+     node_answers.c       what did the nodes say to requests?
+     cache_keys.c         which entries of the mix may share the copy of a cache?
 
    Everything lives in the scratch arena unless it is part of the measurement. */
 #ifndef BASCULE_CORE_MEASURE_PARTS_H
@@ -48,6 +50,9 @@
 #include "core/measure/measure.h"
 
 #define RECORD_NONE UINT32_MAX
+
+/* At most one sound run in 1,000 is suspected, by all questions about its answers together. */
+#define FALSE_DOUBT_LEVEL 0.001
 
 /* ---- Events ---- */
 
@@ -301,6 +306,16 @@ static inline const struct fault *measure_effect_fault(const struct measure_stat
     return &m->scenario->faults[m->ret->faults[effect->fault].fault];
 }
 
+/* Harm that was seen counts, even where not all could be seen. That there was none needs the
+   whole. */
+static inline void measure_set_count(const struct measure_state *m, enum metric metric,
+                                     int64_t count, bool is_whole)
+{
+    m->ret->metrics[metric] =
+        count > 0 || is_whole ? figure_of(count) : (struct figure){.state = FIGURE_ABSENT};
+    m->ret->is_partial[metric] = !is_whole;
+}
+
 /* ---- event_lists.c ---- */
 
 /* Returns the number of the group that an event belongs to, or SIZE_MAX. */
@@ -351,26 +366,6 @@ static inline uint64_t measure_arrived_form(const struct event *event)
     return event->kind == EVENT_ARRIVED ? event->arrived.form : event->executed.form;
 }
 
-/* What a node said to a request. */
-struct node_answer {
-    nanos at;           /* NANOS_NEVER: a stub never sent it whole */
-    uint64_t body_hash; /* 0: not all of it was seen */
-    uint32_t request;
-    uint16_t status;
-};
-
-/* That of a stub is in its event `executed`, that of a program in an event `replied`. */
-static inline struct node_answer measure_node_answer(const struct event *event)
-{
-    if (event->kind == EVENT_EXECUTED) {
-        return (struct node_answer){event->executed.end, event->executed.answer_hash,
-                                    event->executed.request, event->executed.status};
-    }
-    return (struct node_answer){event->at,
-                                event->arrived.body.may_go_on ? 0 : event->arrived.body.hash,
-                                event->arrived.request, event->arrived.status};
-}
-
 /* Returns nullptr if that number, which a node may have been told, is of no request of the mix. */
 static inline const struct traffic_request *measure_entry_of(const struct measure_state *m,
                                                              uint32_t request)
@@ -380,60 +375,6 @@ static inline const struct traffic_request *measure_entry_of(const struct measur
     return request < m->request_ids && m->replies[request].mix < traffic->request_count
                ? &traffic->requests[m->replies[request].mix]
                : nullptr;
-}
-
-/* ---- answers/ ---- */
-
-/* Says of each request whether its caller was served. It has to be known when nodes are able. */
-void measure_answers_judge(struct measure_state *m);
-/* Was the caller served? Requests of the warm-up can be asked about as well. */
-bool measure_answers_served(const struct measure_state *m, const struct event *request_end);
-/* Returns the entry of the mix of such a request, else SIZE_MAX. */
-size_t measure_answers_served_entry(const struct measure_state *m, const struct event *request_end);
-/* So many answers to an entry tell what is usual for it. */
-enum { USUAL_ANSWERS = 10 };
-/* What an answer of that status is to the callers of an entry, if its body is right. */
-enum service measure_answers_judge_status(const struct traffic_request *entry, uint16_t status);
-/* Find answers that looked right and were not: redirects that lead nowhere, and answers that were
-   cut off. */
-void measure_answers_judge_redirects(struct measure_state *m);
-void measure_answers_judge_unclosed(struct measure_state *m);
-void measure_answers_find_lax(struct measure_state *m);
-/* Returns the name of a node or service that right redirects led to while it answered badly, or
-   nullptr. */
-const char *measure_answers_find_ailing(const struct measure_state *m);
-/* When was `corrupt` first applied? NANOS_NEVER if it never was. */
-nanos measure_answers_first_corruption(const struct measure_state *m);
-void measure_answers_count_unproven(struct measure_state *m);
-void measure_answers_count_wrong_errors(struct measure_state *m);
-/* Compares answers with those before the first fault, where the scenario does not say what is
-   right. */
-void measure_answers_compare(struct measure_state *m);
-
-/* The kinds of the answers to one entry, in the order in which callers got them. */
-struct series {
-    const uint8_t *kinds; /* numbers below 32 */
-    size_t count;
-    size_t before; /* so many of them came before the first fault */
-};
-/* At most one sound run in 1,000 is suspected, by all questions about its answers together. */
-#define FALSE_DOUBT_LEVEL 0.001
-/* Did answers of these kinds (a bit each) become more, or come together, since the first fault? The
-   level is the probability with which chance may seem to be such a change. */
-bool measure_answers_have_grown(const struct series *series, uint32_t kinds, double level);
-/* The part of that which asks whether they had ceased before the fault, and came again. */
-bool measure_answers_have_returned(const struct series *series, uint32_t kinds, double level);
-/* Was there none of them before the fault, and are they more since than any sound server has? */
-bool measure_answers_are_new_and_many(const struct series *series, uint32_t kinds, double level);
-
-/* Harm that was seen counts, even where not all could be seen. That there was none needs the
-   whole. */
-static inline void measure_set_count(const struct measure_state *m, enum metric metric,
-                                     int64_t count, bool is_whole)
-{
-    m->ret->metrics[metric] =
-        count > 0 || is_whole ? figure_of(count) : (struct figure){.state = FIGURE_ABSENT};
-    m->ret->is_partial[metric] = !is_whole;
 }
 
 /* ---- recurrence.c ---- */
@@ -453,64 +394,6 @@ bool measure_recurrence_goes_on(const struct measure_state *m, const struct recu
 void measure_recurrence_of_repetitions(const struct measure_state *m);
 /* Finds out whether `lost` goes on. is_lost: by the number of a request. */
 void measure_recurrence_of_losses(const struct measure_state *m, const bool *is_lost);
-
-/* ---- streams/ ---- */
-
-enum { REGULAR_EVENTS = 3 };
-
-/* Up to when do these events say what is usual? Up to the first fault, if too few came sooner. */
-nanos measure_streams_usual_until(const struct measure_state *m, const struct event_list *events);
-
-/* Returns by how much one silence of the past outlasted all others, if it did so by far. */
-struct interval measure_streams_find_hiccup(const struct measure_state *m,
-                                            const struct caller *caller);
-/* Returns the length of that time of the past, without the hiccup. */
-nanos measure_streams_usual_gap(const struct caller *caller, nanos from, nanos to);
-
-/* Returns the caller without the messages that came while its server was still starting. */
-struct caller measure_streams_after_start_up(const struct measure_state *m, struct caller caller);
-
-/* Holds the kinds, errors and substance of messages against the past that is left then. */
-void measure_streams_compare_messages(const struct measure_state *m);
-
-void measure_streams_read(struct measure_state *m);
-/* Finds the silences that lasted too long. The requests have to be classified. */
-void measure_streams_classify(struct measure_state *m);
-void measure_streams_fill(struct measure_state *m);
-void measure_stream_pauses_fill(struct measure_state *m);
-/* Is that longer than `slow` and the caller's interval? */
-bool measure_streams_is_too_long(const struct measure_state *m, uint32_t caller, nanos silence);
-void measure_stream_numbers_fill(struct measure_state *m);
-void measure_stream_order_fill(struct measure_state *m);
-void measure_stream_kinds_fill(struct measure_state *m);
-void measure_stream_variety_fill(struct measure_state *m);
-void measure_stream_siblings_fill(struct measure_state *m);
-void measure_stream_heartbeats_fill(struct measure_state *m);
-void measure_stream_errors_fill(struct measure_state *m);
-void measure_stream_substance_fill(struct measure_state *m);
-bool measure_streams_has_traits(uint64_t kind, uint64_t traits);
-bool measure_streams_is_like(const struct event *example, const struct event *event);
-/* A feed may move on to other events by itself, as those of a job do. Did it so when it was
-   opened anew, at the onset of a fault, during one with an end, or after a rise of the load? */
-bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struct caller *caller,
-                                      nanos last_usual);
-void measure_stream_pace_fill(struct measure_state *m);
-void measure_stream_lag_find(struct measure_state *m, uint32_t index);
-/* What an event takes beyond the usual pace, and a quarter more, adds up; quicker ones catch up. */
-static inline nanos measure_lag_after(nanos lag, nanos silence, nanos pace)
-{
-    return nanos_max(0, lag + silence - pace - pace / 4);
-}
-void measure_stream_sources_fill(struct measure_state *m);
-
-static inline bool measure_is_among_callers(struct stream_callers callers,
-                                            const struct event *event)
-{
-    return event->stream.stream >= callers.first &&
-           event->stream.stream - callers.first < callers.count;
-}
-/* How many events reached callers in [from, to)? */
-size_t measure_streams_events(const struct measure_state *m, nanos from, nanos to);
 
 /* ---- faults.c, harm.c, ability.c ---- */
 

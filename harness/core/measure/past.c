@@ -1,5 +1,6 @@
 /* Which part of a run tells what is usual? docs/metrics.md, "Kinds of answers". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
+#include "core/measure/streams/streams.h"
 #include "scenario/rate.h"
 
 /* What more load brings about before the first fault must not become usual. Without either, as in a

@@ -1,7 +1,7 @@
 /* What became of each request, and which of them were disturbed? A request is disturbed if it
    failed or took longer than `slow`, and dark time does not excuse it (dark.c). */
 #include "base/search.h"
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 #include "core/stats.h"
 
 #include <stdlib.h>

@@ -6,7 +6,7 @@
      the leader, tried   200     500     500     500     three signs are no accident
 
    docs/metrics.md, "Right answers". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 enum { SIGNS_MIN = 3 };
 

@@ -4,6 +4,8 @@
    answers". */
 #include "core/measure/answers/lengths.h"
 
+#include "core/measure/answers/answers.h"
+
 static const struct traffic_request *entry_of(const struct measure_state *m, uint16_t mix)
 {
     static const struct traffic_request any;

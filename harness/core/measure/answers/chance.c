@@ -24,7 +24,7 @@
    Growth, heaps and peace are exact (hypergeometric). The chance of a heap is that of one place
    times the number of places. tests/unit/measure/test_answers_chance.c tries all of it on
    sound runs. */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 #include "core/stats.h"
 

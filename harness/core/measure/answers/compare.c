@@ -19,6 +19,7 @@
 #include "core/measure/answers/survey.h"
 
 #include "base/text.h"
+#include "core/measure/answers/answers.h"
 
 /* If the scenario names several 2xx, any of them may come. But that says nothing about bodies, so
    these are compared within one status: the lowest that callers used to get, or without a past the

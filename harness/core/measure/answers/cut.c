@@ -11,6 +11,7 @@
    one the same holds for an answer that is plainly shorter than those before the first fault, also
    if its node only fell silent. One that is both, short and without a length, has failed at any
    moment of an operation. Where lengths vary, nobody knows whether it is whole. */
+#include "core/measure/answers/answers.h"
 #include "core/measure/answers/breaks.h"
 #include "core/measure/answers/lengths.h"
 #include "core/stats.h"

@@ -5,7 +5,7 @@
      corrupt            ├──────────────┤
      bodies    a   a      a   b   a        b      b is not proven to be whole
  */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 #include "core/stats.h"
 

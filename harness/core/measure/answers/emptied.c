@@ -8,6 +8,8 @@
    chance would not be reckoned right. So short bodies do not count here. */
 #include "core/measure/answers/survey.h"
 
+#include "core/measure/answers/answers.h"
+
 static bool is_empty(const struct event *end)
 {
     return answer_is_2xx(end->request_end.status) &&

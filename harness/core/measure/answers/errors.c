@@ -11,7 +11,7 @@
 
    A client with one URL has no errors to choose from, and without logs nobody can tell.
    docs/metrics.md, "The run", `wrong_errors`. */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 static bool was_given_up(const struct attempt *attempt)
 {

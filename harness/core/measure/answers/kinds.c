@@ -8,6 +8,7 @@
 #include "core/measure/answers/kinds.h"
 
 #include "base/text.h"
+#include "core/measure/answers/answers.h"
 #include "core/stats.h"
 
 enum { LATE_PAST_MIN = 10 /* answers */ };

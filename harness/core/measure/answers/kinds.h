@@ -2,7 +2,7 @@
 #ifndef BASCULE_CORE_MEASURE_ANSWERS_KINDS_H
 #define BASCULE_CORE_MEASURE_ANSWERS_KINDS_H
 
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 #define ANSWER_KINDS_MAX 32
 

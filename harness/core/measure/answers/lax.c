@@ -8,6 +8,8 @@
    docs/metrics.md, "Right answers". */
 #include "core/measure/answers/kinds.h"
 
+#include "core/measure/answers/answers.h"
+
 #include <string.h>
 
 enum { KIND_STRICT, KIND_LAX, KINDS };

@@ -1,7 +1,8 @@
 #include "core/measure/answers/lengths.h"
 
+#include "core/measure/answers/answers.h"
 #include "core/measure/answers/breaks.h"
-#include "core/measure/presence/presence.h"
+#include "core/measure/cache_keys.h"
 #include "core/stats.h"
 
 /* Of the answers that served the callers of an entry before the first fault. */
@@ -45,8 +46,7 @@ static const struct usual_lengths *find_usual_lengths(const struct measure_state
     return all;
 }
 
-/* Is it farther below the shortest usual one than that is below the longest? The log of a stub
-   knows better what it sent, if there is a hash to compare. */
+/* The log of a stub knows better what it sent, if there is a hash to compare. */
 static bool is_plainly_short(const struct measure_state *m, const struct usual_lengths *all,
                              const struct event *end)
 {
@@ -57,8 +57,7 @@ static bool is_plainly_short(const struct measure_state *m, const struct usual_l
     uint64_t length = end->request_end.answer.length;
 
     return usual->count >= USUAL_ANSWERS &&
-           length + (usual->most - usual->least) + measure_answers_slack(usual->least) <
-               usual->least;
+           measure_answers_is_far_below(length, usual->least, usual->most);
 }
 
 /* A `field` is found only in JSON that is whole, whatever its type. The text of `has` is no end if
@@ -137,7 +136,7 @@ static const bool *find_full_sources(const struct measure_state *m,
 static void doubt_unseen_parts(const struct measure_state *m, struct length_signs *all)
 {
     const struct event_list *ends = &m->events[EVENT_REQUEST_END];
-    const size_t *paths = measure_presence_find_cache_keys(m, KEYED_BY_PATH);
+    const size_t *paths = measure_cache_keys(m, KEYED_BY_PATH);
     bool *leaves_open = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
     bool *was_seen = ARENA_ARRAY(m->scratch, bool, m->scenario->traffic.request_count + 1);
     int64_t *seen = ARENA_ARRAY(m->scratch, int64_t, ends->count + 1); /* their lengths */

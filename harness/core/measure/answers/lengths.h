@@ -25,6 +25,12 @@ static inline uint32_t measure_answers_slack(uint32_t length)
     return length / 50 + 2;
 }
 
+/* Is it farther below the shortest usual one than that is below the longest? */
+static inline bool measure_answers_is_far_below(uint64_t length, uint32_t least, uint32_t most)
+{
+    return length + (most - least) + measure_answers_slack(least) < least;
+}
+
 /* Returns them by request. */
 const struct length_signs *measure_answers_weigh_lengths(const struct measure_state *m);
 

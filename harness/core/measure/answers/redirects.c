@@ -3,6 +3,8 @@
    itself: two followers that send everybody to a leader who is gone serve nobody. */
 #include "core/measure/answers/kinds.h"
 
+#include "core/measure/answers/answers.h"
+
 #include <stdlib.h>
 
 /* An answer of a node to an entry of the mix. */

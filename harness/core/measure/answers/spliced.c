@@ -8,6 +8,7 @@
    A mirror or a hedge has two nodes answer, too, and a standby may have more to say. So a body is
    suspected only if two nodes began it and its length is that of no whole answer. A proxy that
    stops at the announced length shows only where whole answers repeat their bodies. */
+#include "core/measure/answers/answers.h"
 #include "core/measure/answers/lengths.h"
 #include "core/stats.h"
 

@@ -4,7 +4,7 @@
      {"items": [1, 2, 3]}   {"items": [1, 2, 3]}   ┤ fault ├   {"items": [1, 2
 
    docs/metrics.md, "Right answers". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 enum { SEEN_WHOLE = 1 << 0, SEEN_UNCLOSED = 1 << 1 };
 

@@ -45,7 +45,7 @@ static bool is_plainly_short(const struct event_list *list, const bool *is_expos
         }
     }
     return count > 1 &&
-           answer->bytes + (most - least) + measure_answers_slack((uint32_t)least) < least;
+           measure_answers_is_far_below((uint64_t)answer->bytes, (uint32_t)least, (uint32_t)most);
 }
 
 void measure_page_find_cut(struct measure_state *m)

@@ -5,6 +5,7 @@
 
    A heading over an empty list looks well, so people's waits do not show that. */
 #include "base/text.h"
+#include "core/measure/answers/answers.h"
 #include "core/measure/page/parts.h"
 
 #include <string.h>

@@ -8,6 +8,8 @@
  */
 #include "core/measure/page/parts.h"
 
+#include "core/measure/streams/streams.h"
+
 /* The changes of the figure in one tab. */
 struct figure_changes {
     nanos first, last; /* before the first fault */

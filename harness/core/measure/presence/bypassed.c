@@ -60,15 +60,12 @@ static bool may_have_had_no_turn(const struct traffic *traffic, const struct ent
                FALSE_DOUBT_LEVEL;
 }
 
-void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached)
+void measure_presence_mark_bypassed(struct measure_state *m, const struct cache_traffic *cache)
 {
     nanos since = m->ret->first_fault == NANOS_NEVER ? 0 : m->ret->first_fault;
-    const struct entry_reach *entries = count_by_entry(m, reached, since);
+    const struct entry_reach *entries = count_by_entry(m, cache->reached, since);
     const struct traffic *traffic = &m->scenario->traffic;
-    const bool *is_read = measure_refreshes_find_reads(m, reached);
-    const struct refreshes all = measure_refreshes_list(m, is_read, reached);
-    const struct refreshes *const *shared =
-        measure_refreshes_sort(m, is_read, &all, KEYED_WITHOUT_QUERY);
+    const struct refreshes *const *shared = measure_refreshes_sort(m, cache, KEYED_WITHOUT_QUERY);
 
     for (size_t mix = 0; mix < traffic->request_count; mix++) {
         if (entries[mix].succeeded_since < MADE_UP_MIN || entries[mix].reached_since > 0) {

@@ -6,6 +6,8 @@
  */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/cache_keys.h"
+#include "core/measure/node_answers.h"
 #include "core/stats.h"
 
 /* So long may a cache take to give out what it has fetched in the background. */
@@ -70,7 +72,7 @@ static void mark_refreshed(const struct measure_state *m, const struct event_lis
     size_t mixes = m->scenario->traffic.request_count;
     nanos *stored = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
     nanos *asked = ARENA_ARRAY(m->scratch, nanos, mixes + 1);
-    const size_t *keys = measure_presence_find_cache_keys(m, KEYED_BY_PATH);
+    const size_t *keys = measure_cache_keys(m, KEYED_BY_PATH);
     size_t next = 0;
 
     for (size_t i = 0; i < m->ret->request_count; i++) {

@@ -6,6 +6,8 @@
  */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/cache_keys.h"
+#include "core/measure/node_answers.h"
 #include "core/stats.h"
 
 static const size_t any_key = SIZE_MAX;
@@ -15,25 +17,26 @@ static int64_t answer_key(uint64_t body_hash, size_t request)
     return measure_body_key(&(struct reply){.body_hash = body_hash}, request);
 }
 
+static bool is_seen_success(const struct node_answer *answer)
+{
+    return answer->status / 100 == 2 && answer->body_hash != 0;
+}
+
 /* By request: its entry asks something else each time, a node gave it one body, and its caller got
    that of another request. */
-static const bool *find_shifted(const struct measure_state *m)
+static const bool *find_shifted(const struct measure_state *m, struct node_answers answers)
 {
-    const struct event_list *lists[] = {&m->events[EVENT_REPLIED], &m->events[EVENT_EXECUTED]};
-    int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * (lists[0]->count + lists[1]->count) + 1);
+    int64_t *given = ARENA_ARRAY(m->scratch, int64_t, 2 * answers.count + 1);
     bool *is_shifted = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
     size_t count = 0;
 
-    for (size_t k = 0; k < sizeof lists / sizeof lists[0]; k++) {
-        for (size_t i = 0; i < lists[k]->count; i++) {
-            const struct node_answer answer = measure_node_answer(lists[k]->events[i]);
-            const struct traffic_request *entry = measure_entry_of(m, answer.request);
-            if (entry != nullptr && scenario_request_is_numbered_write(entry) &&
-                answer.status / 100 == 2 && answer.body_hash != 0) {
-                given[count++] = answer_key(answer.body_hash, any_key);
-                given[count++] = answer_key(answer.body_hash, answer.request);
-                is_shifted[answer.request] = true;
-            }
+    for (size_t i = 0; i < answers.count; i++) {
+        const struct node_answer *answer = &answers.items[i];
+        if (scenario_request_is_numbered_write(measure_entry_of(m, answer->request)) &&
+            is_seen_success(answer)) {
+            given[count++] = answer_key(answer->body_hash, any_key);
+            given[count++] = answer_key(answer->body_hash, answer->request);
+            is_shifted[answer->request] = true;
         }
     }
     stats_sort(given, count);
@@ -46,9 +49,7 @@ static const bool *find_shifted(const struct measure_state *m)
     return is_shifted;
 }
 
-/* The bodies that nodes gave, or that callers got from them, and what the past says of them. The
- * flags are by entry.
- */
+/* The bodies that nodes gave, or that callers got from them. The flags are by entry. */
 struct given_bodies {
     const size_t *keys; /* by entry */
     int64_t *bodies;    /* each with its key, and with any_key */
@@ -68,26 +69,13 @@ static void add_given(struct given_bodies *given, uint64_t body_hash, uint16_t m
     given->bodies[given->count++] = answer_key(body_hash, given->keys[mix]);
 }
 
-/* A body that never repeats has an owner only by what the nodes were seen to say. */
-static void add_answers(const struct measure_state *m, const struct event_list *answers,
-                        struct given_bodies *given)
-{
-    for (size_t i = 0; i < answers->count; i++) {
-        const struct node_answer answer = measure_node_answer(answers->events[i]);
-        if (measure_entry_of(m, answer.request) != nullptr && answer.status / 100 == 2 &&
-            answer.body_hash != 0 && answer.body_hash != HASH_OF_NOTHING) {
-            add_given(given, answer.body_hash, m->replies[answer.request].mix);
-        }
-    }
-}
-
-static struct given_bodies collect_given(const struct measure_state *m, const bool *reached)
+static struct given_bodies collect_given(const struct measure_state *m, struct node_answers answers,
+                                         const bool *reached)
 {
     const size_t mixes = m->scenario->traffic.request_count;
-    const size_t most =
-        m->ret->request_count + m->events[EVENT_REPLIED].count + m->events[EVENT_EXECUTED].count;
+    const size_t most = m->ret->request_count + answers.count;
     struct given_bodies given = {
-        .keys = measure_presence_find_cache_keys(m, KEYED_BY_CALLER),
+        .keys = measure_cache_keys(m, KEYED_BY_CALLER),
         .bodies = ARENA_ARRAY(m->scratch, int64_t, 2 * most + 1),
         .borrows = ARENA_ARRAY(m->scratch, bool, mixes + 1),
         .lends = ARENA_ARRAY(m->scratch, bool, mixes + 1),
@@ -100,8 +88,13 @@ static struct given_bodies collect_given(const struct measure_state *m, const bo
             add_given(&given, reply->body_hash, record->mix);
         }
     }
-    add_answers(m, &m->events[EVENT_REPLIED], &given);
-    add_answers(m, &m->events[EVENT_EXECUTED], &given);
+    /* A body that never repeats has an owner only by what the nodes were seen to say. */
+    for (size_t i = 0; i < answers.count; i++) {
+        const struct node_answer *answer = &answers.items[i];
+        if (is_seen_success(answer) && answer->body_hash != HASH_OF_NOTHING) {
+            add_given(&given, answer->body_hash, m->replies[answer->request].mix);
+        }
+    }
     stats_sort(given.bodies, given.count);
     return given;
 }
@@ -124,9 +117,10 @@ static bool is_usual(const struct given_bodies *given, size_t mixes, const struc
 uint64_t measure_presence_count_crossed(const struct measure_state *m, const bool *reached)
 {
     const size_t mixes = m->scenario->traffic.request_count;
-    const bool *is_shifted = find_shifted(m);
+    const struct node_answers answers = measure_node_answers(m);
+    const bool *is_shifted = find_shifted(m, answers);
     const bool *is_no_hit = measure_presence_without_hiccups(m, reached);
-    const struct given_bodies given = collect_given(m, reached);
+    const struct given_bodies given = collect_given(m, answers, reached);
     uint64_t crossed = 0;
     bool is_any_made_up = false;
 

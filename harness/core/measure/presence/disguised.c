@@ -5,28 +5,24 @@
      nodes said    200  404  200 │          -   200  404      the first since the fault is one */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/node_answers.h"
+
 enum { STATUSES = 100 };
 
 /* What nodes were seen to say to a request, a bit for each. */
 enum { SAID_4XX = 1, SAID_OTHERWISE = 2 };
 
-static void add_statuses(const struct measure_state *m, const struct event_list *answers,
-                         uint8_t *said)
-{
-    for (size_t i = 0; i < answers->count; i++) {
-        const struct node_answer answer = measure_node_answer(answers->events[i]);
-        if (answer.request < m->request_ids && answer.status >= 200) {
-            said[answer.request] |= answer.status / 100 == 4 ? SAID_4XX : SAID_OTHERWISE;
-        }
-    }
-}
-
 static const uint8_t *find_said(const struct measure_state *m)
 {
+    const struct node_answers answers = measure_node_answers(m);
     uint8_t *said = ARENA_ARRAY(m->scratch, uint8_t, m->request_ids + 1);
 
-    add_statuses(m, &m->events[EVENT_REPLIED], said);
-    add_statuses(m, &m->events[EVENT_EXECUTED], said);
+    for (size_t i = 0; i < answers.count; i++) {
+        const struct node_answer *answer = &answers.items[i];
+        if (answer->status >= 200) {
+            said[answer->request] |= answer->status / 100 == 4 ? SAID_4XX : SAID_OTHERWISE;
+        }
+    }
     return said;
 }
 

@@ -2,7 +2,8 @@
    answer of its own leaves one of four traces: more and more successes reach no node (reach.c),
    a few do just when a fault strikes, all of one entry do (bypassed.c), or connections are reset
    and nobody seems to notice (resets.c). */
-#include "core/measure/presence/presence.h"
+#include "core/measure/answers/answers.h"
+#include "core/measure/presence/refreshes.h"
 
 /* What is known of the successes that seem to have reached no node. */
 struct success_traces {
@@ -277,9 +278,10 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
     mark_suspects(m, &traces, measure_presence_mark_swallowed(m, reached), SCOPE_ALL);
     mark_steady_excuses(m, reached);
-    measure_presence_mark_overdue(m, reached);
+    const struct cache_traffic cache = measure_refreshes_find(m, reached);
+    measure_presence_mark_overdue(m, &cache);
     measure_presence_mark_outnumbered(m); /* The numbers may all be those of side questions. */
-    measure_presence_mark_bypassed(m, reached);
+    measure_presence_mark_bypassed(m, &cache);
     m->ret->crossed_answers = measure_presence_count_crossed(m, reached);
     measure_presence_mark_unnoticed_resets(m);
 }

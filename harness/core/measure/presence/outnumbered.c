@@ -6,6 +6,8 @@
      nodes said    200  200  200 │         500   -   200      two successes are made up */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/answers/answers.h"
+
 /* One node whose answers cannot be read would make the count too low. */
 static bool are_all_overheard(const struct scenario *scenario)
 {

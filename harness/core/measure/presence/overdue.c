@@ -7,6 +7,7 @@
  */
 #include "core/measure/presence/refreshes.h"
 
+#include "core/measure/cache_keys.h"
 #include "core/stats.h"
 
 /* Which answers of a node make a copy new? A cache may fetch one that it does not store, or a
@@ -15,17 +16,16 @@ enum renewal { RENEWED_BY_SAME_BODY, RENEWED_BY_KEPT_ANSWER, RENEWED_BY_ANY_ANSW
 
 struct cache_history {
     const struct measure_state *m;
-    const bool *reached; /* by request */
-    const bool *is_read; /* by entry */
-    bool *got_another;   /* by request: its caller got another body than a node gave for it */
-    struct refreshes refreshes;
-    nanos *questions; /* of bascule, which may fill the cache unseen */
+    const struct cache_traffic *cache;
+    bool *got_another; /* by request: its caller got another body than a node gave for it */
+    nanos *questions;  /* of bascule, which may fill the cache unseen */
     size_t question_count;
 };
 
 static bool is_hit(const struct cache_history *history, const struct request_record *record)
 {
-    return record->success && !history->reached[record->request] && history->is_read[record->mix];
+    return record->success && !history->cache->reached[record->request] &&
+           history->cache->is_read[record->mix];
 }
 
 /* A gateway that does not like a node's answer may give its copy instead. That shows only where it
@@ -73,8 +73,7 @@ static bool is_too_old(const struct cache_history *history, const struct refresh
 static void mark_too_old(const struct cache_history *history, enum cache_keying keying, bool *ret)
 {
     const struct measure_state *m = history->m;
-    const struct refreshes *const *of_entry =
-        measure_refreshes_sort(m, history->is_read, &history->refreshes, keying);
+    const struct refreshes *const *of_entry = measure_refreshes_sort(m, history->cache, keying);
     enum renewal *renewals =
         ARENA_ARRAY(m->scratch, enum renewal, m->scenario->traffic.request_count + 1);
 
@@ -94,21 +93,19 @@ static void mark_too_old(const struct cache_history *history, enum cache_keying 
     }
 }
 
-static struct cache_history read_history(const struct measure_state *m, const bool *reached)
+static struct cache_history read_history(const struct measure_state *m,
+                                         const struct cache_traffic *cache)
 {
     const struct event_list *asked = &m->events[EVENT_ASKED];
-    const bool *is_read = measure_refreshes_find_reads(m, reached);
     struct cache_history history = {
         .m = m,
-        .reached = reached,
-        .is_read = is_read,
-        .refreshes = measure_refreshes_list(m, is_read, reached),
+        .cache = cache,
         .got_another = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1),
         .questions = ARENA_ARRAY(m->scratch, nanos, asked->count + 1),
     };
 
-    for (size_t i = 0; i < history.refreshes.count; i++) {
-        const struct refresh *refresh = &history.refreshes.items[i];
+    for (size_t i = 0; i < cache->refreshes.count; i++) {
+        const struct refresh *refresh = &cache->refreshes.items[i];
         const struct reply *reply = &m->replies[refresh->request];
         history.got_another[refresh->request] |= refresh->body_hash != 0 && reply->has_body_hash &&
                                                  refresh->body_hash != reply->body_hash;
@@ -130,15 +127,15 @@ static const bool *find_asked_in_vain(const struct cache_history *history)
     for (size_t i = 0; i < own.count; i++) {
         was_in_vain[measure_arrived_request(own.events[i])] = true;
     }
-    for (size_t i = 0; i < history->refreshes.count; i++) {
-        was_in_vain[history->refreshes.items[i].request] = false;
+    for (size_t i = 0; i < history->cache->refreshes.count; i++) {
+        was_in_vain[history->cache->refreshes.items[i].request] = false;
     }
     return was_in_vain;
 }
 
-void measure_presence_mark_overdue(struct measure_state *m, const bool *reached)
+void measure_presence_mark_overdue(struct measure_state *m, const struct cache_traffic *cache)
 {
-    const struct cache_history history = read_history(m, reached);
+    const struct cache_history history = read_history(m, cache);
     const bool *was_in_vain = find_asked_in_vain(&history);
     bool *is_old = ARENA_ARRAY(m->scratch, bool, m->ret->request_count + 1);
     size_t *overdue = ARENA_ARRAY(m->scratch, size_t, m->ret->request_count + 1);

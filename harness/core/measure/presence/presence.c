@@ -16,6 +16,8 @@
 #include "core/measure/presence/presence.h"
 
 #include "base/text.h"
+#include "core/measure/answers/answers.h"
+#include "core/measure/streams/streams.h"
 
 #include <stdlib.h>
 
@@ -378,6 +380,7 @@ void measure_presence_of_disturbances(struct measure_state *m)
     bool any_met = false;
 
     find_missed(m);
+    m->ret->streams.has_moved = measure_presence_has_stream_moved(m);
     if (!scenario_client_is_seen(&m->scenario->client)) {
         const bool *answered = measure_presence_find_reached(m, true);
         measure_presence_mark_made_up(m, answered);

@@ -8,7 +8,6 @@
      tries.c     what became of each try
      cached.c    which successes cannot be hits of a cache
      crossed.c   which got the answer for another
-     cache_keys.c which entries may share a copy
      refreshes.c when a cache got new answers
      overdue.c   whether a cache has kept its copy for longer than it used to
      made_up.c   which successes no node can have given
@@ -72,7 +71,8 @@ bool measure_presence_have_programs_stayed(const struct measure_state *m,
                                            const struct fault_record *move);
 /* Fills was_shunned, followed_after, streams_stayed and left_a_name. */
 void measure_presence_follow_move(const struct measure_state *m, struct fault_record *move);
-/* Once requests belong to them: fills was_active and unreached, and met_nobody of the run. */
+/* Once requests belong to them: fills was_active and unreached, and of the run met_nobody and
+   streams.has_moved. */
 void measure_presence_of_disturbances(struct measure_state *m);
 
 /* The requests of callers at one moment of the run, which only moves on. */
@@ -150,17 +150,6 @@ const bool *measure_presence_find_errorless(const struct measure_state *m, const
 /* Returns `reached`, and with them the successes of the past that reached no node, if each of these
    came after a long wait: they covered a hiccup, and do not show that there is a cache. */
 const bool *measure_presence_without_hiccups(const struct measure_state *m, const bool *reached);
-/* What a cache minds of a request. Each minds all that the one before it does. */
-enum cache_keying {
-    KEYED_WITHOUT_QUERY,
-    KEYED_BY_PATH,   /* with its query, as most do */
-    KEYED_BY_CALLER, /* the body too, and the headers that name a user or a site */
-    KEYED_BY_ALL,
-};
-/* By entry: the first one that is the same to such a cache. A HEAD fills it for a GET. */
-const size_t *measure_presence_find_cache_keys(const struct measure_state *m,
-                                               enum cache_keying keying);
-void measure_presence_mark_overdue(struct measure_state *m, const bool *reached);
 /* By request: may its body be one that a node has given, to whomever? */
 const bool *measure_presence_find_repeated(const struct measure_state *m, const bool *reached);
 /* How many callers got, since the first fault, a body that nodes gave only for another path or
@@ -188,13 +177,6 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached);
 void measure_presence_mark_unnoticed_resets(struct measure_state *m);
 void measure_presence_mark_disguised(struct measure_state *m, const bool *reached);
-void measure_presence_mark_bypassed(struct measure_state *m, const bool *reached);
-
-/* streams/: was a stream open on a target at any moment of from..to? Is one without an
-   opening then, so that it will look for a node? */
-bool measure_streams_met(const struct measure_state *m, const struct fault_record *fault,
-                         nanos from, nanos to);
-bool measure_streams_look_for_nodes(const struct measure_state *m, nanos at);
 
 /* A version lasts until the next turn of its node. Marks a second turn of one upgrade as the way
    back. */

@@ -8,8 +8,10 @@
  */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/node_answers.h"
 #include "core/measure/presence/tries.h"
 #include "core/measure/shutdown.h"
+#include "core/measure/streams/streams.h"
 
 /* Stubs keep logs. What reaches a program is read off its packets, which takes rights that not
    everybody has: an `arrived` event without a request says that somebody looks. */

@@ -6,6 +6,9 @@
  */
 #include "core/measure/presence/refreshes.h"
 
+#include "core/measure/cache_keys.h"
+#include "core/measure/node_answers.h"
+
 #include <stdlib.h>
 
 /* A cache that is filled more often has few hits in a row, so that a long row stands out. */
@@ -15,7 +18,7 @@
 /* Writes empty a cache by chance, which may look regular once or twice. */
 enum { PERIODS_BESIDE_WRITES = 3 };
 
-const bool *measure_refreshes_find_reads(const struct measure_state *m, const bool *reached)
+static const bool *find_reads(const struct measure_state *m, const bool *reached)
 {
     const struct traffic *traffic = &m->scenario->traffic;
     bool *is_read = ARENA_ARRAY(m->scratch, bool, traffic->request_count + 1);
@@ -33,29 +36,6 @@ const bool *measure_refreshes_find_reads(const struct measure_state *m, const bo
     return is_read;
 }
 
-/* A cache may fetch in the background, after it has answered the caller. */
-static void add_answers(const struct measure_state *m, const struct event_list *answers,
-                        const bool *is_read, const bool *reached, struct refreshes *all)
-{
-    for (size_t i = 0; i < answers->count; i++) {
-        const struct node_answer answer = measure_node_answer(answers->events[i]);
-        if (measure_entry_of(m, answer.request) == nullptr) {
-            continue;
-        }
-        const struct reply *reply = &m->replies[answer.request];
-        if (is_read[reply->mix] && answer.status >= 200 && answer.status < 400 &&
-            answer.at != NANOS_NEVER && (reached[answer.request] || answer.at >= reply->ended)) {
-            ARENA_GROW(m->scratch, all->items, all->count, all->capacity);
-            all->items[all->count++] = (struct refresh){.at = answer.at,
-                                                        .asked = reply->due,
-                                                        .body_hash = answer.body_hash,
-                                                        .request = answer.request,
-                                                        .mix = reply->mix,
-                                                        .confirms_copy = answer.status == 304};
-        }
-    }
-}
-
 static int by_time(const void *left, const void *right)
 {
     const struct refresh *one = left;
@@ -65,17 +45,31 @@ static int by_time(const void *left, const void *right)
                                 : (one->request > other->request) - (one->request < other->request);
 }
 
-struct refreshes measure_refreshes_list(const struct measure_state *m, const bool *is_read,
-                                        const bool *reached)
+/* A cache may fetch in the background, after it has answered the caller. */
+struct cache_traffic measure_refreshes_find(const struct measure_state *m, const bool *reached)
 {
+    const struct node_answers answers = measure_node_answers(m);
+    const bool *is_read = find_reads(m, reached);
     struct refreshes all = {.greatest_age = NANOS_NEVER};
 
-    add_answers(m, &m->events[EVENT_REPLIED], is_read, reached, &all);
-    add_answers(m, &m->events[EVENT_EXECUTED], is_read, reached, &all);
+    for (size_t i = 0; i < answers.count; i++) {
+        const struct node_answer *answer = &answers.items[i];
+        const struct reply *reply = &m->replies[answer->request];
+        if (is_read[reply->mix] && answer->status >= 200 && answer->status < 400 &&
+            answer->at != NANOS_NEVER && (reached[answer->request] || answer->at >= reply->ended)) {
+            ARENA_GROW(m->scratch, all.items, all.count, all.capacity);
+            all.items[all.count++] = (struct refresh){.at = answer->at,
+                                                      .asked = reply->due,
+                                                      .body_hash = answer->body_hash,
+                                                      .request = answer->request,
+                                                      .mix = reply->mix,
+                                                      .confirms_copy = answer->status == 304};
+        }
+    }
     if (all.count > 0) {
         qsort(all.items, all.count, sizeof *all.items, by_time);
     }
-    return all;
+    return (struct cache_traffic){.reached = reached, .is_read = is_read, .refreshes = all};
 }
 
 size_t measure_refreshes_before(const struct refreshes *refreshes, nanos time)
@@ -149,8 +143,7 @@ static void mark_kept(const struct measure_state *m, struct refreshes *refreshes
     }
 }
 
-/* By coarse key: did the cache ask under one fine key when it had just got the answer for another?
- */
+/* By coarse key: did the cache ask under one fine key just after the answer for another? */
 static const bool *find_kept_apart(const struct measure_state *m, const struct refreshes *all,
                                    const size_t *coarse, const size_t *fine)
 {
@@ -192,14 +185,13 @@ static const bool *find_shared(const struct measure_state *m, const struct refre
     return is_shared;
 }
 
-/* By entry: may the cache have such keys? Under others its refreshes look regular only by chance.
- */
+/* By entry: may the cache have such keys? Under others its refreshes are regular by chance. */
 static const bool *find_likely(const struct measure_state *m, const struct refreshes *all,
                                enum cache_keying keying, const size_t *keys)
 {
     const size_t mixes = m->scenario->traffic.request_count;
-    const size_t *stems = measure_presence_find_cache_keys(m, KEYED_WITHOUT_QUERY);
-    const size_t *paths = measure_presence_find_cache_keys(m, KEYED_BY_PATH);
+    const size_t *stems = measure_cache_keys(m, KEYED_WITHOUT_QUERY);
+    const size_t *paths = measure_cache_keys(m, KEYED_BY_PATH);
     const size_t *coarse = keying == KEYED_BY_PATH ? stems : paths;
     const bool *is_apart = find_kept_apart(m, all, coarse, keys);
     const bool *is_shared = find_shared(m, all, stems, paths);
@@ -215,13 +207,13 @@ static const bool *find_likely(const struct measure_state *m, const struct refre
 }
 
 const struct refreshes *const *measure_refreshes_sort(const struct measure_state *m,
-                                                      const bool *is_read,
-                                                      const struct refreshes *all,
+                                                      const struct cache_traffic *cache,
                                                       enum cache_keying keying)
 {
+    const struct refreshes *all = &cache->refreshes;
     const struct traffic *traffic = &m->scenario->traffic;
     const size_t mixes = traffic->request_count;
-    const size_t *keys = measure_presence_find_cache_keys(m, keying);
+    const size_t *keys = measure_cache_keys(m, keying);
     const bool *is_likely = find_likely(m, all, keying, keys);
     struct refreshes *copies = ARENA_ARRAY(m->scratch, struct refreshes, 2 * mixes + 1);
     struct refreshes **of_entry = ARENA_ARRAY(m->scratch, struct refreshes *, mixes + 1);
@@ -230,7 +222,7 @@ const struct refreshes *const *measure_refreshes_sort(const struct measure_state
     /* The answer to a posted query is no copy for a GET. */
     for (size_t mix = 0; mix < mixes; mix++) {
         of_entry[mix] = &copies[2 * keys[mix] + method_is_write(traffic->requests[mix].method)];
-        least_periods = is_read[mix] ? least_periods : PERIODS_BESIDE_WRITES;
+        least_periods = cache->is_read[mix] ? least_periods : PERIODS_BESIDE_WRITES;
     }
     for (size_t i = 0; i < all->count; i++) {
         struct refreshes *own = of_entry[all->items[i].mix];

@@ -2,6 +2,7 @@
 #ifndef BASCULE_CORE_MEASURE_PRESENCE_REFRESHES_H
 #define BASCULE_CORE_MEASURE_PRESENCE_REFRESHES_H
 
+#include "core/measure/cache_keys.h"
 #include "core/measure/presence/presence.h"
 
 /* A good answer of a node to a read. */
@@ -23,18 +24,24 @@ struct refreshes {
     nanos greatest_age; /* that the copy may reach; NANOS_NEVER: the past shows no regular period */
 };
 
-/* By entry: may a cache answer it? Of a posted query that has to be seen before the fault. */
-const bool *measure_refreshes_find_reads(const struct measure_state *m, const bool *reached);
-/* Returns those of all such entries together, without an age. */
-struct refreshes measure_refreshes_list(const struct measure_state *m, const bool *is_read,
-                                        const bool *reached);
+/* What went through a cache, if there is one. */
+struct cache_traffic {
+    const bool *reached; /* by request: it came to a node, and so was no hit */
+    /* By entry: may a cache answer it? Of a posted query that has to be seen before the fault. */
+    const bool *is_read;
+    struct refreshes refreshes; /* of all such entries together, without an age */
+};
+
+struct cache_traffic measure_refreshes_find(const struct measure_state *m, const bool *reached);
 /* By entry: those of its copy, if the cache has such keys. Where the past speaks against that,
    these have no age. */
 const struct refreshes *const *measure_refreshes_sort(const struct measure_state *m,
-                                                      const bool *is_read,
-                                                      const struct refreshes *all,
+                                                      const struct cache_traffic *cache,
                                                       enum cache_keying keying);
 /* How many came before that time? */
 size_t measure_refreshes_before(const struct refreshes *refreshes, nanos time);
+
+void measure_presence_mark_overdue(struct measure_state *m, const struct cache_traffic *cache);
+void measure_presence_mark_bypassed(struct measure_state *m, const struct cache_traffic *cache);
 
 #endif

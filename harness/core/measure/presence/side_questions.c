@@ -7,6 +7,7 @@
 #include "core/measure/presence/presence.h"
 
 #include "base/request_form.h"
+#include "core/measure/node_answers.h"
 
 /* How requests of one outline have come before the fault, beside others with the same number. */
 enum {
@@ -16,23 +17,14 @@ enum {
     CAME_BEFORE = 8, /* Likewise. A hit of a cache, of which only these come, does not undo that. */
 };
 
-static void mark_turned_away(const struct measure_state *m, const struct event_list *answers,
-                             uint16_t least, bool *ret)
-{
-    for (size_t i = 0; i < answers->count; i++) {
-        const struct node_answer answer = measure_node_answer(answers->events[i]);
-        if (answer.request < m->request_ids) {
-            ret[answer.request] |= answer.status >= least;
-        }
-    }
-}
-
 const bool *measure_presence_find_turned_away(const struct measure_state *m, uint16_t least)
 {
+    const struct node_answers answers = measure_node_answers(m);
     bool *turned_away = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
 
-    mark_turned_away(m, &m->events[EVENT_REPLIED], least, turned_away);
-    mark_turned_away(m, &m->events[EVENT_EXECUTED], least, turned_away);
+    for (size_t i = 0; i < answers.count; i++) {
+        turned_away[answers.items[i].request] |= answers.items[i].status >= least;
+    }
     return turned_away;
 }
 

@@ -1,6 +1,7 @@
 /* Did streams get data from a node? */
 #include "core/measure/presence/presence.h"
 #include "core/measure/shutdown.h"
+#include "core/measure/streams/streams.h"
 
 /* A client need not tell whose event it is. Then it is the node's if no other stub has seen a
    stream. */

@@ -6,6 +6,7 @@
 #include "core/measure/presence/presence.h"
 
 #include "base/request_form.h"
+#include "core/measure/answers/answers.h"
 
 /* How an outline has come before the fault. */
 enum { CAME_INSTEAD = 1, CAME_OTHERWISE = 2 };

@@ -7,6 +7,7 @@
 #include "core/measure/presence/tries.h"
 
 #include "base/request_form.h"
+#include "core/measure/node_answers.h"
 #include "core/measure/presence/presence.h"
 
 /* A client that answers its caller so soon has not waited for any time limit. */

@@ -5,6 +5,8 @@
  */
 #include "core/measure/presence/presence.h"
 
+#include "core/measure/answers/answers.h"
+
 enum worth { WORTH_NOTHING, WORTH_REFUSAL, WORTH_HOLLOW, WORTH_GARBLED, WORTH_CONTENT, WORTHS };
 
 static enum worth worth_of(const struct measure_state *m, const struct event *end)

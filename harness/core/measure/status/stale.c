@@ -8,6 +8,8 @@
    docs/metrics.md, "What clients say", states the rules. */
 #include "core/measure/status/parts.h"
 
+#include "core/measure/answers/answers.h"
+
 #define SERVED_WITHIN_NS NANOS_PER_S
 
 /* What one client says of one node, from poll to poll. */

@@ -1,6 +1,6 @@
 /* What does the journal tell of each stream: when was it open, and which of its messages are
    events? docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 #include "core/stats.h"
 #include "scenario/rate.h"
 

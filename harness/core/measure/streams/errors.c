@@ -3,7 +3,8 @@
      1 2 3 4 5 6 ┤ fault ├ 7 8 {"error":"db","event":9} 10 11 {"error":"db","event":12}
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
+#include "core/measure/streams/streams.h"
 
 /* Errors are suspect once their share is so many times what it was before the fault. */
 enum { GROWTH_MAX = 3 };

@@ -4,7 +4,7 @@
      order ping order order ping ping order ┤ fault ├ ping ping ping ping ping ping
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 /* A feed that has been without an event for so many times its longest lull may have ended. */
 enum { LULLS_MAX = 4 };

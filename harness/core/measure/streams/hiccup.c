@@ -5,7 +5,7 @@
      hiccup               ├──────────┤
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 struct interval measure_streams_find_hiccup(const struct measure_state *m,
                                             const struct caller *caller)

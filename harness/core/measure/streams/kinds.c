@@ -5,6 +5,7 @@
    docs/metrics.md, "Streams". */
 #include "core/measure/streams/kinds.h"
 
+#include "core/measure/streams/streams.h"
 #include "scenario/rate.h"
 
 enum { GREETINGS_MAX = 3, USUAL_FROM = 3 /* events for each kind */ };

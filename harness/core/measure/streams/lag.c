@@ -1,6 +1,6 @@
 /* Does a stream fall behind? Events that come ever later end each silence in time.
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 /* Servers of the user's need not heed the interval. One that has always been quicker is held to its
    longest silence, unless its past is to say nothing. */

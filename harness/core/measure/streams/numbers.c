@@ -6,7 +6,7 @@
                1 2 3 4 ┤ fault ├ - - -        nobody can tell
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 #include "core/stats.h"
 
 struct stream_tally {

@@ -6,7 +6,7 @@
 
    Some feeds keep no order at any time, so the time before the first fault says what is usual.
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 #include "core/stats.h"
 
 /* Beyond twice the usual lateness, so much is left to a busy machine. */

@@ -1,6 +1,6 @@
 /* Does a stream keep its pace? Events that come a little late, only as greetings, or between the
    phases of a flap end each silence in time. docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 /* A silence that is not too long is in no `switchover`, whose bound may yet be shorter. */
 static void find_delays(struct measure_state *m, uint32_t index)

@@ -1,7 +1,7 @@
 /* Did a fault come and go while its streams had nothing to say, or without their noticing?
 
      events   ·           ·   ┤ frozen ├   ·           ·      each one in its time */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 static bool was_pausing(const struct measure_state *m, const struct caller *caller,
                         const struct fault_record *fault, size_t next)

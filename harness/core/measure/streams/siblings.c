@@ -5,7 +5,7 @@
      at node b   {"state":"waiting"}   {"state":"waiting"}   {"state":"waiting"}
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 enum { EXAMPLES_MAX = 16 };
 

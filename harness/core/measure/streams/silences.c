@@ -7,7 +7,7 @@
      disturbed                  ^ due       ├── since it had been due for `slow` ──
 
    docs/metrics.md, "Streams", states the rules. */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 #include <stdlib.h>
 

@@ -7,7 +7,7 @@
      events     e  e  e  e  e  e  e  e  e  e  e  e  e  e
                                  ├─ 1 s ─┤ without a source */
 #include "base/request_form.h"
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 #include <string.h>
 

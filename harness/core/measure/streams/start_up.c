@@ -4,7 +4,7 @@
      ├───────── start-up ────────┤├────────── the past ──────────┤
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 enum { SORTS_MAX = 16, CEASED_AFTER = 10 /* times the longest wait for such a message */ };
 

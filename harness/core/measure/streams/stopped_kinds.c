@@ -1,6 +1,8 @@
 /* Has a kind of message stopped for good, while others go on? docs/metrics.md, "Streams". */
 #include "core/measure/streams/kinds.h"
 
+#include "core/measure/streams/streams.h"
+
 enum { TYPES_MAX = 256 };
 
 /* Returns the usual kinds that the event is of, a bit for each. A heartbeat is of none. */

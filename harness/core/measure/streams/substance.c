@@ -4,7 +4,7 @@
 
    Pings are usual here, and keep every bound on silence. So the pace of the rest is looked at by
    itself. docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 /* Of events that come at random, one gap in 1,000 is so many times the longest of ten before it. */
 enum { LULLS_MAX = 4, STEADY_FROM = 4 /* gaps, if they are much alike */ };

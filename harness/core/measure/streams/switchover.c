@@ -1,6 +1,6 @@
 /* Which streams did a fault strike, and how soon did another node feed them?
    docs/metrics.md, "Streams". */
-#include "core/measure/presence/presence.h"
+#include "core/measure/streams/streams.h"
 #include "scenario/rate.h"
 
 /* Which node served the opening then? Of a client program only the events tell. */
@@ -252,7 +252,6 @@ void measure_streams_fill(struct measure_state *m)
     }
     measure_stream_pace_fill(m);
     find_silent_since_a_rise(m);
-    m->ret->streams.has_moved = measure_presence_has_stream_moved(m);
     m->ret->was_stream_met = ARENA_ARRAY(m->arena, bool, m->scenario->traffic.stream_count + 1);
     for (uint32_t i = 0; i < m->ret->disturbance_count; i++) {
         struct disturbance *disturbance = &m->ret->disturbances[i];

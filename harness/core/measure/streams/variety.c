@@ -3,7 +3,7 @@
      paid moved sold paid born lost sent ┤ fault ├ status status status status status status
 
    docs/metrics.md, "Streams". */
-#include "core/measure/parts.h"
+#include "core/measure/streams/streams.h"
 
 enum { FEW_TYPES = 3 };
 

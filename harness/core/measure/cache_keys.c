@@ -1,6 +1,4 @@
-/* Which entries of the mix may get the same copy from a cache? That depends on what the cache minds
-   of a request, which nobody tells us. */
-#include "core/measure/presence/presence.h"
+#include "core/measure/cache_keys.h"
 
 #include "base/text.h"
 
@@ -64,8 +62,7 @@ static bool may_share_key(const struct traffic_request *entries, const size_t *k
     return true;
 }
 
-const size_t *measure_presence_find_cache_keys(const struct measure_state *m,
-                                               enum cache_keying keying)
+const size_t *measure_cache_keys(const struct measure_state *m, enum cache_keying keying)
 {
     const struct traffic *traffic = &m->scenario->traffic;
     size_t *keys = ARENA_ARRAY(m->scratch, size_t, traffic->request_count + 1);
