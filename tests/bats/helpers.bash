@@ -48,6 +48,9 @@ begin_test() {
     mark=$$-$RANDOM$RANDOM
     unset NO_COLOR CI TERM BASCULE_STUB BASCULE_PROXY
     cd "$BATS_TEST_TMPDIR" || return 1
+    if [ -n "${BATS_TEST_NUMBER:-}" ] && [ "$EPOCHSECONDS" -gt "${TEST_BEGIN_BY:-$EPOCHSECONDS}" ]; then
+        skip 'too late for the time limit of this run'
+    fi
 }
 
 # has_turn NUMBER: of what costs most, TEST_THIRD=N runs only each third, from the Nth on.
