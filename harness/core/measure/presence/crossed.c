@@ -49,13 +49,11 @@ static const bool *find_shifted(const struct measure_state *m, struct node_answe
     return is_shifted;
 }
 
-/* The bodies that nodes gave, or that callers got from them. The flags are by entry. */
+/* The bodies that nodes gave, or that callers got from them. */
 struct given_bodies {
     const size_t *keys; /* by entry */
     int64_t *bodies;    /* each with its key, and with any_key */
     size_t count;
-    bool *borrows; /* It got the answer for another before the fault. */
-    bool *lends;   /* Another got the answer for it. */
 };
 
 static bool was_given(const struct given_bodies *given, const struct reply *reply, size_t key)
@@ -72,13 +70,10 @@ static void add_given(struct given_bodies *given, uint64_t body_hash, uint16_t m
 static struct given_bodies collect_given(const struct measure_state *m, struct node_answers answers,
                                          const bool *reached)
 {
-    const size_t mixes = m->scenario->traffic.request_count;
     const size_t most = m->ret->request_count + answers.count;
     struct given_bodies given = {
         .keys = measure_cache_keys(m, KEYED_BY_CALLER),
         .bodies = ARENA_ARRAY(m->scratch, int64_t, 2 * most + 1),
-        .borrows = ARENA_ARRAY(m->scratch, bool, mixes + 1),
-        .lends = ARENA_ARRAY(m->scratch, bool, mixes + 1),
     };
 
     for (size_t i = 0; i < m->ret->request_count; i++) {
@@ -99,16 +94,53 @@ static struct given_bodies collect_given(const struct measure_state *m, struct n
     return given;
 }
 
-/* Who refreshes a copy that several entries share is chance, so the one that has lent it before the
-   fault may borrow it afterwards. */
-static bool is_usual(const struct given_bodies *given, size_t mixes, const struct reply *reply)
+/* Entries that got each other's answers before the fault form a circle. Who refreshes the copy that
+   they share is chance, so each may get the answer for any other of it, and for no entry outside.
+ */
+struct circles {
+    size_t *of_entry; /* 0: it is in none */
+    size_t entries;
+    size_t last;
+};
+
+static void join(struct circles *circles, size_t one, size_t other)
 {
-    for (size_t mix = 0; given->lends[reply->mix] && mix < mixes; mix++) {
-        if (given->borrows[mix] && was_given(given, reply, given->keys[mix])) {
+    const size_t of_one = circles->of_entry[one];
+    const size_t of_other = circles->of_entry[other];
+
+    circles->last++;
+    for (size_t mix = 0; mix < circles->entries; mix++) {
+        const size_t circle = circles->of_entry[mix];
+        if (mix == one || mix == other ||
+            (circle != 0 && (circle == of_one || circle == of_other))) {
+            circles->of_entry[mix] = circles->last;
+        }
+    }
+}
+
+static void join_owners(struct circles *circles, const struct given_bodies *given,
+                        const struct reply *reply)
+{
+    for (size_t mix = 0; mix < circles->entries; mix++) {
+        const size_t circle = circles->of_entry[mix];
+        if ((circle == 0 || circle != circles->of_entry[reply->mix]) &&
+            was_given(given, reply, given->keys[mix])) {
+            join(circles, reply->mix, mix);
+        }
+    }
+}
+
+static bool is_of_own_circle(const struct circles *circles, const struct given_bodies *given,
+                             const struct reply *reply)
+{
+    const size_t circle = circles->of_entry[reply->mix];
+
+    for (size_t mix = 0; circle != 0 && mix < circles->entries; mix++) {
+        if (circles->of_entry[mix] == circle && was_given(given, reply, given->keys[mix])) {
             return true;
         }
     }
-    return given->borrows[reply->mix];
+    return false;
 }
 
 /* Whatever `right` allows, no cache gives the answer for one path or user to another. One
@@ -121,6 +153,8 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
     const bool *is_shifted = find_shifted(m, answers);
     const bool *is_no_hit = measure_presence_without_hiccups(m, reached);
     const struct given_bodies given = collect_given(m, answers, reached);
+    struct circles circles = {.of_entry = ARENA_ARRAY(m->scratch, size_t, mixes + 1),
+                              .entries = mixes};
     uint64_t crossed = 0;
     bool is_any_made_up = false;
 
@@ -135,11 +169,8 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
             continue;
         }
         if (record->ended < m->ret->first_fault) {
-            given.borrows[record->mix] = true;
-            for (size_t mix = 0; mix < mixes; mix++) {
-                given.lends[mix] |= was_given(&given, reply, given.keys[mix]);
-            }
-        } else if (!is_usual(&given, mixes, reply)) {
+            join_owners(&circles, &given, reply);
+        } else if (!is_of_own_circle(&circles, &given, reply)) {
             crossed++;
             is_any_made_up |= record->made_up;
         }
