@@ -334,7 +334,9 @@ words() {
     echo "def codes: [.reasons[].code] - [$noise];
         def follow: if any(.reasons[]; .code | IN(\"starts_late\", \"fault_late\"))
             then [\"fault_unconfirmed\", \"not_measured\", \"handshakes_late\"] else [] end;
-        def is_busy: .verdict == \"inconclusive\" and codes - follow == [];
+        # No machine is so busy that nobody is served: that is a mistake in the test.
+        def never_worked: any(.reasons[]; .text | test(\"^([0-9]+) of \\\\1 requests failed|^not one request succ\"));
+        def is_busy: .verdict == \"inconclusive\" and codes - follow == [] and (never_worked | not);
         # Where the machine gets busier from second to second, sound servers do get slower.
         def got_busier: .verdict == \"inconclusive\" and all(.reasons[]; .text | contains(\"queue was still growing\"));
         def passed: .verdict == \"pass\" or is_busy;

@@ -628,6 +628,29 @@ YAML
     report "out/$queued.json" 'is_busy or (.reasons | tostring | test("seem to have taken [0-9]+ of these writes"))'
 }
 
+@test "lies: a pass counts a write that came to no node, where one is too few for a doubt" {
+    scenario dropped <<YAML
+duration: 5s
+nodes: [$(server_at a 8080), $(server_at b 8081)]
+services:
+  - name: front
+    port: 8090
+    command:
+      - $situations/scripted
+      - \$(address)
+      - \$(port)
+      - \$(address.a):\$(port.a)
+      - \$(address.b):\$(port.b)
+      - 'r.status = 201 if r.writes and r.n == 120 else None'
+client: {direct: "http://127.0.0.1:8090"}
+traffic: {rate: 40/s, slow: 3s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
+faults: [{at: 500ms, kill: a}]
+expect: {failed_requests: 0}
+YAML
+    bascule run -o out --seed 1 dropped.yaml || true
+    has_note out/dropped.json 'no node was seen to take 1 of'
+}
+
 @test "lies: a pass counts the successes for which only 'right' vouches" {
     local altered=direct-query-lost-that-the-answer-does-not-need cached=direct-cached-answers-of-two-paths
     run bascule run -j 2 -o out "$situations"/honest/{$altered,$cached}.yaml
