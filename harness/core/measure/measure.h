@@ -426,6 +426,8 @@ struct measurement {
     uint64_t
         spliced_answers;     /* successes that seem to be a part of one answer and all of another */
     bool has_overdue_copies; /* a cache gave successes that were older than it used to keep them */
+    bool has_standing_answers;   /* one body stayed for longer than any used to */
+    bool has_incomplete_answers; /* successes took fewer answers of nodes than they used to */
     uint64_t crossed_answers;    /* successes with the body that a node gave to another entry */
     uint64_t unclosed_answers;   /* likewise, as their JSON breaks off */
     uint64_t unhashed;           /* successes since the first fault that newly lack a hash */

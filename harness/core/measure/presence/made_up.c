@@ -260,9 +260,12 @@ static void mark_answers_of_nobody(struct measure_state *m)
 
 void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 {
+    const struct cache_traffic cache = measure_refreshes_find(m, reached);
+
     if (reached == nullptr) {
         mark_answers_of_nobody(m);
         measure_presence_mark_outnumbered(m);
+        measure_presence_mark_unchanged(m, &cache);
         return;
     }
     const bool *arrived = find_arrived(m);
@@ -278,10 +281,11 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
     mark_suspects(m, &traces, measure_presence_without_hiccups(m, reached), SCOPE_ALL);
     mark_suspects(m, &traces, measure_presence_mark_swallowed(m, reached), SCOPE_ALL);
     mark_steady_excuses(m, reached);
-    const struct cache_traffic cache = measure_refreshes_find(m, reached);
     measure_presence_mark_overdue(m, &cache);
     measure_presence_mark_outnumbered(m); /* The numbers may all be those of side questions. */
     measure_presence_mark_bypassed(m, &cache);
+    measure_presence_mark_unchanged(m, &cache);
+    measure_presence_mark_incomplete(m, reached);
     m->ret->crossed_answers = measure_presence_count_crossed(m, reached);
     measure_presence_mark_unnoticed_resets(m);
 }

@@ -10,6 +10,8 @@
      crossed.c   which got the answer for another
      refreshes.c when a cache got new answers
      overdue.c   whether a cache has kept its copy for longer than it used to
+     unchanged.c whether answers stand still that used to change
+     composed.c  whether they lack a part
      made_up.c   which successes no node can have given
      resets.c    which of them hide an answer that was reset
      swallowed.c which writes none has taken
@@ -159,6 +161,8 @@ uint64_t measure_presence_count_crossed(const struct measure_state *m, const boo
 void measure_presence_mark_outnumbered(struct measure_state *m);
 /* By event `replied`: did the caller get another body? */
 const bool *measure_presence_find_replaced(const struct measure_state *m);
+/* By request: is its caller seen to have got the body of a node? */
+const bool *measure_presence_find_passed_on(const struct measure_state *m);
 /* By event `replied`: was it to a GET behind a write, whose caller may have got this very answer?
  */
 const bool *measure_presence_find_read_backs(const struct measure_state *m);
@@ -175,6 +179,7 @@ void measure_presence_mark_made_up(struct measure_state *m, const bool *reached)
 /* Fills write_fate of each request. Returns by request whether a node may
    have taken it, be it after its caller was answered. */
 const bool *measure_presence_mark_swallowed(struct measure_state *m, const bool *reached);
+void measure_presence_mark_incomplete(struct measure_state *m, const bool *reached);
 void measure_presence_mark_unnoticed_resets(struct measure_state *m);
 void measure_presence_mark_disguised(struct measure_state *m, const bool *reached);
 

@@ -24,7 +24,7 @@ static const bool *find_reads(const struct measure_state *m, const bool *reached
     bool *is_read = ARENA_ARRAY(m->scratch, bool, traffic->request_count + 1);
     size_t *hits = ARENA_ARRAY(m->scratch, size_t, traffic->request_count + 1);
 
-    for (size_t i = 0; i < m->ret->request_count; i++) {
+    for (size_t i = 0; reached != nullptr && i < m->ret->request_count; i++) {
         const struct request_record *record = &m->ret->requests[i];
         hits[record->mix] +=
             record->success && !reached[record->request] && record->ended < m->ret->usual_until;
@@ -52,7 +52,7 @@ struct cache_traffic measure_refreshes_find(const struct measure_state *m, const
     const bool *is_read = find_reads(m, reached);
     struct refreshes all = {.greatest_age = NANOS_NEVER};
 
-    for (size_t i = 0; i < answers.count; i++) {
+    for (size_t i = 0; reached != nullptr && i < answers.count; i++) {
         const struct node_answer *answer = &answers.items[i];
         const struct reply *reply = &m->replies[answer->request];
         if (is_read[reply->mix] && answer->status >= 200 && answer->status < 400 &&

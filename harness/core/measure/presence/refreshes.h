@@ -26,7 +26,8 @@ struct refreshes {
 
 /* What went through a cache, if there is one. */
 struct cache_traffic {
-    const bool *reached; /* by request: it came to a node, and so was no hit */
+    const bool
+        *reached; /* by request: it was no hit; nullptr: nobody can tell, nor see refreshes */
     /* By entry: may a cache answer it? Of a posted query that has to be seen before the fault. */
     const bool *is_read;
     struct refreshes refreshes; /* of all such entries together, without an age */
@@ -42,6 +43,7 @@ const struct refreshes *const *measure_refreshes_sort(const struct measure_state
 size_t measure_refreshes_before(const struct refreshes *refreshes, nanos time);
 
 void measure_presence_mark_overdue(struct measure_state *m, const struct cache_traffic *cache);
+void measure_presence_mark_unchanged(struct measure_state *m, const struct cache_traffic *cache);
 void measure_presence_mark_bypassed(struct measure_state *m, const struct cache_traffic *cache);
 
 #endif

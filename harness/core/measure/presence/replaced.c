@@ -5,8 +5,10 @@
      the caller gets   A  B  C  D ┤ fault ├ D  D  D
 
    Some rewrite bodies on purpose. So this is asked only of an entry whose bodies had all come
-   through as they were. */
+   through as they were: those of one node, if a shadow answers too. */
 #include "core/measure/presence/presence.h"
+
+#include "core/measure/node_answers.h"
 
 #include <string.h>
 
@@ -66,6 +68,23 @@ static enum passage compare(const struct measure_state *m, const struct event *r
     return PASSAGE_UNKNOWN;
 }
 
+/* By request: did any of its answers come through as it was? */
+static const bool *find_unaltered(const struct measure_state *m, const struct event *const *ends,
+                                  enum sign sign)
+{
+    const struct event_list *replies = &m->events[EVENT_REPLIED];
+    bool *is_unaltered = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < replies->count; i++) {
+        const uint32_t request = replies->events[i]->arrived.request;
+        if (request < m->request_ids && ends[request] != nullptr) {
+            is_unaltered[request] |=
+                compare(m, replies->events[i], ends[request], sign) == PASSAGE_SAME;
+        }
+    }
+    return is_unaltered;
+}
+
 static void mark_replaced(const struct measure_state *m, const struct event *const *ends,
                           const bool *is_aside, enum sign sign, bool *ret)
 {
@@ -73,6 +92,7 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
     size_t mixes = m->scenario->traffic.request_count;
     size_t *same = ARENA_ARRAY(m->scratch, size_t, mixes + 1);
     bool *is_rewritten = ARENA_ARRAY(m->scratch, bool, mixes + 1);
+    const bool *is_unaltered = find_unaltered(m, ends, sign);
     size_t same_of_all = 0;
     bool is_any_rewritten = false;
 
@@ -86,6 +106,9 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
         }
         uint16_t mix = m->replies[request].mix;
         enum passage passage = compare(m, replied, ends[request], sign);
+        if (passage == PASSAGE_CHANGED && is_unaltered[request]) {
+            continue; /* Its caller has that of another node. */
+        }
         if (ends[request]->at < m->ret->usual_until) {
             same[mix] += passage == PASSAGE_SAME;
             is_rewritten[mix] |= passage == PASSAGE_CHANGED;
@@ -121,6 +144,22 @@ const bool *measure_presence_find_replaced(const struct measure_state *m)
         mark_replaced(m, ends, is_aside, sign, replaced);
     }
     return replaced;
+}
+
+/* Where the head of an answer came alone, only its length tells. */
+const bool *measure_presence_find_passed_on(const struct measure_state *m)
+{
+    const struct node_answers answers = measure_node_answers(m);
+    const bool *has_same_length = find_unaltered(m, find_ends(m), BY_LENGTH);
+    bool *is_passed_on = ARENA_ARRAY(m->scratch, bool, m->request_ids + 1);
+
+    for (size_t i = 0; i < answers.count; i++) {
+        const struct node_answer *answer = &answers.items[i];
+        is_passed_on[answer->request] |=
+            answer->body_hash == 0 ? has_same_length[answer->request]
+                                   : answer->body_hash == m->replies[answer->request].body_hash;
+    }
+    return is_passed_on;
 }
 
 /* By request: since when a node has had it as a write. */

@@ -21,6 +21,12 @@ static const char *other_way(const struct review *review)
     if (review->measurement->has_overdue_copies) {
         return " (a cache went without a new answer for longer than it used to)";
     }
+    if (review->measurement->has_standing_answers) {
+        return " (answers that used to change stayed the same, as an old copy or an excuse does)";
+    }
+    if (review->measurement->has_incomplete_answers) {
+        return " (each used to take more answers of nodes than it got, so a part may be missing)";
+    }
     if (!scenario_client_is_external(&scenario->client) &&
         review->measurement->requests[0].ended >= review->measurement->usual_until) {
         return " (the warm-up does not show that this is usual; a later first fault may)";
