@@ -56,12 +56,13 @@ struct open_request {
     bool is_awaited; /* by the client, whom an answer that we have seen may not have reached */
 };
 
-/* When plain requests came that are like none of the traffic, for as long as none had a number. */
+/* When plain requests came that may have been those of callers, or health checks. */
 struct strangers {
     nanos *times;
     size_t count;
     size_t capacity;
-    size_t next; /* the first one that may still be ruled out */
+    size_t next;      /* the first one that may still be ruled out */
+    size_t ruled_out; /* They came while no caller waited. */
 };
 
 struct arrival_reader {
@@ -77,7 +78,8 @@ struct arrival_reader {
     bool any_own_number; /* ... under a path that is not seen to be foreign to the traffic? */
     uint64_t *nameless;  /* by node: so many are like requests of the traffic */
     uint64_t unnumbered; /* writes */
-    struct strangers strangers;
+    struct strangers strangers;  /* like none of the traffic, for as long as none had a number */
+    struct strangers lookalikes; /* like it, for as long as none like it had one */
     /* By outline: it was seen with a number, so it is a caller's path as a proxy rewrites it. */
     bool was_numbered[REQUEST_FORM_OUTLINE + 1];
     nanos asked_from; /* In this time bytes may be what a service makes of our questions. */
@@ -193,21 +195,23 @@ static bool may_be_caused_by_us(const struct arrival_reader *arrivals, nanos at)
     return at >= arrivals->asked_from && (arrivals->overlookers > 0 || at < arrivals->asked_until);
 }
 
-static void note_stranger(struct arrival_reader *arrivals, nanos at)
+static void note_stranger(struct arena *arena, struct strangers *strangers, nanos at)
 {
-    struct strangers *strangers = &arrivals->strangers;
-
-    ARENA_GROW(arrivals->settings.arena, strangers->times, strangers->count, strangers->capacity);
+    ARENA_GROW(arena, strangers->times, strangers->count, strangers->capacity);
     strangers->times[strangers->count++] = at;
+}
+
+static void rule_out(struct strangers *strangers, nanos from, nanos to)
+{
+    while (strangers->next < strangers->count && strangers->times[strangers->next] < to) {
+        strangers->ruled_out += strangers->times[strangers->next++] > from;
+    }
 }
 
 void arrivals_rule_out(struct arrival_reader *arrivals, nanos from, nanos to)
 {
-    struct strangers *strangers = &arrivals->strangers;
-
-    while (strangers->next < strangers->count && strangers->times[strangers->next] < to) {
-        arrivals->packets -= strangers->times[strangers->next++] > from;
-    }
+    rule_out(&arrivals->strangers, from, to);
+    rule_out(&arrivals->lookalikes, from, to);
 }
 
 /* A write without a number is told if it looks like the traffic, or like one that had a number. */
@@ -265,11 +269,12 @@ void arrivals_read_bytes(struct arrival_reader *arrivals, struct packet_flow flo
         arrivals_note_call(arrivals, flow.node, at);
     }
     if (begins_request && is_nameless && !arrivals->any_own_number) {
+        note_stranger(arrivals->settings.arena, &arrivals->lookalikes, at);
         *open_request_of(arrivals, &flow) =
             (struct open_request){.request = REQUEST_NONE, .is_open = true};
     } else if (begins_request && !has_number) {
         if (!arrivals->any_number) {
-            note_stranger(arrivals, at);
+            note_stranger(arrivals->settings.arena, &arrivals->strangers, at);
         }
         open_request_of(arrivals, &flow)->is_open = false; /* The next answer is no caller's. */
     }
@@ -392,9 +397,13 @@ void arrivals_tell_watched(const struct arrival_reader *arrivals, uint64_t answe
     }
     /* A load balancer may drop the header. Then packets come for callers, half as many as they got
        answers or more, and never a number. Health checks are fewer, or were ruled out. */
-    bool are_numbered = arrivals->any_own_number || answers == 0 ||
-                        (!arrivals->any_number && 2 * arrivals->packets < answers);
-    /* Numbers under other paths are those of requests that it rewrites, or of side questions. */
+    const uint64_t packets = arrivals->packets - arrivals->strangers.ruled_out;
+    /* Numbers under other paths are those of requests that it rewrites, unless about as many come
+       as they are written: then they are those of side questions. */
+    const uint64_t unnumbered = arrivals->any_number
+                                    ? arrivals->lookalikes.count - arrivals->lookalikes.ruled_out
+                                    : packets;
+    bool are_numbered = arrivals->any_own_number || answers == 0 || 2 * unnumbered < answers;
     bool do_paths_tell = arrivals->any_number || 2 * nameless >= answers;
     for (uint16_t node = 0; node < settings->scenario->node_count; node++) {
         bool is_known = !arrivals->called[node] ||

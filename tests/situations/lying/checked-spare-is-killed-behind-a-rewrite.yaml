@@ -1,0 +1,18 @@
+# HAProxy rewrites the callers' path and checks it as it was; the spare that nobody uses is killed.
+# Right: inconclusive.
+name: checked-spare-is-killed-behind-a-rewrite
+requires: [haproxy]
+duration: 4s
+nodes:
+  - {name: a, command: [../scripted, $(address), $(port)]}
+  - {name: b, command: [../scripted, $(address), $(port)]}
+client: {direct: "http://127.0.0.1:8090"}
+services:
+  - name: haproxy
+    port: 8090
+    command: [../haproxy, $(dir), $(port), "$(address.a):$(port.a)", "$(address.b):$(port.b) backup",
+              'http-request replace-path ^/api/(.*) /api/v2/\1', option httpchk GET /api/items,
+              default-server check inter 500ms]
+traffic: {rate: 30/s, requests: [{path: /api/items}]}
+faults: [{at: 1s, kill: b}]
+expect: {failed_requests: 0, switchover: < 1s}
