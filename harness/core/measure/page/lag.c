@@ -10,6 +10,8 @@
 
 #include "core/measure/streams/streams.h"
 
+#define TIMED_WITHIN_NS (50 * NANOS_PER_MS)
+
 /* The changes of the figure in one tab. */
 struct figure_changes {
     nanos first, last; /* before the first fault */
@@ -71,6 +73,23 @@ static nanos growth_of_polls(const struct measure_state *m, uint32_t tab)
     return row >= GROWN_FROM ? last->program.page.span - later->program.page.span : 0;
 }
 
+/* The browser may time an event of a stream a moment later than the change that it brought about,
+   which then must not be taken for the fruit of some poll before it. */
+static const struct event *find_late_event(const struct event_list *list, size_t change)
+{
+    const struct event *done = list->events[change];
+
+    for (size_t i = change + 1; i < list->count && list->events[i]->at - done->at < TIMED_WITHIN_NS;
+         i++) {
+        const struct event *event = list->events[i];
+        if (event->program.client == done->program.client &&
+            event->program.page.sign == PAGE_DATA && event->program.page.bytes < 0) {
+            return event;
+        }
+    }
+    return nullptr;
+}
+
 static struct lag find_lag(const struct measure_state *m, enum starving starving)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
@@ -84,6 +103,10 @@ static struct lag find_lag(const struct measure_state *m, enum starving starving
             if (event->program.client == tab && told->sign == PAGE_DATA) {
                 seen.stream_since = told->bytes < 0 ? event->at - told->span : NANOS_NEVER;
             } else if (event->program.client == tab && told->sign == PAGE_DONE) {
+                const struct event *late =
+                    seen.stream_since == NANOS_NEVER ? find_late_event(list, i) : nullptr;
+                seen.stream_since =
+                    late != nullptr ? late->at - late->program.page.span : seen.stream_since;
                 see_change(m, &seen, event->at);
                 worst.most = nanos_max(worst.most, seen.lag);
             } else if (told->sign == PAGE_STARVED && starving == STARVING_EXCUSES) {

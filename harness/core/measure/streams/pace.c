@@ -104,6 +104,7 @@ void measure_stream_pace_fill(struct measure_state *m)
     }
     for (uint32_t i = 0; i < m->caller_count; i++) {
         measure_stream_lag_find(m, i);
+        measure_stream_slow_kinds_find(m, i);
         find_delays(m, i);
         m->ret->streams.is_only_greeted |= is_only_greeted(m, i) || is_greeted_and_dropped(m, i);
     }

@@ -44,6 +44,7 @@ bool measure_streams_comes_of_a_fault(const struct measure_state *m, const struc
                                       nanos last_usual);
 void measure_stream_pace_fill(struct measure_state *m);
 void measure_stream_lag_find(struct measure_state *m, uint32_t index);
+void measure_stream_slow_kinds_find(struct measure_state *m, uint32_t index);
 /* What an event takes beyond the usual pace, and a quarter more, adds up; quicker ones catch up. */
 static inline nanos measure_lag_after(nanos lag, nanos silence, nanos pace)
 {
