@@ -18,6 +18,7 @@ export const PAUSED_FROM = 100; // calls that follow each other sooner belong to
  * @typedef {{ url: string, method: string, postData?: string, headers?: Record<string, string> }} Request
  *
  * @typedef {object} Call
+ * @property {string} url
  * @property {string} name such as "POST /api/auth/login"
  * @property {string} pattern the name without its ids, and marked if it is a stream, since that path may be fetched too
  * @property {string} question ... with its query and body, since one path may take all kinds, as with GraphQL
@@ -130,6 +131,7 @@ export function describeCall(request, type, at, { nodes, services, from }, ofNod
     const isProbe = PROBE.test(route) && !PROBE.test(`${request.method} ${from ?? ''}`);
     const isWanted = !isProbe && (from ? url.pathname.startsWith(from) : isScripted);
     return {
+        url: request.url,
         name,
         pattern,
         question: `${pattern} ${digestOf(asked.replace(VALUE, '*'))}`,

@@ -19,6 +19,7 @@
 //   own-calls.mjs      tells the task's calls from polls and a status bar
 //   downloads.mjs      waits for files, and weighs them
 //   habits.mjs         tells what a page always does from errors
+//   preflights.mjs     asks those again that the browser has kept
 //   storage.mjs        puts cookies and storage back
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
@@ -27,6 +28,7 @@ import { say } from '../common/bascule.mjs';
 import { hostsWithinReach } from './call.mjs';
 import { EarlyVisitor, countEarlyPages } from './early-visitor.mjs';
 import { Person, canLieOpen } from './person.mjs';
+import { askKeptPreflights } from './preflights.mjs';
 import { watchStarving } from './starving.mjs';
 import { Tab } from './tab.mjs';
 import { now, oneLine, tell, within } from './tell.mjs';
@@ -49,6 +51,7 @@ const people = [];
 /** @type {EarlyVisitor | undefined} */
 let visitor;
 let isUnrepeated = false; // The task's button was there once more, and a click on it brought nothing.
+let faultAt = Infinity; // the last one
 let tellStarving = () => {};
 
 /** bascule ends the run when it hears this. @param {import('./tell.mjs').Flaw} flaw */
@@ -133,13 +136,15 @@ for await (const line of createInterface({ input: process.stdin })) {
     if (order.op === 'start') {
         start({ ...order.options, nodes: order.nodes }).catch(die);
     } else if (order.op === 'fault') {
+        faultAt = now();
         visitor?.hearOfFault();
     } else if (order.op === 'stop' && people.length > 0) {
         tellStarving();
         if (isUnrepeated) {
             tell(0, 'unrepeated');
         }
-        await within(2000, Promise.all([visitor?.stop(), ...people.map((person) => person.stop())]));
+        const endings = [visitor?.stop(), ...people.map((person) => person.stop()), askKeptPreflights(faultAt)];
+        await within(2000, Promise.all(endings));
         await people[0].tab.photograph('after');
     }
 }

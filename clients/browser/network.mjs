@@ -10,6 +10,7 @@ import { LostTurns } from './lost-turns.mjs';
 import { NeverAnswered } from './never-answered.mjs';
 import { noteRound } from './own-calls.mjs';
 import { Owed } from './owed.mjs';
+import { notePreflight, noteUse } from './preflights.mjs';
 import { StandIns } from './stand-ins.mjs';
 import { now, oneLine, within } from './tell.mjs';
 
@@ -199,7 +200,11 @@ export class Network {
     /** @param {string} id @param {import('./call.mjs').Request} request
      * @param {string} type @param {number} at */
     #begin(id, request, type, at) {
-        if (!/^(http|ws)/.test(request.url) || request.method === 'OPTIONS') {
+        if (request.method === 'OPTIONS') {
+            notePreflight(request);
+            return;
+        }
+        if (!/^(http|ws)/.test(request.url)) {
             return;
         }
         const call = describeCall(request, type, at, this.options, this.#ofNodes);
@@ -341,6 +346,7 @@ export class Network {
         const { node, pattern, begunAt, isRelayed } = call;
         this.owed.settle(call);
         noteRound(call, this.calls);
+        noteUse(call);
         if (bytes !== undefined) {
             this.#whole.add(pattern);
             this.owed.learn(call);

@@ -232,6 +232,9 @@ void measure_page_repetitions(struct measure_state *m)
             add_repetition(m, i);
         } else if (event->program.page.sign == PAGE_UNREPEATED) {
             ret->page.is_unrepeated = true;
+        } else if (event->program.page.sign == PAGE_UNWELCOME) {
+            const char *text = event->program.page.text;
+            ret->page.unwelcome = arena_copy(m->arena, text, strlen(text));
         } else if (event->program.page.sign == PAGE_UNCLICKED) {
             const struct interval since_fault = {event->at - event->program.page.span, event->at};
             ret->page.has_unclicked = true;

@@ -128,9 +128,14 @@ void verdict_page_doubt_answers(const struct review *review)
         text = arena_printf(
             review->arena,
             "an answer to %s that was under way at a fault is shorter than all others, and the "
-            "page "
-            "may have shown a part; let the nodes send a length, so that the browser sees a cut",
+            "page may have shown a part; let the nodes send a length, so that the browser sees a "
+            "cut",
             page->maybe_cut);
+    } else if (page->unwelcome != nullptr) {
+        text = arena_printf(review->arena,
+                            "at the end the preflight of %s, so that call works only in browsers "
+                            "that have kept an older one; let the nodes allow OPTIONS as before",
+                            page->unwelcome);
     } else {
         text = verdict_lag(review);
     }
