@@ -30,7 +30,7 @@ struct sightings {
 };
 
 /* What the callers of an entry got before the fault. */
-struct usual_bodies {
+struct usual_changes {
     size_t answers;
     size_t bodies;
     nanos first, last;
@@ -52,7 +52,7 @@ static int by_key(const void *left, const void *right)
 }
 
 static struct sightings collect(const struct measure_state *m, const struct cache_traffic *cache,
-                                struct usual_bodies *usual)
+                                struct usual_changes *usual)
 {
     struct sightings all = {.items = ARENA_ARRAY(m->scratch, struct sighting, m->request_ids + 1)};
 
@@ -62,7 +62,7 @@ static struct sightings collect(const struct measure_state *m, const struct cach
             reply->service != SERVICE_RIGHT || !reply->has_body_hash) {
             continue;
         }
-        struct usual_bodies *past = &usual[reply->mix];
+        struct usual_changes *past = &usual[reply->mix];
         all.items[all.count++] = (struct sighting){
             .key = measure_body_key(reply, reply->mix), .at = reply->ended, .request = i};
         past->is_asked |=
@@ -79,11 +79,11 @@ static struct sightings collect(const struct measure_state *m, const struct cach
 }
 
 static void learn(const struct measure_state *m, const struct cache_traffic *cache,
-                  struct sightings all, struct usual_bodies *usual)
+                  struct sightings all, struct usual_changes *usual)
 {
     for (size_t i = 0; i < all.count; i++) {
         struct sighting *seen = &all.items[i];
-        struct usual_bodies *past = &usual[m->replies[seen->request].mix];
+        struct usual_changes *past = &usual[m->replies[seen->request].mix];
         const bool is_new = i == 0 || seen[-1].key != seen->key;
         seen->first_at = is_new ? seen->at : seen[-1].first_at;
         if (seen->at < m->ret->usual_until) {
@@ -93,7 +93,7 @@ static void learn(const struct measure_state *m, const struct cache_traffic *cac
     }
     for (size_t i = 0; i < measure_refreshes_before(&cache->refreshes, m->ret->usual_until); i++) {
         const struct refresh *refresh = &cache->refreshes.items[i];
-        struct usual_bodies *past = &usual[refresh->mix];
+        struct usual_changes *past = &usual[refresh->mix];
         past->first_given = past->given_again == 0 ? refresh->body_hash : past->first_given;
         past->given_again += refresh->body_hash == past->first_given;
         past->is_passed_on |=
@@ -102,7 +102,7 @@ static void learn(const struct measure_state *m, const struct cache_traffic *cac
 }
 
 /* Where nobody sees the nodes, data that merely rests must not look like a copy. */
-static bool used_to_change(const struct cache_traffic *cache, const struct usual_bodies *past)
+static bool used_to_change(const struct cache_traffic *cache, const struct usual_changes *past)
 {
     return cache->reached == nullptr
                ? past->answers >= QUIET_REQUESTS && past->bodies == past->answers
@@ -113,7 +113,7 @@ static bool used_to_change(const struct cache_traffic *cache, const struct usual
 /* What a gateway changes or adds to comes of any answer, but for one that nodes gave for nearly
    each request while callers' bodies changed, such as the frame of a page. */
 static bool may_have_brought(const struct refresh *refresh, const struct reply *reply,
-                             const struct usual_bodies *past)
+                             const struct usual_changes *past)
 {
     if (refresh->confirms_copy || refresh->body_hash == 0 ||
         refresh->body_hash == reply->body_hash) {
@@ -125,7 +125,7 @@ static bool may_have_brought(const struct refresh *refresh, const struct reply *
 
 /* Has the body stayed for longer than any did, while no node may have given it anew? */
 static bool is_too_old(const struct measure_state *m, const struct cache_traffic *cache,
-                       const size_t *stems, const struct usual_bodies *past,
+                       const size_t *stems, const struct usual_changes *past,
                        const struct sighting *seen)
 {
     const struct refreshes *refreshes = &cache->refreshes;
@@ -147,7 +147,7 @@ static bool is_too_old(const struct measure_state *m, const struct cache_traffic
 }
 
 /* An operation may well put another file there. */
-static bool is_no_longer_the_file(const struct measure_state *m, const struct usual_bodies *past,
+static bool is_no_longer_the_file(const struct measure_state *m, const struct usual_changes *past,
                                   const struct sighting *seen)
 {
     return !past->is_asked && past->bodies == 1 && past->answers >= MADE_UP_MIN &&
@@ -158,8 +158,8 @@ static bool is_no_longer_the_file(const struct measure_state *m, const struct us
 void measure_presence_mark_unchanged(struct measure_state *m, const struct cache_traffic *cache)
 {
     const size_t *stems = measure_cache_keys(m, KEYED_WITHOUT_QUERY);
-    struct usual_bodies *usual =
-        ARENA_ARRAY(m->scratch, struct usual_bodies, m->scenario->traffic.request_count + 1);
+    struct usual_changes *usual =
+        ARENA_ARRAY(m->scratch, struct usual_changes, m->scenario->traffic.request_count + 1);
     const struct sightings all = collect(m, cache, usual);
     uint32_t *suspects = ARENA_ARRAY(m->scratch, uint32_t, all.count + 1);
     size_t count = 0;
@@ -168,7 +168,7 @@ void measure_presence_mark_unchanged(struct measure_state *m, const struct cache
     learn(m, cache, all, usual);
     for (size_t i = 0; i < all.count; i++) {
         const struct sighting *seen = &all.items[i];
-        const struct usual_bodies *past = &usual[m->replies[seen->request].mix];
+        const struct usual_changes *past = &usual[m->replies[seen->request].mix];
         const uint32_t record = m->record_of[seen->request];
         if (seen->at < m->ret->usual_until || record == RECORD_NONE) {
             continue;
