@@ -335,7 +335,8 @@ words() {
         def follow: if any(.reasons[]; .code | IN(\"starts_late\", \"fault_late\"))
             then [\"fault_unconfirmed\", \"not_measured\", \"handshakes_late\"] else [] end;
         # No machine is so busy that nobody is served: that is a mistake in the test.
-        def never_worked: any(.reasons[]; .text | test(\"^([0-9]+) of \\\\1 requests failed|^not one request succ\"));
+        def never_worked: any(.reasons[].text; startswith(\"not one request succeeded\") or
+            (split(\" \") | .[0] == .[2] and .[3:5] == [\"requests\", \"failed\"]));
         def is_busy: .verdict == \"inconclusive\" and codes - follow == [] and (never_worked | not);
         # Where the machine gets busier from second to second, sound servers do get slower.
         def got_busier: .verdict == \"inconclusive\" and all(.reasons[]; .text | contains(\"queue was still growing\"));
