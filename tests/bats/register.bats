@@ -193,7 +193,7 @@ CASES
 
 @test "register: a new leader that lacks a second of writes fails lost, though the busy keys were written again" {
     finish_early forgets 1
-    says forgets.reports 'm.lost > 0 and m.diverged >= m.lost and tells("in the end .green. has nothing")'
+    says forgets.reports 'm.lost > 0 and m.diverged >= m.lost and tells("in the end .green. has .* under its key")'
 }
 
 @test "register: a node that finds each key only every other time is not asked until it does" {
