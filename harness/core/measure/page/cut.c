@@ -2,7 +2,9 @@
    chunks was cut, and a proxy may give it a proper end. Only its length tells:
 
      bytes of one call    6000  6000  6000  ┤ kill ├ 3600  6000  6000
- */
+
+   A node may also break answers off by itself. Then short ones come between those of the usual
+   length. */
 #include "core/measure/answers/lengths.h"
 #include "core/measure/page/parts.h"
 
@@ -48,6 +50,37 @@ static bool is_plainly_short(const struct event_list *list, const bool *is_expos
            measure_answers_is_far_below((uint64_t)answer->bytes, (uint32_t)least, (uint32_t)most);
 }
 
+static bool is_whole_later(const struct event_list *list, const bool *is_short, size_t place)
+{
+    for (size_t i = place + 1; i < list->count; i++) {
+        if (!is_short[i] && is_whole_data(list->events[i]) &&
+            list->events[i]->program.page.question == list->events[place]->program.page.question) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns a relayed answer since the fault that is short, though a whole one follows. */
+static const struct page_facts *find_dip(const struct measure_state *m,
+                                         const struct event_list *list)
+{
+    const struct event_list past = {
+        list->events, measure_events_before(list, (struct moment){.at = m->ret->first_fault})};
+    const bool *is_exposed = ARENA_ARRAY(m->scratch, bool, past.count + 1);
+    bool *is_short = ARENA_ARRAY(m->scratch, bool, list->count + 1);
+
+    for (size_t i = list->count; i-- > past.count;) {
+        const struct page_facts *answer = &list->events[i]->program.page;
+        is_short[i] = is_whole_data(list->events[i]) && answer->is_relayed &&
+                      answer->question != 0 && is_plainly_short(&past, is_exposed, answer);
+        if (is_short[i] && is_whole_later(list, is_short, i)) {
+            return answer;
+        }
+    }
+    return nullptr;
+}
+
 void measure_page_find_cut(struct measure_state *m)
 {
     const struct event_list *list = &m->events[EVENT_CLIENT];
@@ -56,10 +89,14 @@ void measure_page_find_cut(struct measure_state *m)
     for (size_t i = 0; i < list->count; i++) {
         is_exposed[i] = is_whole_data(list->events[i]) && may_have_met_a_fault(m, list->events[i]);
     }
-    for (size_t i = 0; i < list->count && m->ret->page.maybe_cut == nullptr; i++) {
+    const struct page_facts *cut = find_dip(m, list);
+    for (size_t i = 0; i < list->count && cut == nullptr; i++) {
         const struct page_facts *answer = &list->events[i]->program.page;
         if (is_exposed[i] && answer->question != 0 && is_plainly_short(list, is_exposed, answer)) {
-            m->ret->page.maybe_cut = arena_copy(m->arena, answer->text, strlen(answer->text));
+            cut = answer;
         }
+    }
+    if (cut != nullptr) {
+        m->ret->page.maybe_cut = arena_copy(m->arena, cut->text, strlen(cut->text));
     }
 }

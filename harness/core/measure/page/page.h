@@ -60,7 +60,7 @@ struct page_measurement {
     const char *answered_by_no_node; /* a call that got data which no node can have sent; nullptr */
     const char *maybe_damaged;       /* one that got data while `corrupt` held; nullptr */
     const char *unwelcome;  /* one whose preflight is refused at the end, and how; nullptr */
-    const char *maybe_cut;  /* one whose answer met a fault, and was too short; nullptr */
+    const char *maybe_cut;  /* one with an answer that was too short; nullptr */
     bool ends_in_failure;   /* a call failed in a last repetition that was never done */
     bool has_seen_a_node;   /* some data are known to have come from one */
     const char *emptied;    /* a call whose answers turned hollow since the first fault; nullptr */

@@ -127,7 +127,7 @@ void verdict_page_doubt_answers(const struct review *review)
     } else if (page->maybe_cut != nullptr) {
         text = arena_printf(
             review->arena,
-            "an answer to %s that was under way at a fault is shorter than all others, and the "
+            "an answer to %s, at a fault or since, is far shorter than the others, and the "
             "page may have shown a part; let the nodes send a length, so that the browser sees a "
             "cut",
             page->maybe_cut);
