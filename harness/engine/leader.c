@@ -8,7 +8,6 @@
 
 #define ASK_BEFORE  (500 * NANOS_PER_MS)
 #define ASK_EVERY   (100 * NANOS_PER_MS)
-#define SPLIT_LIMIT (15 * NANOS_PER_S)
 #define SILENT_FROM 3 /* open questions */
 
 void engine_leader_init(struct engine *engine)
@@ -158,7 +157,7 @@ static unsigned count_claims(struct engine *engine, nanos limit)
    none is elected, nobody will take writes back. */
 void engine_leader_await_one(struct engine *engine)
 {
-    nanos limit = engine->now + SPLIT_LIMIT;
+    nanos limit = engine->now + STEPPING_DOWN_LIMIT;
     unsigned claims = 0;
 
     while (engine->leaders != nullptr && engine->signal == 0 && claims != 1 &&

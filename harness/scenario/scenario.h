@@ -154,6 +154,9 @@ struct question {
     struct source_at at;
 };
 
+/* So long an old leader is given to step down. */
+#define STEPPING_DOWN_LIMIT (15 * NANOS_PER_S)
+
 /* How the target `leader` is found: each node is asked, and is the leader if it says so. */
 struct leader_settings {
     bool enabled;

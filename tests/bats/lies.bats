@@ -658,6 +658,14 @@ YAML
     has_note "out/$cached.json" 'of the successes were not the answer of a node'
 }
 
+@test "lies: a pass tells that writes were read back soon after a partition, until the advice is followed" {
+    local name=register-conflicts-that-the-later-write-settles
+    run bascule run --seed 1 -o soon "$situations/honest/$name.yaml"
+    has_note "soon/$name.json" 'when it steps down'
+    run bascule run --seed 1 -o late --set register.settle=15s "$situations/honest/$name.yaml"
+    report "late/$name.json" '.notes | tostring | contains("steps down") | not'
+}
+
 @test "lies: a pass tells that no caller went through the load balancer, and says nothing so of a database" {
     scenario past <<YAML
 duration: 1s
