@@ -12,7 +12,7 @@ services:
     port: 8090
     command: [../haproxy, $(dir), $(port), "$(address.a):$(port.a)", "$(address.b):$(port.b) backup",
               'http-request replace-path ^/api/(.*) /api/v2/\1', option httpchk GET /api/items,
-              default-server check inter 500ms]
+              default-server check inter 500ms fall 1, retries 0]
 traffic: {rate: 30/s, requests: [{path: /api/items}]}
 faults: [{at: 1s, kill: a}]
 expect: {failed_requests: at most 30, switchover: < 2s}
