@@ -202,6 +202,16 @@ static void note_calls_of_page(struct arena *arena, struct run_result *run)
     }
 }
 
+static void note_writes(struct arena *arena, struct run_result *run)
+{
+    note_unasked_writes(arena, run);
+    note_writes_found_anywhere(arena, run);
+    note_early_read_back(arena, run);
+    if (run->scenario->verify.enabled) {
+        note_unverified_writes(arena, run);
+    }
+}
+
 /* What a pass leaves open. */
 static void note_unjudged(struct arena *arena, struct run_result *run)
 {
@@ -237,12 +247,7 @@ static void note_unjudged(struct arena *arena, struct run_result *run)
     }
     verdict_note_entries(&review, run);
     verdict_note_services(arena, run);
-    note_unasked_writes(arena, run);
-    note_writes_found_anywhere(arena, run);
-    note_early_read_back(arena, run);
-    if (run->scenario->verify.enabled) {
-        note_unverified_writes(arena, run);
-    }
+    note_writes(arena, run);
     if (run->measurement.streams.is_mixed_otherwise) {
         reason_list_add(
             &run->notes, arena, REASONS, "stream",
