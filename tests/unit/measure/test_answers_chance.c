@@ -1,7 +1,7 @@
 /* Sound runs are left alone, and wrong answers are found: the tests behind "kinds of answers",
    tried on random answers. */
 #include "base/prng.h"
-#include "core/measure/parts.h"
+#include "core/measure/answers/answers.h"
 
 #include "unit/test.h"
 
