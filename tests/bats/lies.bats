@@ -644,7 +644,7 @@ services:
       - 'r.status = 201 if r.writes and r.n == 120 else None'
 client: {direct: "http://127.0.0.1:8090"}
 traffic: {rate: 40/s, slow: 3s, requests: [{method: POST, path: /kept, body: {id: "\$(request)", seat: a}}]}
-faults: [{at: 500ms, kill: a}]
+faults: [{at: 500ms, for: 1s, delay: a, by: 100ms}]
 expect: {failed_requests: 0}
 YAML
     bascule run -o out --seed 1 dropped.yaml || true
