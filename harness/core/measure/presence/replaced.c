@@ -106,14 +106,13 @@ static void mark_replaced(const struct measure_state *m, const struct event *con
         }
         uint16_t mix = m->replies[request].mix;
         enum passage passage = compare(m, replied, ends[request], sign);
-        if (passage == PASSAGE_CHANGED && is_unaltered[request]) {
-            continue; /* Its caller has that of another node. */
-        }
         if (ends[request]->at < m->ret->usual_until) {
+            /* What a shadow said does not show that bodies are rewritten. */
+            const bool was_rewritten = passage == PASSAGE_CHANGED && !is_unaltered[request];
             same[mix] += passage == PASSAGE_SAME;
-            is_rewritten[mix] |= passage == PASSAGE_CHANGED;
+            is_rewritten[mix] |= was_rewritten;
             same_of_all += passage == PASSAGE_SAME;
-            is_any_rewritten |= passage == PASSAGE_CHANGED;
+            is_any_rewritten |= was_rewritten;
         } else if (passage == PASSAGE_CHANGED && !is_rewritten[mix] && same[mix] > 0) {
             ret[i] |= (is_any_rewritten ? same[mix] : same_of_all) >= QUIET_REQUESTS;
         }
