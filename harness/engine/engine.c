@@ -29,7 +29,6 @@
    ready. */
 #define LEAD               (5 * NANOS_PER_MS)
 #define STALL_MIN          (250 * NANOS_PER_MS)
-#define PROGRESS_EVERY     (100 * NANOS_PER_MS)
 /* The work of a turn is bounded. The rest waits for the next turn, and its lateness is recorded. */
 #define TURN_DEADLINES_MAX 4096
 #define TURN_REQUESTS_MAX  1024
@@ -198,7 +197,7 @@ static void record_lateness(struct engine *engine, nanos until, nanos slept_at)
     }
 }
 
-static void show_progress(struct engine *engine)
+void engine_show_progress(struct engine *engine, const char *awaited, nanos awaited_at)
 {
     if (engine->settings->progress == nullptr || engine->now < engine->progress_at) {
         return;
@@ -216,7 +215,8 @@ static void show_progress(struct engine *engine)
         .failed = engine->failed,
         .in_flight = engine->open,
         .serving = engine->serving,
-        .next_fault_at = NANOS_NEVER,
+        .next_fault = awaited,
+        .next_fault_at = awaited_at,
     };
     if (engine->next_step < engine->plan.step_count && !engine->traffic_over) {
         const struct plan_step *planned = &engine->plan.steps[engine->next_step];
@@ -250,7 +250,7 @@ static void turn(struct engine *engine, nanos limit)
     do_requests(engine);
     engine_do_status(engine);
     engine_do_operator(engine);
-    show_progress(engine);
+    engine_show_progress(engine, nullptr, NANOS_NEVER);
 }
 
 /* ---- the run ---- */

@@ -80,6 +80,7 @@ void engine_undo_fault(struct engine *engine, uint32_t fault)
 
     slot->is_undone = true;
     for (size_t i = 0; i < slot->count; i++) {
+        engine_second_look_after(engine, fault);
         if (engine->scenario->faults[fault].kind == FAULT_ISOLATE) {
             record_fault(engine, EVENT_FAULT_CLEARED, engine->ops->now(engine->world),
                          slot->nodes[i], fault);

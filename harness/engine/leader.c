@@ -6,9 +6,10 @@
 
 #include "base/text.h"
 
-#define ASK_BEFORE  (500 * NANOS_PER_MS)
-#define ASK_EVERY   (100 * NANOS_PER_MS)
-#define SILENT_FROM 3 /* open questions */
+#define ASK_BEFORE          (500 * NANOS_PER_MS)
+#define ASK_EVERY           (100 * NANOS_PER_MS)
+#define STEPPING_DOWN_LIMIT (15 * NANOS_PER_S)
+#define SILENT_FROM         3 /* open questions */
 
 void engine_leader_init(struct engine *engine)
 {

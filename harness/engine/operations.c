@@ -58,7 +58,7 @@ void engine_operation_seen(struct engine *engine, const struct world_event *seen
         slot->done_at = NANOS_NEVER;
         slot->give_up_at = slot->within_until;
     } else if (stage == OPERATION_DONE) {
-        slot->done_at = seen->at;
+        slot->done_at = engine->back_at = seen->at;
         slot->give_up_at =
             nanos_min(slot->give_up_at,
                       seen->at + engine->scenario->faults[fault].operation.settle + UNSETTLED_MAX);

@@ -104,6 +104,7 @@ struct engine {
     struct cues *cues;              /* nullptr: no fault waits for another */
     struct leader_answer *leaders;  /* by node; nullptr: nobody asks */
     nanos replicas_follow_by;       /* after a program of yours was started again; else 0 */
+    nanos back_at;                  /* when a node was last let back to the others; else 0 */
     nanos leader_ask_at;            /* NANOS_NEVER: not now */
     struct verify_run *verify;      /* nullptr: the scenario has none */
     struct register_run *registers; /* likewise */
@@ -254,6 +255,21 @@ uint16_t engine_leader_find(struct engine *engine, uint32_t fault);
 /* Was the node's last answer that it leads, and did it come lately, and after that time? */
 bool engine_leader_claims(const struct engine *engine, uint16_t node, nanos since);
 void engine_leader_record(struct engine *engine, uint16_t node, uint32_t fault);
+
+#define PROGRESS_EVERY (100 * NANOS_PER_MS)
+/* Tells whoever watches how the run stands, and what it waits for after the traffic (nullptr:
+   nothing). */
+void engine_show_progress(struct engine *engine, const char *awaited, nanos awaited_at);
+
+/* second_look.c: writes that a deposed leader drops late. */
+/* That fault is over now. */
+void engine_second_look_after(struct engine *engine, uint32_t fault);
+/* So are all that had not ended, and that left their process alive. */
+void engine_second_look_after_release(struct engine *engine);
+/* Returns when the writes are to be looked for again, or NANOS_NEVER if a look now will do. */
+nanos engine_second_look_due(const struct engine *engine, nanos look_again);
+/* Returns false if there is no need to look again, or the user wants to stop. */
+bool engine_second_look_await(struct engine *engine, nanos due, bool has_missed_one);
 
 /* verify.c: after the traffic, whether each acknowledged write is there. */
 void engine_verify_init(struct engine *engine);

@@ -289,6 +289,27 @@ static void keep_worse(struct engine *engine, struct read_back *first,
     }
 }
 
+static void read_again(struct engine *engine, const uint8_t *states, struct read_backs first)
+{
+    const struct read_backs later = read_all(engine, states);
+
+    keep_worse(engine, first.copies, later.copies);
+    keep_worse(engine, first.kept, later.kept);
+}
+
+static bool has_lost_one(struct engine *engine, struct read_back *kept)
+{
+    struct register_run *run = engine->registers;
+
+    run->read_back = kept;
+    for (size_t key = 0; key < run->key_count; key++) {
+        if (is_wanted(engine, &run->keys[key]) && is_amiss(engine, key, false)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void engine_read_back(struct engine *engine)
 {
     const struct register_settings *settings = &engine->scenario->registers;
@@ -298,6 +319,7 @@ void engine_read_back(struct engine *engine)
         engine->settings->attend != nullptr) {
         return;
     }
+    engine_second_look_after_release(engine);
     engine->ops->release(engine->world);
     engine_wait_once(engine, engine->now);
     const bool counts_from_now = engine_wait_for_returns(engine) || engine->leaders != nullptr;
@@ -307,15 +329,17 @@ void engine_read_back(struct engine *engine)
     const bool awaits_writes = engine->ops->is_resending != nullptr &&
                                engine->ops->is_resending(engine->world, WORLD_RESEND_LIMIT);
     const bool awaits_replicas = engine->now < engine->replicas_follow_by;
+    const nanos second_look = engine_second_look_due(engine, settings->look_again);
     struct read_backs reading = read_all(engine, states);
     if (awaits_writes) {
         await_resent(engine);
     }
     if (awaits_writes || awaits_replicas) {
         engine_wait_until(engine, engine->replicas_follow_by);
-        const struct read_backs later = read_all(engine, states);
-        keep_worse(engine, reading.copies, later.copies);
-        keep_worse(engine, reading.kept, later.kept);
+        read_again(engine, states, reading);
+    }
+    if (engine_second_look_await(engine, second_look, has_lost_one(engine, reading.kept))) {
+        read_again(engine, states, reading);
     }
     if (engine->signal != 0) {
         return; /* The copies have not had their time. */

@@ -306,6 +306,16 @@ static bool may_hide_new_leader(const struct engine *engine)
     return holds_one_back && scenario_has_fault_between_nodes(scenario);
 }
 
+static bool has_missed_one(const struct engine *engine)
+{
+    for (uint64_t request = scenario_request_count(engine->scenario); request-- > 0;) {
+        if (engine->requests[request].was_missed) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void engine_verify(struct engine *engine)
 {
     if (engine->verify == nullptr) {
@@ -316,6 +326,7 @@ void engine_verify(struct engine *engine)
     if (keeps_faults) {
         reunite_nodes(engine);
     } else if (scenario_has_fault_between_nodes(engine->scenario)) {
+        engine_second_look_after_release(engine);
         end_faults(engine); /* Nodes need their time to hear of each other, too. */
     }
     if (!let_nodes_settle(engine)) {
@@ -326,12 +337,20 @@ void engine_verify(struct engine *engine)
     if (!keeps_faults) {
         end_faults(engine);
     }
+    const nanos look_again = engine->scenario->verify.look_again;
+    nanos due = engine_second_look_due(engine, look_again);
     look_for_all(engine);
+    engine->verify->is_second_look = true;
     if (keeps_faults && may_hide_new_leader(engine)) {
+        engine_second_look_after_release(engine);
         end_faults(engine);
-        engine->verify->is_second_look = true;
-        if (let_nodes_settle(engine)) {
-            look_for_all(engine);
+        if (!let_nodes_settle(engine)) {
+            return;
         }
+        due = engine_second_look_due(engine, look_again);
+        look_for_all(engine);
+    }
+    if (engine_second_look_await(engine, due, has_missed_one(engine))) {
+        look_for_all(engine);
     }
 }

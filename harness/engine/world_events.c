@@ -132,6 +132,7 @@ static void node_changed(struct engine *engine, const struct world_event *seen)
     if (seen->node_change.state == NODE_STATE_READY && seen->at > 0 &&
         engine->scenario->nodes[seen->node].kind != NODE_STUB) {
         engine->replicas_follow_by = seen->at + REPLICAS_FOLLOW_WITHIN;
+        engine->back_at = seen->at;
     }
     engine_record(
         engine, (struct event){.at = seen->at,

@@ -50,10 +50,16 @@ const char *const stream_kind_words[STREAM_KINDS + 1] = {
 
 const struct traffic_stream defaults_stream = {.path = "", .count = 1, .interval = NANOS_PER_S};
 
-const struct verify_settings defaults_verify = {.settle = NANOS_PER_S};
+/* Redis Sentinel deposes an old master 10 s after its return, which drops its writes 5 s later. */
+#define LOOK_AGAIN (20 * NANOS_PER_S)
 
-const struct register_settings defaults_register = {
-    .enabled = true, .common = {.weight = 1}, .keys = 3, .settle = NANOS_PER_S};
+const struct verify_settings defaults_verify = {.settle = NANOS_PER_S, .look_again = LOOK_AGAIN};
+
+const struct register_settings defaults_register = {.enabled = true,
+                                                    .common = {.weight = 1},
+                                                    .keys = 3,
+                                                    .settle = NANOS_PER_S,
+                                                    .look_again = LOOK_AGAIN};
 
 const struct traffic_request defaults_request = {
     .method = METHOD_GET,

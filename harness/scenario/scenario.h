@@ -154,9 +154,6 @@ struct question {
     struct source_at at;
 };
 
-/* So long an old leader is given to step down. */
-#define STEPPING_DOWN_LIMIT (15 * NANOS_PER_S)
-
 /* How the target `leader` is found: each node is asked, and is the leader if it says so. */
 struct leader_settings {
     bool enabled;
@@ -170,7 +167,8 @@ struct leader_settings {
 struct verify_settings {
     bool enabled;
     struct question question;
-    nanos settle; /* from the end of the last request to the first question */
+    nanos settle;     /* from the end of the last request to the first question */
+    nanos look_again; /* from the last return of a node to the second look; 0: there is none */
 };
 
 /* How one value is written and read. A request that is not given has no path. The reader has made
@@ -181,6 +179,7 @@ struct register_settings {
     struct traffic_request common; /* headers, weight and idempotent */
     uint32_t keys;
     nanos settle;
+    nanos look_again;
 };
 
 enum must {

@@ -658,14 +658,6 @@ YAML
     has_note "out/$cached.json" 'of the successes were not the answer of a node'
 }
 
-@test "lies: a pass tells that writes were read back soon after a partition, until the advice is followed" {
-    local name=register-conflicts-that-the-later-write-settles
-    run bascule run --seed 1 -o soon "$situations/honest/$name.yaml"
-    has_note "soon/$name.json" 'when it steps down'
-    run bascule run --seed 1 -o late --set register.settle=15s "$situations/honest/$name.yaml"
-    report "late/$name.json" '.notes | tostring | contains("steps down") | not'
-}
-
 @test "lies: a pass tells that no caller went through the load balancer, and says nothing so of a database" {
     scenario past <<YAML
 duration: 1s
@@ -953,4 +945,10 @@ YAML
     start mirror --seed 1 --set 'expect={failed_requests: 0}' "$situations/lying/$name.yaml"
     finish mirror 0
     has_note "mirror.reports/$name.json" "may have hit a mirror"
+}
+
+@test "lies: without the second look a late loss goes unseen, so that is the scenario's to ask for" {
+    local name=writes-of-a-leader-that-yields-late
+    run bascule run --seed 1 -o reports --set verify.look_again=0s "$situations/lying/$name.yaml"
+    report "reports/$name.json" '.expectations[] | select(.metric == "lost") | .actual == 0'
 }

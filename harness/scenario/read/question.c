@@ -100,6 +100,7 @@ const struct setting leader_keys[] = {
 const struct setting verify_keys[] = {
     QUESTION_KEYS(struct verify_settings, SUBSTITUTE_REQUEST),
     SETTING(struct verify_settings, "settle", DURATION, settle, .max = 600 * NANOS_PER_S, .about = "so long after the traffic the writes are asked for"),
+    SETTING(struct verify_settings, "look_again", DURATION, look_again, .max = 600 * NANOS_PER_S, .about = "without `leader`, writes are checked once more so long after a node came back; `0s`: never"),
     {},
 };
 /* clang-format on */

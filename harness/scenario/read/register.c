@@ -80,6 +80,7 @@ const struct setting register_keys[] = {
     KEY("weight", COUNT, common.weight, .min = 1, .max = 100000, .about = "in the mix: so much have new keys, so much have writes, and reads have twice as much"),
     KEY("keys", COUNT, keys, .min = 1, .max = 1000, .about = "so many keys are written and read again and again"),
     KEY("settle", DURATION, settle, .max = 600 * NANOS_PER_S, .about = "so long after the last write the nodes are asked for what they have"),
+    KEY("look_again", DURATION, look_again, .max = 600 * NANOS_PER_S, .about = "without `leader`, writes are checked once more so long after a node came back; `0s`: never"),
     {},
 };
 /* clang-format on */

@@ -98,26 +98,6 @@ static void note_writes_found_anywhere(struct arena *arena, struct run_result *r
     }
 }
 
-/* Redis Sentinel takes some ten seconds after a partition to depose the old master, which only then
-   drops what it took meanwhile. */
-static void note_early_read_back(struct arena *arena, struct run_result *run)
-{
-    const struct scenario *scenario = run->scenario;
-    const nanos settle =
-        scenario->verify.enabled ? scenario->verify.settle : scenario->registers.settle;
-
-    if ((scenario->verify.enabled || scenario->registers.enabled) && !scenario->leader.enabled &&
-        settle < STEPPING_DOWN_LIMIT && scenario_has_fault(scenario, FAULT_PARTITION) &&
-        !scenario_has_node(scenario, NODE_STUB)) {
-        add(arena, run,
-            arena_printf(arena,
-                         "a leader that was cut off may drop its writes only when it steps down; "
-                         "unless that takes less than the %s of 'settle', lengthen that, or say "
-                         "how to find the 'leader'",
-                         verdict_nanos_text(arena, settle)));
-    }
-}
-
 /* Stubs keep a log of all writes. Of other servers only those are known that are asked for. */
 static void note_unasked_writes(struct arena *arena, struct run_result *run)
 {
@@ -206,7 +186,6 @@ static void note_writes(struct arena *arena, struct run_result *run)
 {
     note_unasked_writes(arena, run);
     note_writes_found_anywhere(arena, run);
-    note_early_read_back(arena, run);
     if (run->scenario->verify.enabled) {
         note_unverified_writes(arena, run);
     }
