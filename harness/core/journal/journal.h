@@ -167,24 +167,25 @@ enum body_judgement {
 /* A body of less than this part of the shortest usual one is hollow. */
 enum { HOLLOW_PART = 10 };
 
-/* Why some callers may be unable to read a text of JSON. */
+/* Why some callers may be unable to read or use a text of JSON. */
 enum json_flaw {
-    JSON_LAX,     /* a strict reader refuses it */
-    JSON_GARBLED, /* it has foreign bytes: NaN, a warning; or it is other text, and binary */
-    JSON_BOM,     /* it stands behind a byte-order mark */
-    JSON_GUARDED, /* it stands behind `while(1);` or the like */
+    JSON_LAX,       /* a strict reader refuses it */
+    JSON_GARBLED,   /* it has foreign bytes: NaN, a warning; or it is other text, and binary */
+    JSON_BOM,       /* it stands behind a byte-order mark */
+    JSON_GUARDED,   /* it stands behind `while(1);` or the like */
+    JSON_COMPLAINS, /* it reports an error, as by a member `errors` */
     JSON_FLAWS
 };
 
-/* Far more than a scenario has nodes and services. */
-#define ANSWER_LEADS_TO_MASK 0xfffU
+/* More than a scenario has nodes and services. */
+#define ANSWER_LEADS_TO_MASK 0x7ffU
 
 #define MEDIA_TYPE_HTML "text/html"
 
 struct answer_facts {
     const char *media_type;      /* small letters, no parameters; nullptr: none, or not told */
     uint32_t length;             /* bytes of the body as they came; UINT32_MAX: that many or more */
-    uint16_t leads_to : 12;      /* a node or service, if ANSWER_LEADS_ON */
+    uint16_t leads_to : 11;      /* a node or service, if ANSWER_LEADS_ON */
     uint16_t flaws : JSON_FLAWS; /* a bit for each */
     uint8_t flags;               /* ANSWER_... */
     enum body_judgement body : 2;

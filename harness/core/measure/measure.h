@@ -383,11 +383,12 @@ struct stream_oddities {
     bool is_only_greeted;    /* again and again an opening brought events only at first */
 };
 
-/* Why some callers may be unable to read the answers to an entry. */
+/* Why some callers may be unable to read or use the answers to an entry. */
 enum laxness {
     LAX_JSON,
     LAX_BINARY,     /* they are other text than JSON, and binary */
     LAX_COMPRESSED, /* in a coding that the request has not asked for */
+    LAX_COMPLAINT,  /* they report an error */
 };
 
 enum astray {

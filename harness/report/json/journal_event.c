@@ -61,7 +61,8 @@ static void add_answer_facts(struct text *line, const struct answer_facts *answe
     static const char *const flaws[JSON_FLAWS] = {[JSON_LAX] = "lax",
                                                   [JSON_GARBLED] = "garbled",
                                                   [JSON_BOM] = "marked",
-                                                  [JSON_GUARDED] = "guarded"};
+                                                  [JSON_GUARDED] = "guarded",
+                                                  [JSON_COMPLAINS] = "complains"};
     bool is_told = (answer->flags & ANSWER_TOLD) != 0;
     bool is_hollow = (answer->flags & ANSWER_HOLLOW) != 0;
     bool is_encoded = (answer->flags & ANSWER_ENCODED) != 0;

@@ -134,6 +134,9 @@ static enum syntax_state before_value(struct json_syntax *syntax, enum syntax_st
     }
     if (state == NAME || state == FIRST_NAME) {
         syntax->is_name = true;
+        if (syntax->open == 1) {
+            json_complaint_begin_member(&syntax->complaint);
+        }
         return byte == '"' ? STRING : WRONG;
     }
     if (state == COLON) {
@@ -307,6 +310,9 @@ void json_syntax_add(struct json_syntax *syntax, const char *bytes, size_t lengt
             break;
         }
         state = next;
+        if (syntax->complaint.is_open) {
+            json_complaint_add(&syntax->complaint, bytes[i]);
+        }
     }
     for (; i < length && !(state == WRONG && syntax->is_garbled); i++) {
         syntax->is_garbled = syntax->is_garbled || is_foreign(state, (uint8_t)bytes[i]);
@@ -338,7 +344,8 @@ unsigned json_syntax_flaws(const struct json_syntax *syntax, bool allows_several
     bool is_lax = syntax->has_mistake || (syntax->has_several && !allows_several);
 
     return (unsigned)(is_lax << JSON_LAX | syntax->is_garbled << JSON_GARBLED |
-                      syntax->has_bom << JSON_BOM | syntax->is_guarded << JSON_GUARDED);
+                      syntax->has_bom << JSON_BOM | syntax->is_guarded << JSON_GUARDED |
+                      syntax->complaint.was_found << JSON_COMPLAINS);
 }
 
 bool json_syntax_is_unclosed(const struct json_syntax *syntax)

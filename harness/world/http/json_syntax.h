@@ -3,6 +3,8 @@
 #ifndef BASCULE_WORLD_HTTP_JSON_SYNTAX_H
 #define BASCULE_WORLD_HTTP_JSON_SYNTAX_H
 
+#include "world/http/json_complaint.h"
+
 #include <stddef.h>
 #include <stdint.h>
 
@@ -22,6 +24,7 @@ struct json_syntax {
     bool is_garbled;  /* by bytes that are foreign to JSON: NaN, a warning */
     bool has_bom;     /* a byte-order mark */
     bool has_several; /* another value follows the first */
+    struct json_complaint complaint;
 };
 
 /* Returns whether an answer says that it is a whole text of JSON. The type may be nullptr. */

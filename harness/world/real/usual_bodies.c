@@ -56,11 +56,12 @@ unsigned usual_bodies_oddities(const struct usual_bodies *usual,
     /* Where `right` says something of the body, its type does not matter. */
     bool is_json_due = question->body == BODY_UNJUDGED && usual->saw_json;
     bool is_hollow = question->is_hollow || question->length < usual->shortest / HOLLOW_PART;
+    /* A complaint may be of another node, and must not make this one an excuse. */
+    unsigned flaws = question->flaws & ~(1U << JSON_COMPLAINS);
 
     return (is_hollow ? 1U << ODDITY_HOLLOW : 0) |
            (is_json_due && question->is_no_json ? 1U << ODDITY_NO_JSON : 0) |
-           (is_put_off(question) ? 1U << ODDITY_PUT_OFF : 0) |
-           (usual->saw_json ? question->flaws : 0);
+           (is_put_off(question) ? 1U << ODDITY_PUT_OFF : 0) | (usual->saw_json ? flaws : 0);
 }
 
 bool usual_bodies_excuse(const struct usual_bodies *usual, unsigned oddities, uint32_t row)

@@ -90,14 +90,43 @@ TEST(only_json_that_was_opened_and_closed_shows_its_end)
     assert_false(shows_end("{}\n", "application/x-ndjson"));
 }
 
-static bool is_lax(const char *text)
+static bool has_flaw(const char *text, enum json_flaw flaw)
 {
     struct json_syntax syntax = {.open = 0};
 
     for (; *text != '\0'; text++) {
         json_syntax_add(&syntax, text, 1);
     }
-    return (json_syntax_flaws(&syntax, false) & 1U << JSON_LAX) != 0;
+    return (json_syntax_flaws(&syntax, false) & 1U << flaw) != 0;
+}
+
+TEST(json_complains_by_an_outermost_member_that_holds_an_error)
+{
+    static const char *const errors[] = {
+        "{\"data\": {\"seats\": [1]}, \"errors\": [ {\"message\": \"no\"} ]}",
+        "{\"id\":1,\"error\":{\"code\":-32000}}",
+        "{\n \"error\" : \"] is missing\"}",
+        "{\"errors\":true}",
+        "{\"ok\":false}",
+        "{\"success\": false}",
+        "{\"status\":\"error\"}",
+    };
+    static const char *const others[] = {
+        "{\"error\":null,\"errors\":[ ],\"ok\":true}",
+        "{\"error\":\"\",\"errors\":{},\"a\":\"b\"}",
+        "{\"errors\":false,\"error\":0.5}",
+        "{\"job\":{\"error\":\"old\"}}",
+        "[{\"error\":\"old\"}]",
+        "{\"error_page\":\"/oops\",\"status\":\"errorless\"}",
+        "{\"note\":\"\\\"error\\\":true\"}",
+    };
+
+    for (size_t i = 0; i < sizeof errors / sizeof *errors; i++) {
+        assert_true(has_flaw(errors[i], JSON_COMPLAINS));
+    }
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        assert_false(has_flaw(others[i], JSON_COMPLAINS));
+    }
 }
 
 TEST(what_a_strict_reader_refuses_is_lax)
@@ -128,12 +157,13 @@ TEST(what_a_strict_reader_refuses_is_lax)
                                         "no healthy upstream"};
 
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-        if (!is_lax(texts[i])) {
+        if (!has_flaw(texts[i], JSON_LAX)) {
             fail_msg("%s", texts[i]);
         }
     }
-    assert_false(is_lax(
-        ")]}',\n{\"a\":[-0.5e+3, 10E2, true, false, null, {}, []], \"é€😀\":\"\\u00e9\\\"\"}\n"));
+    assert_false(has_flaw(
+        ")]}',\n{\"a\":[-0.5e+3, 10E2, true, false, null, {}, []], \"é€😀\":\"\\u00e9\\\"\"}\n",
+        JSON_LAX));
 }
 
 TEST(json_may_break_off_behind_a_mistake_or_at_any_depth)
@@ -146,7 +176,7 @@ TEST(json_may_break_off_behind_a_mistake_or_at_any_depth)
     memset(deep + 100, ']', 100);
     assert_true(is_unclosed(deep, 199, 200, "application/json"));
     assert_false(is_unclosed(deep, 200, 200, "application/json"));
-    assert_false(is_lax(deep));
+    assert_false(has_flaw(deep, JSON_LAX));
 }
 
 static void assert_judged(const struct right_answer *right, const char *text,
@@ -210,11 +240,11 @@ TEST(json_is_read_behind_an_endless_loop)
 {
     assert_true(is_unclosed("while(1);[1", 11, 200, "application/json"));
     assert_true(is_unclosed("for (;;);{", 10, 200, "application/json"));
-    assert_false(is_lax("while(1);[1]"));
-    assert_false(is_lax("false"));
-    assert_true(is_lax("for(;;);[NaN]"));
-    assert_true(is_lax("warning [1]"));
-    assert_true(is_lax("fatal"));
+    assert_false(has_flaw("while(1);[1]", JSON_LAX));
+    assert_false(has_flaw("false", JSON_LAX));
+    assert_true(has_flaw("for(;;);[NaN]", JSON_LAX));
+    assert_true(has_flaw("warning [1]", JSON_LAX));
+    assert_true(has_flaw("fatal", JSON_LAX));
 }
 
 static bool is_garbled(const char *bytes, const char *media_type)

@@ -4,7 +4,8 @@
      {"mean": 4.5}   {"mean": 4.5}   ┤ fault ├   {"mean": NaN}   {"mean": NaN}
 
    Other text has one such flaw: it is binary, as when its Content-Encoding is lost. And any body
-   may come compressed for a caller who has not asked for that, as from a cache without Vary.
+   may come compressed for a caller who has not asked for that, as from a cache without Vary. JSON
+   that reports an error, as GraphQL does with status 200, is counted in the same way.
    docs/metrics.md, "Right answers". */
 #include "core/measure/answers/kinds.h"
 
@@ -112,6 +113,11 @@ static bool has_become_lax(const struct measure_state *m, const struct event_lis
             by_node[node * KINDS + kinds[i]]++;
         }
     }
+    /* An error that was there from the start, as of a typo in a query, serves nobody either. */
+    if (flaw == JSON_COMPLAINS && series.count - series.before >= NEW_FLAWS_FROM &&
+        memchr(kinds + series.before, KIND_STRICT, series.count - series.before) == nullptr) {
+        return true;
+    }
     if (memchr(kinds, KIND_LAX, series.count) == nullptr ||
         memchr(kinds, KIND_STRICT, series.before > 0 ? series.before : series.count) == nullptr) {
         return false;
@@ -134,6 +140,10 @@ static const struct traffic_request *find_entry(const struct measure_state *m,
         .by_node = ARENA_ARRAY(m->scratch, size_t, m->scenario->node_count *KINDS + 1)};
 
     for (size_t mix = 0; mix < m->scenario->traffic.request_count; mix++) {
+        /* Beside the data that `field` asks for, an error may be of a part that nobody needs. */
+        if (flaw == JSON_COMPLAINS && m->scenario->traffic.requests[mix].right.field != nullptr) {
+            continue;
+        }
         if (has_become_lax(m, &served[mix], flaw, &tally)) {
             return &m->scenario->traffic.requests[mix];
         }
@@ -182,6 +192,8 @@ void measure_answers_find_lax(struct measure_state *m)
         m->ret->lax_entry = find_entry(m, served, flaw);
         if (m->ret->lax_entry != nullptr && flaw == FLAW_COMPRESSED) {
             m->ret->laxness = LAX_COMPRESSED;
+        } else if (m->ret->lax_entry != nullptr && flaw == JSON_COMPLAINS) {
+            m->ret->laxness = LAX_COMPLAINT;
         } else if (m->ret->lax_entry != nullptr && flaw == JSON_GARBLED &&
                    has_binary_text(&served[m->ret->lax_entry - traffic->requests])) {
             m->ret->laxness = LAX_BINARY;

@@ -180,6 +180,7 @@ static const char *const lax_texts[] = {
                   "second value or none, or gain or lose a guard like while(1)"),
     [LAX_BINARY] = "are binary although their type is text, as when Content-Encoding is lost",
     [LAX_COMPRESSED] = "come compressed in a way that the request has not asked for",
+    [LAX_COMPLAINT] = "report an error in their JSON, although their status is that of a success",
 };
 
 static const char *lax_remedy(const struct measurement *measurement)
@@ -188,8 +189,11 @@ static const char *lax_remedy(const struct measurement *measurement)
         return "if your callers unpack that, name it among the 'headers', as in 'Accept-Encoding: "
                "gzip'";
     }
-    return measurement->lax_entry->role != REGISTER_NO_ROLE
-               ? register_advice
+    if (measurement->lax_entry->role != REGISTER_NO_ROLE) {
+        return register_advice;
+    }
+    return measurement->laxness == LAX_COMPLAINT
+               ? "say at the request what callers need, as in 'right: {field: data.id}'"
                : "if your callers read that, say at the request what they need: 'right: {has: "
                  "\"TEXT\"}'";
 }

@@ -1,0 +1,15 @@
+# The query has a mistake, so both nodes answer it with status 200 and an error.
+# Right: inconclusive.
+name: body-graphql-errors-from-the-start
+duration: 4s
+x-seats: &seats 'r.status, r.out = 200, json.dumps({"data": {"seats": list(range(20))}})'
+x-error: &error 'r.out = json.dumps({"data": None, "errors": [{"message": "no database"}]})'
+nodes:
+  - {name: a, command: [../scripted, $(address), $(port), *seats, *error]}
+  - {name: b, command: [../scripted, $(address), $(port), *seats, *error]}
+client: {health_check: none}
+traffic:
+  rate: 30/s
+  requests: [{method: POST, path: /graphql, idempotent: true, body: {query: "{seats}"}}]
+faults: [{at: 2s, kill: a}]
+expect: {failed_requests: 0, switchover: < 1s}
