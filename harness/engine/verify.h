@@ -54,6 +54,7 @@ struct verify_run {
     struct world_event last_trial; /* the last that was answered at all, without its value */
     bool is_early_over;            /* no early question waits any more */
     bool is_second_look;           /* these were found once, so only their absence is news */
+    bool has_found_another;        /* a question was answered with the record of another write */
     bool echoes;                   /* the answer for another write was its number */
 };
 
@@ -77,6 +78,10 @@ bool engine_verify_is_out_of_reach(const struct engine *engine, uint16_t node);
 bool engine_verify_await_answers(struct engine *engine, nanos limit);
 /* Behind `direct`: do the nodes themselves have what the callers' URL shows? */
 void engine_verify_look_at_nodes(struct engine *engine);
+/* Has the field, which shows that (nullptr: nothing), the number of another write in the place
+   where this one wrote its own? */
+bool engine_verify_shows_another_write(const struct engine *engine, uint32_t request,
+                                       const char *shown);
 /* Asks the next node. */
 void engine_verify_ask(struct engine *engine, uint32_t place);
 /* Frees the place, with that as the last word on its write. */

@@ -113,6 +113,22 @@ static bool is_echo(uint32_t request, const struct world_event *seen)
     return is_success(seen) && text_equal(seen->looked_up.value, number);
 }
 
+static void doubt_other_write(struct engine *engine, uint32_t request,
+                              const struct world_event *seen)
+{
+    if (!engine->verify->has_found_another &&
+        engine_verify_shows_another_write(engine, request, seen->looked_up.value)) {
+        engine->verify->has_found_another = true;
+        engine_record_problem(
+            engine, seen->at, seen->node, REASON_NOT_MEASURED,
+            arena_printf(engine->arena,
+                         "'verify' asked for the write of request %u and got that of another, so "
+                         "it may be lost; see whether the question matches exactly, and whether a "
+                         "node has mixed its records up",
+                         request));
+    }
+}
+
 void engine_verify_record(struct engine *engine, uint32_t request, const struct world_event *seen,
                           bool answered)
 {
@@ -122,6 +138,9 @@ void engine_verify_record(struct engine *engine, uint32_t request, const struct 
     /* A node behind a balancer may refer us to another. It may not keep us waiting to the end. */
     bool was_referred = bypasses_balancer(engine) && !answered && seen->node != NODE_NONE;
 
+    if (was_made && is_as_it_should_be) {
+        doubt_other_write(engine, request, seen);
+    }
     if ((engine->verify->is_second_look && is_as_it_should_be) || was_referred) {
         return;
     }

@@ -4,8 +4,7 @@ name: body-with-a-usual-share-of-errors
 duration: 4s
 x-seats: &seats 'r.status, r.out = 200, json.dumps({"data": {"seats": list(range(20))}})'
 x-full: &full |
-  memory[0] = memory.get(0, 0) + r.writes
-  if memory[0] % 5 == 0: r.out = json.dumps({"data": None, "errors": [{"message": "sold out"}]})
+  if r.n % 5 == 0: r.out = json.dumps({"data": None, "errors": [{"message": "sold out"}]})
 nodes:
   - {name: a, command: [../scripted, $(address), $(port), *seats, *full]}
   - {name: b, command: [../scripted, $(address), $(port), *seats, *full]}

@@ -4,8 +4,7 @@ name: body-errors-while-the-standby-warms-up
 duration: 4s
 x-seats: &seats 'r.status, r.out = 200, json.dumps({"data": {"seats": list(range(20))}})'
 x-cold: &cold |
-  memory[0] = memory.get(0, 0) + r.writes
-  if memory[0] <= 6: r.out = json.dumps({"success": False, "message": "the index is still loading"})
+  if r.n <= 6: r.out = json.dumps({"success": False, "message": "the index is still loading"})
 nodes:
   - {name: a, command: [../scripted, $(address), $(port), *seats]}
   - {name: b, command: [../scripted, $(address), $(port), *seats, *cold]}
