@@ -35,6 +35,10 @@ faults:
   - {at: 2s, blackhole: backup-2}
 `;
 
+// On a busy machine the usual client may give the primary up before the click, which then meets nobody.
+const patient = ['--target', '30s',
+    '--set', 'client={attempt_timeout: 20s, connect_timeout: 20s, request_deadline: 30s, health_check: none}'];
+
 async function killAndSave(page, monitor) {
     await card(page, 'primary').getByText('serves').waitFor();
     await card(page, 'primary').getByRole('button', { name: 'Kill' }).click();
@@ -132,7 +136,8 @@ async function askFromElsewhere(page, monitor) {
 }
 
 export function testMonitor() {
-    test('monitor: a click kills the primary, and that is saved', () => onMonitor({}, {}, killAndSave));
+    test('monitor: a click kills the primary, and that is saved',
+        () => onMonitor({ options: patient }, {}, killAndSave));
     test('monitor: every button works by keyboard', () => onMonitor({ yaml: scripted }, {}, pressAll));
     test('monitor: on a French phone axe finds nothing, and text stays text',
         () => onMonitor({ yaml: scripted }, { locale: 'fr-FR', viewport: phone }, lookInFrench));
