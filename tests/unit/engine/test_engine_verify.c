@@ -154,7 +154,7 @@ static int set_up(void **state)
                     .requests = &request,
                     .request_count = 1,
                     .weight_total = 1},
-        .verify = {.question = {.path = "/$(request)", .field = "n"}, .enabled = true},
+        .verify = {.question = {.path = "/$(request)", .field = "count"}, .enabled = true},
     };
     return stage_set_up(state);
 }
