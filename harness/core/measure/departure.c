@@ -37,8 +37,8 @@ static nanos given_up_at(const struct measure_state *m, uint16_t node, struct ab
     return NANOS_NEVER;
 }
 
-bool measure_has_left_and_returned(const struct measure_state *m, uint16_t node,
-                                   struct absence absence)
+void measure_find_return(const struct measure_state *m, struct fault_record *fault, uint16_t node,
+                         struct absence absence)
 {
     const size_t enough =
         scenario_client_spreads(&m->scenario->client) ? MISSED_TURNS * m->scenario->node_count : 1;
@@ -51,7 +51,11 @@ bool measure_has_left_and_returned(const struct measure_state *m, uint16_t node,
         const struct request_record *record = &m->ret->requests[i];
         const bool is_home = record->success && record->node == node;
         if ((has_left || record->due > given_up) && is_home && record->ended > absence.able) {
-            return true;
+            if (!record->was_trial || scenario_client_spreads(&m->scenario->client)) {
+                fault->was_returned_to = true;
+                return;
+            }
+            fault->was_tried = true;
         }
         if (record->due < absence.leave_by && did_without(m, record, node, absence.able)) {
             has_left |= ++row >= enough || record->unavoidable;
@@ -59,5 +63,4 @@ bool measure_has_left_and_returned(const struct measure_state *m, uint16_t node,
             row = 0;
         }
     }
-    return false;
 }

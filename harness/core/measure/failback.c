@@ -49,26 +49,53 @@ static nanos next_fault_on(const struct measure_state *m, uint16_t node, nanos a
     return next;
 }
 
-/* Does the client then go by the order of the nodes? */
-static bool keeps_order(const struct measure_state *m, nanos at)
+/* Returns the node that the last order by then has named, or else the first. */
+static uint16_t ordered_node(const struct measure_state *m, nanos at)
 {
     bool has_orders = scenario_has_fault(m->scenario, FAULT_SWITCH_TO);
-    bool is_pinned = false; /* to another node than the first */
+    uint16_t node = 0;
 
     for (size_t i = 0; has_orders && i < m->ret->fault_count; i++) {
         const struct fault_record *fault = &m->ret->faults[i];
-        const struct fault *order = &m->scenario->faults[fault->fault];
-        if (order->kind == FAULT_SWITCH_TO && fault->refusal == nullptr && fault->planned <= at) {
-            is_pinned = !scenario_fault_names(order, 0);
+        if (m->scenario->faults[fault->fault].kind == FAULT_SWITCH_TO &&
+            fault->refusal == nullptr && fault->planned <= at && fault->target_count > 0) {
+            node = fault->targets[0];
         }
     }
-    return !is_pinned && !scenario_client_spreads(&m->scenario->client);
+    return node;
 }
 
-/* Should callers be on that node then, if it is well? Any other is owed no more than a trial. */
-static bool is_preferred(const struct measure_state *m, uint16_t node, nanos at)
+/* Does the client then go by the order of the nodes? */
+static bool keeps_order(const struct measure_state *m, nanos at)
 {
-    return node == 0 && keeps_order(m, at);
+    return ordered_node(m, at) == 0 && !scenario_client_spreads(&m->scenario->client);
+}
+
+static bool was_chosen_since(const struct measure_state *m, uint16_t node, nanos since)
+{
+    for (size_t i = m->success_counts[node]; i-- > 0 && m->successes[node][i].ended > since;) {
+        if (!m->successes[node][i].is_unchosen) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Should callers then be on that node, which has been able since that time? They should if they
+   have no earlier one, and no order names another. Any other node is owed no more than a trial. */
+static bool is_preferred(const struct measure_state *m, uint16_t node, nanos able, nanos at)
+{
+    const uint16_t ordered = ordered_node(m, at);
+
+    if (scenario_client_spreads(&m->scenario->client) || (ordered != 0 && ordered != node)) {
+        return false;
+    }
+    for (uint16_t earlier = 0; earlier < node; earlier++) {
+        if (was_chosen_since(m, earlier, able)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 static bool has_served(const struct measure_state *m, uint16_t node, nanos from, nanos to)
@@ -90,30 +117,31 @@ static bool is_needless(const struct measure_state *m, uint16_t node, nanos able
     return false;
 }
 
-/* When the first success ended of a request that began since the node was able. A frozen node that
+/* When the first success ended of a request that began since that time. A frozen node that
    thaws answers old requests, too, but with those no traffic has returned to it. Nor has it with
    trials after which the client stays away for a second and ten requests. Of a client that nobody
    looks into any request may be one, until they have come for a second. */
-static nanos success_since(const struct measure_state *m, uint16_t node, nanos able, nanos limit)
+static nanos success_since(const struct measure_state *m, uint16_t node, nanos able, nanos since,
+                           nanos limit)
 {
     const struct serving *successes = m->successes[node];
     size_t count = m->success_counts[node];
     nanos first = NANOS_NEVER;
 
-    for (size_t i = COUNT_UP_TO(successes, count, ended, able); i < count; i++) {
-        if (successes[i].started < able) {
+    for (size_t i = COUNT_UP_TO(successes, count, ended, since); i < count; i++) {
+        if (successes[i].started < since) {
             continue;
         }
         first = nanos_min(first, successes[i].ended);
         bool may_be_trial = scenario_client_is_seen(&m->scenario->client)
                                 ? successes[i].is_unchosen
                                 : successes[i].ended - first < QUIET_NS &&
-                                      keeps_order(m, successes[i].ended + QUIET_NS);
-        if (!may_be_trial || !is_preferred(m, node, first)) {
+                                      is_preferred(m, node, able, successes[i].ended + QUIET_NS);
+        if (!may_be_trial || !is_preferred(m, node, able, first)) {
             break;
         }
         size_t later = i + 1;
-        while (later < count && successes[later].started < able) {
+        while (later < count && successes[later].started < since) {
             later++;
         }
         nanos next = later < count ? nanos_min(successes[later].ended, limit) : limit;
@@ -161,7 +189,7 @@ static nanos lasting_success(const struct measure_state *m, uint16_t node, nanos
 {
     const struct scenario *scenario = m->scenario;
     const bool spreads = scenario_client_spreads(&scenario->client);
-    const nanos first = success_since(m, node, able, limit);
+    const nanos first = success_since(m, node, able, able, limit);
     const nanos decided = nanos_max(last_bad_news(m, able), spreads ? able : first);
 
     if (first > decided || decided >= limit) {
@@ -171,17 +199,17 @@ static nanos lasting_success(const struct measure_state *m, uint16_t node, nanos
     const nanos overdue = nanos_add(
         decided,
         nanos_max(QUIET_NS, rate_span(&scenario->traffic, decided, QUIET_REQUESTS * turns)));
-    const nanos next = success_since(m, node, decided, limit);
+    const nanos next = success_since(m, node, able, decided, limit);
     const nanos answer_time = nanos_min(scenario->traffic.slow, first - able);
     const bool has_left =
         nanos_min(next, limit) > nanos_add(overdue, answer_time) &&
         !was_told_to_leave(m, node, (struct interval){able, decided + answer_time});
 
-    return has_left && (spreads || is_preferred(m, node, overdue)) ? next : first;
+    return has_left && (spreads || is_preferred(m, node, able, overdue)) ? next : first;
 }
 
 /* Has the node served nothing but trials since then? They do not tell whether callers return. */
-static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos success)
+static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos able, nanos success)
 {
     size_t count = m->success_counts[node];
 
@@ -190,7 +218,8 @@ static bool ends_with_trial(const struct measure_state *m, uint16_t node, nanos 
             return false;
         }
     }
-    return node == 0 && !scenario_client_spreads(&m->scenario->client);
+    return node == 0 ? !scenario_client_spreads(&m->scenario->client)
+                     : is_preferred(m, node, able, success);
 }
 
 /* How callers came back to a node. */
@@ -227,7 +256,7 @@ static bool drives_back(const struct measure_state *m, struct homecoming home, u
     if (hit == home.node || hit >= m->scenario->node_count || time.from >= home.back) {
         return false;
     }
-    bool is_home = is_preferred(m, home.node, home.able);
+    bool is_home = is_preferred(m, home.node, home.able, home.able);
     if (is_home && has_served(m, hit, home.able, time.from)) {
         return true;
     }
@@ -302,8 +331,8 @@ static bool ends_undecided(const struct measure_state *m, uint16_t node, nanos a
 {
     const nanos decided = last_bad_news(m, able);
 
-    return success < decided && success_since(m, node, decided, limit) > limit &&
-           (scenario_client_spreads(&m->scenario->client) || is_preferred(m, node, limit)) &&
+    return success < decided && success_since(m, node, able, decided, limit) > limit &&
+           (scenario_client_spreads(&m->scenario->client) || is_preferred(m, node, able, limit)) &&
            !was_told_to_leave(m, node, (struct interval){able, limit});
 }
 
@@ -315,10 +344,10 @@ static struct figure failback_on(const struct measure_state *m, struct fault_rec
 
     if (success <= limit) {
         const nanos leave_by = nanos_max(success, last_bad_news(m, able)) + QUIET_NS;
-        fault->was_returned_to |= measure_has_left_and_returned(
-            m, node, (struct absence){fault->applied, able, leave_by, limit});
-        *is_open |=
-            ends_with_trial(m, node, success) || ends_undecided(m, node, able, success, limit);
+        measure_find_return(m, fault, node,
+                            (struct absence){fault->applied, able, leave_by, limit});
+        *is_open |= ends_with_trial(m, node, able, success) ||
+                    ends_undecided(m, node, able, success, limit);
         return figure_of(success - able);
     }
     bool is_never = limit - able >= QUIET_NS && !is_needless(m, node, able, able + QUIET_NS);

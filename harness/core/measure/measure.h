@@ -77,6 +77,7 @@ struct request_record {
     bool cancelled;    /* its caller gave up */
     bool unjudged;     /* a success as far as anybody saw, but nobody told what its body holds */
     bool was_cut;      /* it has failed since its answer broke off unnoticed */
+    bool was_trial;    /* a built-in client tried with it the node that served it */
     bool encoded;      /* its answer came compressed */
     bool disturbed;    /* it failed or was slow, and dark time does not excuse it */
     bool explained; /* a node gave such an answer, by its log; of clients that nobody looks into */
@@ -165,6 +166,7 @@ struct fault_record {
     bool spared_writes;           /* a page writes to its targets, but did not while it held */
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     bool was_returned_to; /* Callers had left one of its targets, and came back. */
+    bool was_tried;       /* Likewise, but for a trial. */
     struct figure least_failback; /* of its own targets, though only trials may have come */
     const char *co_receiver;      /* an unhit node that got the requests of its targets; nullptr */
     const char *survivor; /* a target that served on, though it was dead or frozen; nullptr */

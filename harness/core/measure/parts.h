@@ -473,8 +473,9 @@ struct absence {
     nanos limit;    /* its next fault, or the end of traffic */
 };
 
-bool measure_has_left_and_returned(const struct measure_state *m, uint16_t node,
-                                   struct absence absence);
+/* Notes at the fault whether callers had left that node, and how they came back. */
+void measure_find_return(const struct measure_state *m, struct fault_record *fault, uint16_t node,
+                         struct absence absence);
 /* The larger of both. Unrecovered is larger than any value, absent is smaller. */
 struct figure measure_figures_worse(struct figure a, struct figure b);
 

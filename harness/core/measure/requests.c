@@ -318,15 +318,16 @@ static void collect_successes(struct measure_state *m)
         m->success_counts[node] = 0;
     }
     for (size_t i = 0; i < ret->request_count; i++) {
-        const struct request_record *record = &ret->requests[i];
+        struct request_record *record = &ret->requests[i];
         if (record->success && record->node != NODE_NONE) {
             uint32_t attempt = m->answer_attempt[i];
+            record->was_trial =
+                attempt < m->attempt_count && m->attempts[attempt].purpose == PURPOSE_TRIAL;
             m->successes[record->node][m->success_counts[record->node]++] = (struct serving){
                 .started = record->started,
                 .ended = record->ended,
                 .is_unchosen =
-                    attempt < m->attempt_count &&
-                    (m->attempts[attempt].purpose == PURPOSE_TRIAL || record->attempts > 1),
+                    record->was_trial || (attempt < m->attempt_count && record->attempts > 1),
             };
         }
     }

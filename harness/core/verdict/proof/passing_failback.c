@@ -57,6 +57,10 @@ static const char *borrowed_text(const struct review *review, const struct expec
                         bound->name, review->scenario->faults[bound->fault].id);
 }
 
+/* What the requests of an instance tell. One that only retried elsewhere may not have given its
+   node up, and one that makes a trial of it has. */
+enum whereabouts { AT_HOME, RETRIED_ELSEWHERE, AWAY };
+
 /* An instance that had no request during the fault is still at its node. Returns true if only
    such instances used the node, while one that had left was still elsewhere after the limit. */
 static bool is_of_those_who_stayed(const struct review *review, const struct fault_record *fault,
@@ -64,7 +68,7 @@ static bool is_of_those_who_stayed(const struct review *review, const struct fau
 {
     const struct measurement *measurement = review->measurement;
     const struct client_settings *client = &review->scenario->client;
-    bool *has_left = ARENA_ARRAY(review->arena, bool, client->instances);
+    enum whereabouts *instances = ARENA_ARRAY(review->arena, enum whereabouts, client->instances);
     bool has_any_stayed = false;
 
     for (size_t i = measure_requests_first_due(measurement, fault->applied);
@@ -73,13 +77,23 @@ static bool is_of_those_who_stayed(const struct review *review, const struct fau
         if (!record->success || record->node == NODE_NONE || record->client >= client->instances) {
             continue;
         }
+        enum whereabouts *is = &instances[record->client];
         bool is_home = verdict_share_a_node(fault->targets, fault->target_count, &record->node, 1);
-        if (record->due < fault->cleared) {
-            has_left[record->client] = !is_home;
-        } else if (!has_left[record->client]) {
-            has_any_stayed |= is_home;
-        } else if (is_home || record->due > nanos_add(fault->cleared, limit)) {
-            return !is_home && has_any_stayed;
+        bool is_retry = record->attempts > 1 && scenario_client_is_seen(client);
+        bool is_over = record->due >= fault->cleared;
+        if (is_home && record->was_trial) {
+            *is = AWAY;
+        } else if (is_home && !is_retry) {
+            if (is_over && *is == AWAY) {
+                return false;
+            }
+            has_any_stayed |= is_over;
+            *is = AT_HOME;
+        } else if (!is_home && (!is_over || *is != AT_HOME)) {
+            if (record->due > nanos_add(fault->cleared, limit)) {
+                return has_any_stayed;
+            }
+            *is = is_retry && *is != AWAY ? RETRIED_ELSEWHERE : AWAY;
         }
     }
     return false;
@@ -197,7 +211,7 @@ static bool is_judged(const struct review *review, const struct expectation *bou
 static const char *sat_out_text(const struct review *review, const struct expectation *bound)
 {
     const struct measurement *measurement = review->measurement;
-    const char *sat_out = nullptr;
+    const struct fault_record *sat_out = nullptr;
 
     for (uint32_t k = 0; k < measurement->disturbance_count; k++) {
         const struct disturbance *disturbance = &measurement->disturbances[k];
@@ -207,17 +221,21 @@ static const char *sat_out_text(const struct review *review, const struct expect
                 return nullptr;
             }
             if (record->least_failback.state == FIGURE_VALUE) {
-                sat_out = review->scenario->faults[record->fault].id;
+                sat_out = record;
             }
         }
     }
-    return sat_out == nullptr
-               ? nullptr
-               : arena_printf(
-                     review->arena,
-                     "'%s' was not tried: callers never left the node of '%s', so a client "
-                     "that does not return would keep it too; lengthen 'for', or use 'kill'",
-                     bound->name, sat_out);
+    if (sat_out == nullptr) {
+        return nullptr;
+    }
+    return arena_printf(
+        review->arena,
+        sat_out->was_tried
+            ? "'%s' is only that of a trial after '%s', and callers stayed at another node; bound "
+              "it at a fault of the node to which they are to return"
+            : "'%s' was not tried: callers never left the node of '%s', so a client "
+              "that does not return would keep it too; lengthen 'for', or use 'kill'",
+        bound->name, review->scenario->faults[sat_out->fault].id);
 }
 
 const char *verdict_passing_failback(const struct review *review)
