@@ -391,6 +391,7 @@ enum laxness {
     LAX_BINARY,     /* they are other text than JSON, and binary */
     LAX_COMPRESSED, /* in a coding that the request has not asked for */
     LAX_COMPLAINT,  /* they report an error */
+    LAX_SHORT,      /* more of them may have been broken off */
 };
 
 enum astray {

@@ -54,15 +54,20 @@ bool verdict_had_no_turn(const struct scenario *scenario, const struct measureme
 {
     if (!scenario_client_is_seen(&scenario->client) ||
         !scenario_client_spreads(&scenario->client) || !record->was_active || record->was_met ||
-        record->disturbance == DISTURBANCE_NONE || record->target_count != 1 ||
-        record->targets[0] >= scenario->node_count ||
+        record->disturbance == DISTURBANCE_NONE || record->target_count == 0 ||
         scenario_fault_deposes(scenario, &scenario->faults[record->fault])) {
         return false;
     }
+    uint64_t requests = 0;
+    for (size_t i = 0; i < record->target_count; i++) {
+        if (record->targets[i] >= scenario->node_count) {
+            return false;
+        }
+        requests += measurement->nodes[record->targets[i]].requests;
+    }
     const struct figure *figures = measurement->disturbances[record->disturbance].figures;
     return figures[METRIC_FAILED_REQUESTS].value + figures[METRIC_SLOW_REQUESTS].value == 0 &&
-           (figures[METRIC_DETECTION].state == FIGURE_ABSENT ||
-            measurement->nodes[record->targets[0]].requests == 0);
+           (figures[METRIC_DETECTION].state == FIGURE_ABSENT || requests == 0);
 }
 
 bool verdict_met_only_streams(const struct scenario *scenario,

@@ -84,6 +84,7 @@ void measure_answers_judge(struct measure_state *m)
     measure_answers_judge_cut(m, lengths);
     m->ret->spliced_answers = measure_answers_count_spliced(m, lengths);
     measure_answers_find_lax(m);
+    measure_answers_find_dips(m, lengths);
     fill_records(m);
     measure_answers_count_unproven(m);
 }

@@ -243,8 +243,8 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
                                !is_steady(&usual[m->replies[end->request_end.request].mix]);
         signs->may_be_part = hides_end && may_lack_end;
         signs->may_be_relayed_part = hides_end && !may_lack_end && signs->left_unsized;
-        const bool may_be_ended = is_open || signs->left_open || (signs->left_unsized && has_proxy);
-        signs->has_shrunk = is_short && may_be_ended && !signs->is_whole &&
+        signs->may_be_ended = is_open || signs->left_open || (signs->left_unsized && has_proxy);
+        signs->has_shrunk = is_short && signs->may_be_ended && !signs->is_whole &&
                             end->at >= m->ret->first_fault && gave_full[source_of(m, end)];
     }
     doubt_unseen_parts(m, all);

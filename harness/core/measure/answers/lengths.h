@@ -15,6 +15,7 @@ struct length_signs {
                          tells its end */
     bool may_be_relayed_part; /* likewise, but it left unsized for a service, which may end it
                                  properly */
+    bool may_be_ended;        /* by its connection or a proxy, if it broke off */
     bool has_shrunk; /* it is short, and may be a part although no fault is seen to have cut it */
     bool is_whole;   /* by its content */
 };
@@ -36,6 +37,9 @@ const struct length_signs *measure_answers_weigh_lengths(const struct measure_st
 
 /* cut.c: fails or doubts the answers that looked right and were cut off. */
 void measure_answers_judge_cut(struct measure_state *m, const struct length_signs *all);
+
+/* dips.c: have answers that may be parts become more, where a few had come before? */
+void measure_answers_find_dips(struct measure_state *m, const struct length_signs *all);
 
 /* spliced.c: how many callers got a part of one answer before another? */
 uint64_t measure_answers_count_spliced(const struct measure_state *m,

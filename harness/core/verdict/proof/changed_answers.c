@@ -180,6 +180,7 @@ static const char *const lax_texts[] = {
                   "second value or none, or gain or lose a guard like while(1)"),
     [LAX_BINARY] = "are binary although their type is text, as when Content-Encoding is lost",
     [LAX_COMPRESSED] = "come compressed in a way that the request has not asked for",
+    [LAX_SHORT] = "are more often far shorter than usual, and may have been cut",
     [LAX_COMPLAINT] = "report an error in their JSON, although their status is that of a success",
 };
 
@@ -191,6 +192,9 @@ static const char *lax_remedy(const struct measurement *measurement)
     }
     if (measurement->lax_entry->role != REGISTER_NO_ROLE) {
         return register_advice;
+    }
+    if (measurement->laxness == LAX_SHORT) {
+        return "let the nodes send a length, or say how they end: 'right: {has: TEXT}'";
     }
     return measurement->laxness == LAX_COMPLAINT
                ? "say at the request what callers need, as in 'right: {field: data.id}'"

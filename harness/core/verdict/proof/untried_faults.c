@@ -202,6 +202,28 @@ static const char *why_streams_show_nothing(const struct review *review,
     return nullptr;
 }
 
+/* Does a bound on disturbances speak for that fault, and for none in which a node had its turn? */
+static bool is_all_that_a_bound_has(const struct review *review, const struct fault_record *record)
+{
+    const struct measurement *measurement = review->measurement;
+
+    for (size_t i = 0; i < review->scenario->expectation_count; i++) {
+        const struct expectation *bound = &review->scenario->expectations[i];
+        bool is_alone = metric_scope(bound->metric) == METRIC_SCOPE_DISTURBANCE &&
+                        (bound->fault == FAULT_NONE || bound->fault == record->fault);
+        for (size_t k = 0; is_alone && k < measurement->fault_count; k++) {
+            const struct fault_record *other = &measurement->faults[k];
+            is_alone = (bound->fault != FAULT_NONE && bound->fault != other->fault) ||
+                       !other->was_active ||
+                       verdict_had_no_turn(review->scenario, measurement, other);
+        }
+        if (is_alone) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *why_unfelt(const struct review *review, const struct fault_record *record)
 {
     const char *why = verdict_why_kind_is_unfelt(review, record);
@@ -252,7 +274,8 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
                "by 'blackhole' if they learn its port from the node and so go past the proxy";
     }
     if (verdict_had_no_turn(review->scenario, review->measurement, record) &&
-        verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance)) {
+        (verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
+         is_all_that_a_bound_has(review, record))) {
         return "no request went to its node while it held; hold it longer, raise the rate, or hit "
                "a node that the client asks";
     }
