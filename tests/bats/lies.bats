@@ -25,7 +25,8 @@ has_note() { # has_note REPORT WORDS
 @test "lies: rare requests hide no harm, however chance deals them" {
     local name
     for name in register-copy-that-lags-beside-a-fresh-node writes-of-which-the-only-one-at-the-standby-fails \
-        writes-too-rare-to-use-up-downtime writes-of-many-rare-entries-refused-under-downtime; do
+        writes-too-rare-to-use-up-downtime writes-of-many-rare-entries-refused-under-downtime \
+        chaos-kills-a-far-node-that-least-latency-never-asks; do
         run ! bascule simulate --seeds 100 "$situations/lying/$name.yaml"
         output=$(grep "^$name: 100 seeds" <<<"$output")
         [[ $output != *passed* ]]

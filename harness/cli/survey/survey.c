@@ -368,15 +368,19 @@ static int prepare(struct survey_command *survey, struct error *reterr)
     return run_all_prepare(command, reterr);
 }
 
-/* The rows of a spare lack bounds, and so cannot speak for others that were skipped. */
+/* The rows of a spare lack bounds, and so cannot speak for others that were skipped, or hit
+ * nothing. */
 static bool have_only_spares_passed(const struct survey_table *table)
 {
+    bool has_others = false;
+
     for (size_t i = 0; i < table->count; i++) {
         if (table->rows[i].result == SURVEY_PASS && table->rows[i].frame == nullptr) {
             return false;
         }
+        has_others |= table->rows[i].frame == nullptr || table->rows[i].result == SURVEY_SKIPPED;
     }
-    return survey_count(table, SURVEY_PASS) > 0;
+    return has_others && survey_count(table, SURVEY_PASS) > 0;
 }
 
 static int exit_status(const struct survey_command *survey)
@@ -398,7 +402,9 @@ static int exit_status(const struct survey_command *survey)
     if (skipped == table->count || (skipped > 0 && have_only_spares_passed(table))) {
         return STATUS_SKIPPED;
     }
-    return survey_count(table, SURVEY_PASS) > 0 ? STATUS_GOOD : STATUS_INCONCLUSIVE;
+    return survey_count(table, SURVEY_PASS) > 0 && !have_only_spares_passed(table)
+               ? STATUS_GOOD
+               : STATUS_INCONCLUSIVE;
 }
 
 static int run(struct arena *arena, const struct options *options)
@@ -447,6 +453,10 @@ static int run(struct arena *arena, const struct options *options)
         try_cures(&survey, rows);
     }
     survey_note_doubts(&survey.table);
+    if (have_only_spares_passed(&survey.table)) {
+        survey_note(&survey.table, "their passes do not speak for the node that serves",
+                    "rows of a spare");
+    }
     if (command->endings.signal != 0) {
         survey_note(&survey.table, "the table has only what was finished", "interrupted");
     }

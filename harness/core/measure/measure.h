@@ -164,6 +164,8 @@ struct fault_record {
     bool met_no_body;             /* it spoils bodies, and the answers to callers had none */
     bool fell_between_events;     /* no stream that it met had an event due meanwhile, or ended */
     bool spared_writes;           /* a page writes to its targets, but did not while it held */
+    bool may_lack_turn; /* Behind a load balancer its targets were asked too rarely for its length.
+                         */
     bool was_driven_back; /* Callers returned only when their node, or a service, was hit. */
     bool was_returned_to; /* Callers had left one of its targets, and came back. */
     bool was_tried;       /* Likewise, but for a trial. */

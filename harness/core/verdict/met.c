@@ -48,13 +48,16 @@ nanos verdict_held_until(const struct scenario *scenario, const struct measureme
 }
 
 /* Where load is spread, each node in rotation counts as serving. But its turn may not come while
-   the fault holds, and a slow one may have none. A client that gave it up in time was tried. */
+   the fault holds, and a slow one may have none. A client that gave it up in time was tried, unless
+   it had only tasted it. */
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record)
 {
-    if (!scenario_client_is_seen(&scenario->client) ||
-        !scenario_client_spreads(&scenario->client) || !record->was_active || record->was_met ||
-        record->disturbance == DISTURBANCE_NONE || record->target_count == 0 ||
+    const bool is_seen = scenario_client_is_seen(&scenario->client);
+
+    if (!(is_seen ? scenario_client_spreads(&scenario->client) : record->may_lack_turn) ||
+        !record->was_active || record->was_met || record->disturbance == DISTURBANCE_NONE ||
+        record->target_count == 0 ||
         scenario_fault_deposes(scenario, &scenario->faults[record->fault])) {
         return false;
     }
@@ -67,7 +70,8 @@ bool verdict_had_no_turn(const struct scenario *scenario, const struct measureme
     }
     const struct figure *figures = measurement->disturbances[record->disturbance].figures;
     return figures[METRIC_FAILED_REQUESTS].value + figures[METRIC_SLOW_REQUESTS].value == 0 &&
-           (figures[METRIC_DETECTION].state == FIGURE_ABSENT || requests == 0);
+           (!is_seen || figures[METRIC_DETECTION].state == FIGURE_ABSENT ||
+            requests < VERDICT_CALLERS_MIN);
 }
 
 bool verdict_met_only_streams(const struct scenario *scenario,
@@ -108,6 +112,7 @@ bool verdict_has_chance_met(const struct scenario *scenario, const struct run_re
         if (is_drawn && has_bitten && !record->met_no_body &&
             (record->was_active || record->was_met || !record->opens) &&
             !verdict_has_share_missed(run, record) &&
+            !verdict_had_no_turn(run->scenario, measurement, record) &&
             !verdict_may_have_hit_mirror(run->scenario, measurement, record)) {
             return true;
         }

@@ -55,6 +55,7 @@ struct expectation_result {
 /* Which requests were executed, and then got the error of a fault with `after_commit`? */
 struct spoiled_commits {
     bool any_read, any_write; /* a write that may be repeated counts as a read */
+    bool is_owed; /* a stub would have logged one, and the run does not say that it met nobody */
 };
 
 struct run_result {

@@ -271,6 +271,10 @@ void measure_presence_of_faults(struct measure_state *m)
     for (size_t i = 0; i < survey.count; i++) {
         answer_query(&survey, &survey.queries[i]);
     }
+    for (size_t i = 0; survey.arrivals != nullptr && i < m->ret->fault_count; i++) {
+        struct fault_record *fault = &m->ret->faults[i];
+        fault->may_lack_turn = fault->was_active && measure_presence_may_lack_turn(m, fault);
+    }
 }
 
 /* ---- Disturbances ---- */

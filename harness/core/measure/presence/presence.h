@@ -44,6 +44,9 @@ enum { WINDOW_PER_NODE = 4 };
 bool measure_presence_targets(const struct fault_record *fault, uint16_t node);
 bool measure_presence_is_ever_hit(const struct measure_state *m, uint16_t node);
 
+/* turns.c: had its targets so small a share that nobody need have asked for them while it held? */
+bool measure_presence_may_lack_turn(const struct measure_state *m,
+                                    const struct fault_record *fault);
 /* Before disturbances are looked for: fills was_active and was_met of each fault. */
 void measure_presence_of_faults(struct measure_state *m);
 /* Once it is known which faults changed nothing. */

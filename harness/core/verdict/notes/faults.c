@@ -302,7 +302,8 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "came and went between two requests: only kept connections can have felt it";
     } else if (run->verdict == VERDICT_PASS &&
                verdict_had_no_turn(run->scenario, measurement, record)) {
-        what = "met no caller: no request went to its node while it held";
+        what = record->may_lack_turn ? "may have met no caller: its node had few turns before"
+                                     : "met no caller: no request went to its node while it held";
     } else if (run->verdict == VERDICT_PASS &&
                (verdict_met_only_streams(run->scenario, measurement, record) ||
                 came_between_requests(run, record))) {

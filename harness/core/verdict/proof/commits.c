@@ -67,12 +67,15 @@ const struct spoiled_commits *verdict_find_commits(const struct review *review)
         const struct fault *fault = &scenario->faults[record->fault];
         if (fault->parameters.after_commit && !fault->by_chance) {
             add_spoiled(review, record, &by_fault[record->fault]);
+            by_fault[record->fault].is_owed |=
+                record->target_count > 0 && !review->measurement->met_nobody &&
+                scenario->nodes[record->targets[0]].kind == NODE_STUB;
         }
     }
     return by_fault;
 }
 
-static bool was_met_by_reads_alone(const struct scenario_result *result, size_t fault)
+static struct spoiled_commits of_all_runs(const struct scenario_result *result, size_t fault)
 {
     struct spoiled_commits all = {.any_read = false};
 
@@ -82,15 +85,23 @@ static bool was_met_by_reads_alone(const struct scenario_result *result, size_t 
             fault < run->scenario->fault_count) {
             all.any_read |= run->commits[fault].any_read;
             all.any_write |= run->commits[fault].any_write;
+            all.is_owed |= run->commits[fault].is_owed;
         }
     }
-    return all.any_read && !all.any_write;
+    return all;
 }
 
 const char *verdict_untried_commit(struct arena *arena, const struct scenario_result *result)
 {
     for (size_t i = 0; i < result->scenario->fault_count; i++) {
-        if (was_met_by_reads_alone(result, i)) {
+        const struct spoiled_commits all = of_all_runs(result, i);
+        if (all.is_owed && !all.any_read && !all.any_write) {
+            return arena_printf(arena,
+                                "fault '%s' shows nothing: no write met it, so none could count as "
+                                "doubled; aim it at the node that serves: 'current'",
+                                result->scenario->faults[i].id);
+        }
+        if (all.any_read && !all.any_write) {
             return arena_printf(
                 arena,
                 "fault '%s' shows nothing: only requests that may be repeated met it, so none "

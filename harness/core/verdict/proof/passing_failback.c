@@ -61,6 +61,21 @@ static const char *borrowed_text(const struct review *review, const struct expec
    node up, and one that makes a trial of it has. */
 enum whereabouts { AT_HOME, RETRIED_ELSEWHERE, AWAY };
 
+/* Where load is spread, only its beliefs tell that an instance has left a node. */
+static void mark_those_who_gave_up(const struct review *review, const struct fault_record *fault,
+                                   enum whereabouts *instances)
+{
+    for (size_t i = 0; i < review->journal->count; i++) {
+        const struct event *event = journal_at(review->journal, i);
+        if (event->kind == EVENT_BELIEF && event->belief.belief == BELIEF_FAILED &&
+            event->at >= fault->applied && event->at < fault->cleared &&
+            event->belief.client < review->scenario->client.instances &&
+            verdict_share_a_node(fault->targets, fault->target_count, &event->node, 1)) {
+            instances[event->belief.client] = AWAY;
+        }
+    }
+}
+
 /* An instance that had no request during the fault is still at its node. Returns true if only
    such instances used the node, while one that had left was still elsewhere after the limit. */
 static bool is_of_those_who_stayed(const struct review *review, const struct fault_record *fault,
@@ -69,19 +84,24 @@ static bool is_of_those_who_stayed(const struct review *review, const struct fau
     const struct measurement *measurement = review->measurement;
     const struct client_settings *client = &review->scenario->client;
     enum whereabouts *instances = ARENA_ARRAY(review->arena, enum whereabouts, client->instances);
+    const bool spreads = scenario_client_spreads(client);
     bool has_any_stayed = false;
 
-    for (size_t i = measure_requests_first_due(measurement, fault->applied);
-         !scenario_client_spreads(client) && i < measurement->request_count; i++) {
+    if (spreads) {
+        mark_those_who_gave_up(review, fault, instances);
+    }
+    for (size_t i =
+             measure_requests_first_due(measurement, spreads ? fault->cleared : fault->applied);
+         i < measurement->request_count; i++) {
         const struct request_record *record = &measurement->requests[i];
         if (!record->success || record->node == NODE_NONE || record->client >= client->instances) {
             continue;
         }
         enum whereabouts *is = &instances[record->client];
         bool is_home = verdict_share_a_node(fault->targets, fault->target_count, &record->node, 1);
-        bool is_retry = record->attempts > 1 && scenario_client_is_seen(client);
+        bool is_retry = record->attempts > 1 && scenario_client_is_seen(client) && !spreads;
         bool is_over = record->due >= fault->cleared;
-        if (is_home && record->was_trial) {
+        if (is_home && record->was_trial && !spreads) {
             *is = AWAY;
         } else if (is_home && !is_retry) {
             if (is_over && *is == AWAY) {

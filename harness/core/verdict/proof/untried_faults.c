@@ -276,8 +276,12 @@ static const char *why_unfelt(const struct review *review, const struct fault_re
     if (verdict_had_no_turn(review->scenario, review->measurement, record) &&
         (verdict_is_bounded(review, METRIC_SWITCHOVER, record->disturbance) ||
          is_all_that_a_bound_has(review, record))) {
-        return "no request went to its node while it held; hold it longer, raise the rate, or hit "
-               "a node that the client asks";
+        return record->may_lack_turn
+                   ? "its node had so few turns that none need have come while it held; hold it "
+                     "longer, raise the rate, or lengthen the time before it"
+                   : "no request went to its node while it held; hold it longer, raise the rate, "
+                     "or hit "
+                     "a node that the client asks";
     }
     why = verdict_why_mirror_is_untried(review, record);
     return why != nullptr ? why : verdict_unable_standby(review, record);
