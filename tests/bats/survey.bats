@@ -552,3 +552,26 @@ YAML
     grep '^kill spare .* pass (simulated)' cut.out
     is_gone
 }
+
+@test "survey: faults of a first node that is only tasted are no pass" {
+    scenario far <<'YAML'
+nodes: [{name: far, stub: {latency: 100ms}}, {name: near}]
+client: {order: least-latency}
+traffic: {rate: 50/s}
+YAML
+    run -3 bascule survey --quick --simulate --only hang far.yaml
+    grep -E '^hang serving .* INCONCLUSIVE' <<<"$output"
+}
+
+@test "survey: rows of a spare do not speak for those that hit nothing" {
+    scenario spare <<YAML
+nodes:
+  - {name: a, command: [$python, $root/tests/situations/server, '\$(address)', '\$(port)']}
+  - {name: b, command: [$python, $root/tests/situations/vault, '\$(address)', '\$(port)', '\$(dir)/b', ticks]}
+traffic: {rate: 20/s, requests: [{method: POST, path: /d, idempotent: true, body: {id: "\$(request)"}}]}
+expect: {switchover: < 1s}
+YAML
+    run -3 bascule survey --repeat 1 --only disk -o out spare.yaml
+    if are_busy out; then skip 'the machine is too busy'; fi
+    says 'do not speak for the node that serves'
+}

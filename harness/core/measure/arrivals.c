@@ -161,7 +161,8 @@ void measure_arrivals_read(struct measure_state *m)
     }
     for (size_t i = 0; i < m->ret->request_count; i++) {
         find_server(m, (uint32_t)i);
-        m->ret->servers_in_doubt += is_server_in_doubt(m, (uint32_t)i);
+        m->ret->requests[i].has_twin = is_server_in_doubt(m, (uint32_t)i);
+        m->ret->servers_in_doubt += m->ret->requests[i].has_twin;
         m->ret->requests[i].maybe_cached = may_be_cached(m, &m->ret->requests[i]);
     }
     /* What met `hang` was an attempt, but none that can explain an answer. */

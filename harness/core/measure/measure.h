@@ -77,6 +77,7 @@ struct request_record {
     bool cancelled;    /* its caller gave up */
     bool unjudged;     /* a success as far as anybody saw, but nobody told what its body holds */
     bool was_cut;      /* it has failed since its answer broke off unnoticed */
+    bool has_twin;     /* another stub than `node` has logged the very answer that it got */
     bool was_trial;    /* a built-in client tried with it the node that served it */
     bool encoded;      /* its answer came compressed */
     bool disturbed;    /* it failed or was slow, and dark time does not excuse it */

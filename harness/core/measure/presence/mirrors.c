@@ -65,13 +65,17 @@ static bool is_served_without_nodes(const struct measure_state *m, const bool *r
 }
 
 /* What is under way when the fault strikes may well be sent on to another node. So the window
-   reaches back until it holds enough that had been answered. */
+   reaches back until it holds enough that had been answered, and two at the targets: a mirror may
+   get only a sample. */
 static size_t begin_of_window(const struct measure_state *m, const struct fault_record *fault,
                               size_t next, size_t window)
 {
-    for (size_t answered = 0; next > 0 && answered < window;) {
-        answered +=
-            m->replies[measure_arrived_request(m->arrivals.events[--next])].ended < fault->applied;
+    size_t at_targets = 0;
+
+    for (size_t answered = 0; next > 0 && (answered < window || at_targets == 1);) {
+        const struct event *event = m->arrivals.events[--next];
+        answered += m->replies[measure_arrived_request(event)].ended < fault->applied;
+        at_targets += measure_presence_targets(fault, event->node);
     }
     return next;
 }
@@ -93,7 +97,8 @@ const char *measure_presence_find_co_receiver(const struct measure_state *m, con
             continue;
         }
         uint16_t other = other_place(m, next, event);
-        if ((record != RECORD_NONE && m->ret->requests[record].node == event->node) ||
+        if ((record != RECORD_NONE && m->ret->requests[record].node == event->node &&
+             !m->ret->requests[record].has_twin) ||
             (other == NODE_NONE && m->replies[request].ended < fault->applied && !has_cache)) {
             return nullptr;
         }
