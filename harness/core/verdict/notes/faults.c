@@ -258,6 +258,12 @@ static bool came_between_requests(const struct run_result *run, const struct fau
                 .any;
 }
 
+static const char *how_turn_was_missed(const struct fault_record *record)
+{
+    return record->may_lack_turn ? "may have met no caller: its node had few turns before"
+                                 : "met no caller: no request went to its node while it held";
+}
+
 /* That no fault at all met a caller is told elsewhere. */
 static void note_fault(struct arena *arena, struct run_result *run,
                        const struct fault_record *record)
@@ -302,8 +308,7 @@ static void note_fault(struct arena *arena, struct run_result *run,
         what = "came and went between two requests: only kept connections can have felt it";
     } else if (run->verdict == VERDICT_PASS &&
                verdict_had_no_turn(run->scenario, measurement, record)) {
-        what = record->may_lack_turn ? "may have met no caller: its node had few turns before"
-                                     : "met no caller: no request went to its node while it held";
+        what = how_turn_was_missed(record);
     } else if (run->verdict == VERDICT_PASS &&
                (verdict_met_only_streams(run->scenario, measurement, record) ||
                 came_between_requests(run, record))) {

@@ -61,19 +61,24 @@ static const char *borrowed_text(const struct review *review, const struct expec
    node up, and one that makes a trial of it has. */
 enum whereabouts { AT_HOME, RETRIED_ELSEWHERE, AWAY };
 
-/* Where load is spread, only its beliefs tell that an instance has left a node. */
-static void mark_those_who_gave_up(const struct review *review, const struct fault_record *fault,
-                                   enum whereabouts *instances)
+/* Returns them by instance. Where load is spread, only its beliefs tell that one has left a node.
+ */
+static enum whereabouts *first_whereabouts(const struct review *review,
+                                           const struct fault_record *fault)
 {
-    for (size_t i = 0; i < review->journal->count; i++) {
+    const struct client_settings *client = &review->scenario->client;
+    enum whereabouts *instances = ARENA_ARRAY(review->arena, enum whereabouts, client->instances);
+
+    for (size_t i = 0; scenario_client_spreads(client) && i < review->journal->count; i++) {
         const struct event *event = journal_at(review->journal, i);
         if (event->kind == EVENT_BELIEF && event->belief.belief == BELIEF_FAILED &&
             event->at >= fault->applied && event->at < fault->cleared &&
-            event->belief.client < review->scenario->client.instances &&
+            event->belief.client < client->instances &&
             verdict_share_a_node(fault->targets, fault->target_count, &event->node, 1)) {
             instances[event->belief.client] = AWAY;
         }
     }
+    return instances;
 }
 
 /* An instance that had no request during the fault is still at its node. Returns true if only
@@ -83,16 +88,13 @@ static bool is_of_those_who_stayed(const struct review *review, const struct fau
 {
     const struct measurement *measurement = review->measurement;
     const struct client_settings *client = &review->scenario->client;
-    enum whereabouts *instances = ARENA_ARRAY(review->arena, enum whereabouts, client->instances);
+    enum whereabouts *instances = first_whereabouts(review, fault);
     const bool spreads = scenario_client_spreads(client);
+    const nanos from = spreads ? fault->cleared : fault->applied;
     bool has_any_stayed = false;
 
-    if (spreads) {
-        mark_those_who_gave_up(review, fault, instances);
-    }
-    for (size_t i =
-             measure_requests_first_due(measurement, spreads ? fault->cleared : fault->applied);
-         i < measurement->request_count; i++) {
+    for (size_t i = measure_requests_first_due(measurement, from); i < measurement->request_count;
+         i++) {
         const struct request_record *record = &measurement->requests[i];
         if (!record->success || record->node == NODE_NONE || record->client >= client->instances) {
             continue;
