@@ -112,12 +112,13 @@ static void add_fault(struct measure_state *m, struct running *running, uint32_t
     fault->disturbance = (uint32_t)m->ret->disturbance_count;
 }
 
-/* Did something that weighed on the node end just then? */
+/* Did something that weighed on the node end just then? After a drain it is only worse off. */
 static bool came_back(const struct measure_state *m, uint16_t node, nanos at)
 {
     for (size_t i = 0; i < m->effect_count; i++) {
         const struct effect *effect = &m->effects[i];
-        if (effect->node == node && effect->to <= at && effect->to >= at - SAME_END_NS) {
+        if (effect->node == node && !effect->drains && effect->to <= at &&
+            effect->to >= at - SAME_END_NS) {
             return true;
         }
     }

@@ -137,7 +137,7 @@ static void add_drain(struct measure_state *m, uint32_t index, const struct hit 
                                                         .to = nanos_min(hit->unable, hit->cleared),
                                                         .fault = index,
                                                         .node = hit->node,
-                                                        .unable = false};
+                                                        .drains = true};
     }
 }
 

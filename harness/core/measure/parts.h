@@ -167,6 +167,7 @@ struct effect {
     uint32_t fault; /* index into measurement.faults; FAULT_NONE: the process is not ready */
     uint16_t node;
     bool unable; /* the node as a whole is unable; otherwise it is impaired */
+    bool drains; /* it was told to end, and serves on */
 };
 
 /* An effect begins or ends. */

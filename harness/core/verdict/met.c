@@ -47,9 +47,25 @@ nanos verdict_held_until(const struct scenario *scenario, const struct measureme
     return until;
 }
 
+/* Did the client choose none of the targets before the fault, in several rounds of requests? */
+static bool was_passed_over(const struct scenario *scenario, const struct measurement *measurement,
+                            const struct fault_record *record)
+{
+    const size_t before = measure_requests_first_due(measurement, record->applied);
+
+    for (size_t i = 0; i < before; i++) {
+        const struct request_record *request = &measurement->requests[i];
+        if (!request->was_trial &&
+            verdict_share_a_node(&request->node, 1, record->targets, record->target_count)) {
+            return false;
+        }
+    }
+    return before >= VERDICT_CALLERS_MIN * scenario->node_count;
+}
+
 /* Where load is spread, each node in rotation counts as serving. But its turn may not come while
    the fault holds, and a slow one may have none. A client that gave it up in time was tried, unless
-   it had only tasted it. */
+   it had only tasted it, or tried it afterwards. */
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record)
 {
@@ -71,7 +87,7 @@ bool verdict_had_no_turn(const struct scenario *scenario, const struct measureme
     const struct figure *figures = measurement->disturbances[record->disturbance].figures;
     return figures[METRIC_FAILED_REQUESTS].value + figures[METRIC_SLOW_REQUESTS].value == 0 &&
            (!is_seen || figures[METRIC_DETECTION].state == FIGURE_ABSENT ||
-            requests < VERDICT_CALLERS_MIN);
+            requests < VERDICT_CALLERS_MIN || was_passed_over(scenario, measurement, record));
 }
 
 bool verdict_met_only_streams(const struct scenario *scenario,

@@ -372,3 +372,27 @@ TEST(a_rush_begins_before_the_next_question)
 
     ASSERT_VALUE(builder_measure()->metrics[METRIC_HERD], 60 * RATIO_ONE / 80);
 }
+
+/* Its drain ends half a millisecond before the fault of another node, and makes it dark so long. */
+TEST(the_end_of_a_drain_is_no_return)
+{
+    builder_init(200, 6 * S);
+    builder_fault(FAULT_KILL, 1U << BACKUP_2, 1 * S, NANOS_NEVER);
+    builder_fault(FAULT_HANG, 1U << BACKUP_1, 1 * S, 2951 * MS + MS / 2);
+    end_program((struct ending){FAULT_TERMINATE, PRIMARY, 2 * S, 3 * S, NANOS_NEVER});
+    ask(PRIMARY, 2 * S, 3 * S, 200);
+    ask(PRIMARY, 3 * S, 6 * S, 0);
+    builder_answer(2951 * MS, 6 * S, BACKUP_1, 2 * MS);
+    builder_traffic();
+    const struct measurement *measured = builder_measure();
+    size_t recoveries = 0;
+
+    for (size_t i = 0; i < measured->disturbance_count; i++) {
+        if (measured->disturbances[i].kind == DISTURBANCE_RECOVERY) {
+            recoveries++;
+            assert_int_equal(measured->disturbances[i].target_count, 1);
+            assert_int_equal(measured->disturbances[i].targets[0], BACKUP_1);
+        }
+    }
+    assert_int_equal(recoveries, 1);
+}

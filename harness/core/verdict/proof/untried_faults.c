@@ -170,6 +170,13 @@ static const char *why_aim_was_lost(const struct review *review, const struct fa
         record->was_active || scenario_client_is_seen(&review->scenario->client)) {
         return nullptr;
     }
+    /* A flap takes aim once, and callers may well keep away from its later phases. */
+    for (const struct fault_record *earlier = review->measurement->faults; earlier < record;
+         earlier++) {
+        if (earlier->fault == record->fault) {
+            return nullptr;
+        }
+    }
     if (review->measurement->request_count > 0) {
         return "'current' was a node that served nobody, perhaps one that gets copies; name the "
                "one that does";
