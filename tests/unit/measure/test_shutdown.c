@@ -381,7 +381,7 @@ TEST(the_end_of_a_drain_is_no_return)
     builder_fault(FAULT_HANG, 1U << BACKUP_1, 1 * S, 2951 * MS + MS / 2);
     end_program((struct ending){FAULT_TERMINATE, PRIMARY, 2 * S, 3 * S, NANOS_NEVER});
     ask(PRIMARY, 2 * S, 3 * S, 200);
-    ask(PRIMARY, 3 * S, 6 * S, 0);
+    ask(PRIMARY, 2951 * MS + MS / 4, 6 * S, 0);
     builder_answer(2951 * MS, 6 * S, BACKUP_1, 2 * MS);
     builder_traffic();
     const struct measurement *measured = builder_measure();
