@@ -368,8 +368,8 @@ static int prepare(struct survey_command *survey, struct error *reterr)
     return run_all_prepare(command, reterr);
 }
 
-/* The rows of a spare lack bounds, and so cannot speak for others that were skipped, or hit
- * nothing. */
+/* The rows of a spare lack bounds, and so cannot speak for others that were skipped or hit
+   nothing. */
 static bool have_only_spares_passed(const struct survey_table *table)
 {
     bool has_others = false;

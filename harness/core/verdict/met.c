@@ -65,7 +65,7 @@ static bool was_passed_over(const struct scenario *scenario, const struct measur
 
 /* Where load is spread, each node in rotation counts as serving. But its turn may not come while
    the fault holds, and a slow one may have none. A client that gave it up in time was tried, unless
-   it had only tasted it, or tried it afterwards. */
+   it had hardly asked it, or only in trials. */
 bool verdict_had_no_turn(const struct scenario *scenario, const struct measurement *measurement,
                          const struct fault_record *record)
 {

@@ -61,8 +61,8 @@ static const char *borrowed_text(const struct review *review, const struct expec
    node up, and one that makes a trial of it has. */
 enum whereabouts { AT_HOME, RETRIED_ELSEWHERE, AWAY };
 
-/* Returns them by instance. Where load is spread, only its beliefs tell that one has left a node.
- */
+/* Returns where each instance begins. Where load is spread, requests do not show that one has left
+   the node, so those that gave it up under the fault begin as away. */
 static enum whereabouts *first_whereabouts(const struct review *review,
                                            const struct fault_record *fault)
 {
